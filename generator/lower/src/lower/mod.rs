@@ -56,8 +56,8 @@ mod union;
 use self::assembly::custom;
 use self::attribute::cache::Objects;
 use self::context::Context;
-use self::context::skip_reasons::Uncalled;
-use self::context::undeleted::Undeleted;
+use self::context::skip_reasons::SkipReasons;
+use self::context::undeleted::WithoutDelete;
 use self::operation::arguments;
 use self::overrides::rules;
 use self::provider::server::Servers;
@@ -90,8 +90,8 @@ pub(crate) fn restate(api: &mut Api, mapping: &mut Mapping, provider: &str, sink
     body::restated::other_types(api, mapping, sink);
 }
 
-/// Returns the provider and its distinct nested objects. The caller deduplicates those after dropping the API, to save
-/// memory. `fallback` names the provider when neither the mapping nor the title does.
+/// Builds the provider model, and returns it with its distinct nested objects. The caller deduplicates those after
+/// dropping the API, to save memory. `fallback` names the provider when neither the mapping nor the title does.
 pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (Provider, Known) {
     lower_after(None, api, mapping, fallback, sink)
 }
@@ -113,7 +113,8 @@ pub fn lower_after(
     (provider, known)
 }
 
-/// With `only`, a resource's name in the mapping, the provider has just that resource and its data sources.
+/// Runs all passes, and also returns the types as inferred without the `previous` model. With `only`, a resource's name
+/// in the mapping, the provider has just that resource and its data sources.
 pub(crate) fn lower_part(
     only: Option<&str>,
     previous: Option<Previous<'_>>,
@@ -131,8 +132,8 @@ pub(crate) fn lower_part(
     let servers = servers.beside(connection.iter().flat_map(|known| known.attributes()));
     let parameters = path_defaults::lower(api, &mapping.provider, &name, sink);
     let servers = servers.beside(parameters.keys().map(String::as_str));
-    let undeleted = Undeleted::default();
-    let uncalled = Uncalled::default();
+    let without_delete = WithoutDelete::default();
+    let skip_reasons = SkipReasons::default();
     let calls = Calls::new(api);
     let rules = rules::Rules::new(api, mapping);
     let pinned = previous.map(|previous| previous::Pinned::new(api, previous.model));
@@ -142,9 +143,9 @@ pub(crate) fn lower_part(
         api,
         mapping,
         servers: &servers,
-        undeleted: &undeleted,
+        without_delete: &without_delete,
         collection_deletes: &Default::default(),
-        uncalled: &uncalled,
+        skip_reasons: &skip_reasons,
         calls: &calls,
         rules: &rules,
         objects: &objects,
@@ -165,7 +166,7 @@ pub(crate) fn lower_part(
     let locked_model = previous.map(|previous| previous.model);
     default_values::add(&mut provider, &mapping.provider, locked_model, sink);
     block::report(&provider, &mapping.provider, sink);
-    undeleted.report(&provider, sink);
+    without_delete.report(&provider, sink);
     pages::add(api, &mut provider);
     provider.skipped.sort();
     provider.skipped.dedup();
@@ -176,7 +177,6 @@ pub(crate) fn lower_part(
     (provider, objects.known.take(), locked.inferred.take())
 }
 
-/// The diagnostics that need the finished provider.
 fn report(
     api: &Api,
     mapping: &Mapping,

@@ -178,7 +178,7 @@ impl Pinned {
         let successors = self.successors.borrow();
         let successor = proposal.create.and_then(|create| successors.get(&create));
         let single = (successor.map(String::as_str)).or(self.name(proposal.create, Role::Resource));
-        // Its read was a data source under the name of a verb.
+        // The read of such a proposal was a data source named after a verb, which is no name for a resource.
         if proposal.is(Fact::Assembled) {
             return single.map(str::to_owned);
         }
@@ -212,9 +212,9 @@ impl Pinned {
 
     /// Gives proposals the names that they had. Names that the mapping gives are left to it.
     pub fn proposals(&self, api: &Api, mapping: &Mapping, mut all: Vec<Proposal>) -> Vec<Proposal> {
-        let gives_name = |own: &ResourceMapping| {
-            own.at.is_some()
-                || own
+        let gives_name = |entry: &ResourceMapping| {
+            entry.at.is_some()
+                || entry
                     .create
                     .as_ref()
                     .is_some_and(|create| create.call.is_some())
@@ -299,7 +299,7 @@ fn member<'a>(object: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
 /// taken gets a prefix from its path, or else a number.
 fn assign_names(mut claims: Vec<(&mut String, Option<String>, &str)>) {
     let mut pinned = BTreeSet::new();
-    // Where two share a former name, it stays with the one that has it anyway.
+    // If two claim one previous name, the one whose inferred name is the same gets it.
     claims.sort_by_key(|(name, former, _)| former.as_ref() != Some(&**name));
     claims.retain_mut(|(name, former, _)| match former.take() {
         Some(former) if pinned.insert(former.clone()) => {

@@ -6,16 +6,16 @@ use crate::model::{Custom, Provider};
 use std::collections::BTreeSet;
 
 pub fn add(provider: &mut Provider, mapping: &Mapping, sink: &mut Sink) {
-    let own = &mapping.custom;
+    let listed = &mapping.custom;
     let prefix = format!("{}_", provider.name);
     let custom = Custom {
-        resources: checked_names(&own.resources, &prefix, sink, |name| {
+        resources: checked_names(&listed.resources, &prefix, sink, |name| {
             provider.resources.contains_key(name)
         }),
-        data_sources: checked_names(&own.data_sources, &prefix, sink, |name| {
+        data_sources: checked_names(&listed.data_sources, &prefix, sink, |name| {
             provider.data_sources.contains_key(name)
         }),
-        functions: checked_names(&own.functions, "", sink, |_| false),
+        functions: checked_names(&listed.functions, "", sink, |_| false),
     };
     provider.custom = custom;
 }
@@ -27,12 +27,12 @@ fn checked_names(
     sink: &mut Sink,
     is_generated: impl Fn(&str) -> bool,
 ) -> Vec<String> {
-    let mut checked_names = BTreeSet::new();
+    let mut names = BTreeSet::new();
     for entry in listed {
         let name = format!("{prefix}{}", entry.value);
-        let (what, help) = match (is_generated(&name), checked_names.contains(&name)) {
+        let (what, help) = match (is_generated(&name), names.contains(&name)) {
             (false, false) => {
-                checked_names.insert(name);
+                names.insert(name);
                 continue;
             }
             (true, _) => (
@@ -47,5 +47,5 @@ fn checked_names(
                 .help(help),
         );
     }
-    checked_names.into_iter().collect()
+    names.into_iter().collect()
 }

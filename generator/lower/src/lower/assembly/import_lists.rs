@@ -40,7 +40,7 @@ pub(crate) fn add<'a>(
                 api,
                 servers: &servers,
                 version: mapping.version.unwrap_or_default(),
-                own,
+                entry: own,
                 keys: &parents_in_query(list, read, resource),
             };
             // Lowering has already considered plain GET lists.

@@ -5,6 +5,7 @@ use super::proposals;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::Proposal;
 use crate::lower::attribute::cache::Objects;
+use crate::lower::attribute::presence;
 use crate::lower::body::restated;
 use crate::lower::context::Context;
 use crate::lower::data_source::named_sources;
@@ -49,7 +50,8 @@ const OPERATIONS: [&str; 11] = [
 /// another provider can have keys for a thousand attributes, which would take minutes.
 const BUDGET: usize = 20_000;
 
-/// `proposals` are the selected ones, and `empty` is the provider before any type was added.
+/// Warns of each key whose removal changes neither the types of its entry nor the diagnostics. `proposals` are the
+/// selected ones, and `empty` is the provider before any type was added.
 pub fn report(
     context: Context<'_>,
     locked: &Locked<'_>,
@@ -58,11 +60,11 @@ pub fn report(
     sink: &mut Sink,
 ) {
     let Context { api, mapping, .. } = context;
-    let resources = mapping.resources.values().map(|own| &own.position);
-    let sources = mapping.data_sources.values().map(|own| &own.position);
-    let actions = mapping.actions.values().map(|own| &own.operation.position);
-    let ephemeral = mapping.ephemeral.values().map(|own| &own.position);
-    // Trials get their own object cache, so that their objects do not leak into the model.
+    let resources = mapping.resources.values().map(|mapped| &mapped.position);
+    let sources = mapping.data_sources.values().map(|mapped| &mapped.position);
+    let actions = mapping.actions.values().map(|one| &one.operation.position);
+    let ephemeral = mapping.ephemeral.values().map(|mapped| &mapped.position);
+    // The repeated lowerings get their own object cache, so that their objects do not leak into the model.
     let shared = LazyCell::new(|| {
         (
             without_types(mapping),
@@ -104,7 +106,6 @@ pub fn report(
         let size: usize = resources.map(|one| count(&one.attributes)).sum();
         if size * keys.len() > BUDGET {
             keys.retain(|pointer| !pointer.as_str().starts_with("/attributes"));
-            let name = position.pointer.last();
             let message = format!(
                 "`{name}` is too large to check each line of its `attributes` for an effect"
             );
@@ -119,7 +120,7 @@ pub fn report(
                     file: position.file,
                     pointer: position.pointer.join(pointer.as_str()),
                 };
-                let (key, name) = (pointer.last(), position.pointer.last());
+                let key = pointer.last();
                 let warning = Diagnostic::warning(
                     Code::MappingKey,
                     format!("`{key}` has no effect: `{name}` is the same without it"),
@@ -134,7 +135,6 @@ pub fn report(
     }
 }
 
-/// Counts attributes at any depth.
 fn count(attributes: &AttributeMap) -> usize {
     let nested = attributes.values().filter_map(|one| one.kind.object());
     attributes.len() + nested.map(|members| count(members)).sum::<usize>()
@@ -165,7 +165,7 @@ fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
             );
         } else if key == "read" && value.as_str() == Some("always") && object.get("from").is_some()
         {
-            // Version 4 implies it, and the provider suggests one line for all versions.
+            // Mapping version 4 implies this key, but the provider's errors suggest it for all versions.
         } else if !UNCHECKED.contains(&key) || key == "description" && *at != Pointer::root() {
             all.push(place);
         }
@@ -203,22 +203,22 @@ impl Trial<'_> {
             .read_entry(&section, &name, entry, self.position.file)
             .then_some(())?;
         // Without `undocumented` the entry is invalid, although its operation was already added to the API.
-        let is_added = |own: &crate::mapping::OperationMapping| {
-            let index = own.named().and_then(|call| lookup::index(api, call));
+        let is_added = |mapped: &crate::mapping::OperationMapping| {
+            let index = mapped.named().and_then(|call| lookup::index(api, call));
             index.is_some_and(|index| {
-                api.operations[index].position == own.position.child("undocumented")
+                api.operations[index].position == mapped.position.child("undocumented")
             })
         };
         mapping
             .calls()
-            .all(|own| own.undocumented || !is_added(own))
+            .all(|mapped| mapped.undocumented || !is_added(mapped))
             .then_some(())?;
         restated::other_types(api, &mut mapping, &mut sink);
-        let undeleted = Default::default();
+        let without_delete = Default::default();
         let context = Context {
             mapping: &mapping,
-            undeleted: &undeleted,
-            uncalled: &Default::default(),
+            without_delete: &without_delete,
+            skip_reasons: &Default::default(),
             rules: &Rules::new(api, &mapping),
             ..self.context
         };
@@ -238,7 +238,7 @@ impl Trial<'_> {
         named_sources::add(context, &mut provider, &named, used, &mut sink);
         ephemeral::add(context, &mut provider, used, &mut sink);
         action::add(context, &mut provider, used, |_| false, &mut sink);
-        undeleted.report(&provider, &mut sink);
+        without_delete.report(&provider, &mut sink);
         let messages = sink
             .diagnostics()
             .iter()
@@ -318,10 +318,7 @@ fn normalize_request(call: &mut model::Operation) {
 fn normalize_attributes(attributes: &mut AttributeMap) {
     for attribute in attributes.values_mut() {
         keep_facts(&mut attribute.reasons);
-        if !matches!(
-            attribute.presence,
-            Presence::Computed | Presence::OptionalComputed
-        ) {
+        if !presence::may_be_computed(attribute.presence) {
             attribute.plan = PlanRule::AsConfigured;
         }
         if attribute.presence == Presence::Computed {

@@ -55,8 +55,8 @@ pub(super) fn add_types(
     if let Some(inferred) = inferred.filter(|_| !overruled.is_empty()) {
         overruled::lower(context, locked, inferred, &overruled, &empty, provider);
     }
-    for (name, own) in &mapping.resources {
-        documentation::add(provider, name, own);
+    for (name, entry) in &mapping.resources {
+        documentation::add(provider, name, entry);
     }
     extent::free_names(provider, mapping, &split_names);
     named_sources::add(context, provider, &named, &mut used, sink);
@@ -93,7 +93,6 @@ pub(super) fn add_types(
     unused_operations::report(context, provider, before);
 }
 
-/// The proposals that inference derives from the document.
 fn propose(context: Context<'_>, provider: &str, sink: &mut Sink) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
     let mut proposals = former_names::propose(api, mapping, provider);
@@ -107,7 +106,7 @@ fn propose(context: Context<'_>, provider: &str, sink: &mut Sink) -> Vec<Proposa
     proposals
 }
 
-/// Returns the names of the resources that were split off by variant.
+/// Adds the types of all proposals, and returns the names of the resources that were split off by variant.
 fn add_proposals(
     context: Context<'_>,
     locked: &Locked<'_>,
@@ -126,7 +125,7 @@ fn add_proposals(
             let reads = [proposal.read, proposal.list].into_iter().flatten();
             let pinned = &context.objects.pinned;
             context
-                .uncalled
+                .skip_reasons
                 .make_opt_in(reads.filter(|read| !pinned.lacks_data_source(provider, *read)));
         }
         split_names.extend(proposals::add(

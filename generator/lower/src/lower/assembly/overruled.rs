@@ -1,5 +1,5 @@
-//! Lowers, as inferred, the proposals whose operations the lock (the previous model) has overruled. The result shows
-//! what `--update` would change.
+//! Handles resources that keep the operations of the lock (the previous model) although inference now chooses others.
+//! Each is lowered again without the lock, to show what `--update` would change.
 
 use super::proposals;
 use crate::diagnostic::Sink;
@@ -11,24 +11,26 @@ use crate::lower::reference::operation_index;
 use crate::model::Provider;
 use std::rc::Rc;
 
-/// `all` are the proposals as inferred. Data sources of otherwise unused operations are added to `provider`.
+/// Lowers the `overruled` proposals as inferred, on a copy of `empty` (the provider without types), and stores the
+/// resources in `locked.inferred`. Their data sources are added to `provider` if it has the resource and does not use
+/// their read operation yet. `all_inferred` are all proposals before the lock was applied.
 pub fn lower(
     context: Context<'_>,
     locked: &Locked<'_>,
-    all: Vec<Proposal>,
+    all_inferred: Vec<Proposal>,
     overruled: &[Proposal],
     empty: &Provider,
     provider: &mut Provider,
 ) {
     let trial = Context {
-        undeleted: &Default::default(),
-        uncalled: &Default::default(),
+        without_delete: &Default::default(),
+        skip_reasons: &Default::default(),
         objects: &Rc::new(Objects::new(context.objects.pinned.clone())),
         ..context
     };
     let (count, sink) = (context.api.operations.len(), &mut Sink::default());
     let (mut inferred, used) = (empty.clone(), &mut vec![false; count]);
-    for proposal in proposals::select(trial, all, &mut vec![None; count], sink) {
+    for proposal in proposals::select(trial, all_inferred, &mut vec![None; count], sink) {
         let mut creates = overruled.iter().filter_map(|one| one.create);
         if creates.any(|create| proposal.create == Some(create)) {
             proposals::add(

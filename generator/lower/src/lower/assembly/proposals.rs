@@ -39,34 +39,35 @@ pub fn add(
     sink: &mut Sink,
 ) -> Vec<String> {
     context.objects.pinned.enter(proposal.operations());
-    let own = context.mapping.resources.get(&proposal.name);
-    let paired = pairing::entry::with_paired(context, proposal, own);
-    let own = paired.as_ref().or(own);
-    let own = own.map(|own| restated::resource(context.api, context.mapping, proposal, own, sink));
-    let own = own.as_ref();
+    let entry = context.mapping.resources.get(&proposal.name);
+    let paired = pairing::entry::with_paired(context, proposal, entry);
+    let entry = paired.as_ref().or(entry);
+    let entry =
+        entry.map(|entry| restated::resource(context.api, context.mapping, proposal, entry, sink));
+    let entry = entry.as_ref();
     let stated_list = context
         .mapping
         .resources
         .get(&proposal.name)
-        .and_then(|own| own.list.as_ref());
-    if let Some((list, own)) = context
+        .and_then(|entry| entry.list.as_ref());
+    if let Some((list, entry)) = context
         .operation(proposal.list)
-        .zip(stated_list.and(own.and_then(|own| own.list.as_ref())))
+        .zip(stated_list.and(entry.and_then(|entry| entry.list.as_ref())))
     {
-        envelope::report_list(context.api, list, own, sink);
+        envelope::report_list(context.api, list, entry, sink);
     }
-    let read_in_list = own.and_then(|own| own.read.as_ref());
+    let read_in_list = entry.and_then(|entry| entry.read.as_ref());
     let read_in_list = read_in_list.filter(|read| read.list.is_some() && proposal.read.is_none());
     // An association may be in a list of names.
-    if let Some((list, own)) = context.operation(proposal.list).zip(read_in_list)
+    if let Some((list, entry)) = context.operation(proposal.list).zip(read_in_list)
         && !infer::roles::is_association(context.api, proposal)
     {
-        envelope::report_list(context.api, list, own, sink);
+        envelope::report_list(context.api, list, entry, sink);
     }
     let subject = Subject {
         context,
         proposal,
-        own,
+        entry,
     };
     let update = same_schema::check(subject, |trial, sink| {
         resource::lower(trial, None, sink).ok()
@@ -75,11 +76,8 @@ pub fn add(
         Some(Update::Dropped(released)) => released,
         _ => proposal,
     };
-    let subject = Subject {
-        proposal,
-        ..subject
-    };
-    for index in proposal.operations().chain(then::used(context.api, own)) {
+    let subject = subject.with_proposal(proposal);
+    for index in proposal.operations().chain(then::used(context.api, entry)) {
         used[index] = true;
     }
     let mut discarded = Sink::default();
@@ -105,7 +103,7 @@ pub fn add(
 
 /// Whether the mapping's `generate` setting allows the subject's types.
 fn is_wanted(subject: Subject<'_>) -> bool {
-    subject.stated().is_some() || !extent::takes_only_listed(subject.context.mapping)
+    subject.user_entry().is_some() || !extent::takes_only_listed(subject.context.mapping)
 }
 
 fn add_resource(
@@ -117,20 +115,21 @@ fn add_resource(
     let (context, type_name) = (subject.context, subject.type_name(provider));
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
-    list_resource::add(context, subject.proposal, subject.own, &mut resource);
+    list_resource::add(context, subject.proposal, subject.entry, &mut resource);
     crate::lower::resource::refresh::decide(subject, &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
-    data_source::of_list(subject, provider, &resource, sink);
+    data_source::add_list(subject, provider, Some(&resource), sink);
+    data_source::by_name::add(subject, provider, Some(&resource));
     provider.resources.insert(type_name, resource);
 }
 
 /// Adds the data sources of a proposal that cannot be a resource, and records why it cannot.
 fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, sink: &mut Sink) {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.stated());
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.user_entry());
     let steps = [proposal.create, proposal.update, proposal.delete];
     for index in steps {
         let because = format!("`{}` cannot be a resource: {because}", proposal.name);
-        context.uncalled.note(index, &because);
+        context.skip_reasons.note(index, &because);
     }
     let path = infer::path(context.api, proposal).to_owned();
     let before = provider.data_sources.len();
@@ -138,20 +137,22 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
     let found = provider.data_sources.len() > before;
     // With `data_sources: listed` or a `list` key, an entry may ask for data sources only.
     let listed = context.mapping.generate.data_sources == Extent::Listed
-        || own.is_some_and(|own| own.list.is_some());
+        || entry.is_some_and(|entry| entry.list.is_some());
     let enough = found && listed;
-    if let Some(own) = own.filter(|_| !enough) {
+    if let Some(entry) = entry.filter(|_| !enough) {
         sink.push(
             Diagnostic::error(
                 Code::ResourceIncomplete,
                 format!("`{}` cannot be a resource: {because}", proposal.name),
             )
-            .at(&own.position, "requested here")
+            .at(&entry.position, "requested here")
             .help(missing_create::help(context, proposal)),
         );
     }
     let reads = [proposal.read, proposal.list];
-    let is_opt_in = reads.iter().any(|read| context.uncalled.is_opt_in(*read));
+    let is_opt_in = reads
+        .iter()
+        .any(|read| context.skip_reasons.is_opt_in(*read));
     if !found && is_opt_in && proposal.create.is_none() {
         return;
     }
@@ -162,7 +163,9 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
         (false, _) => "neither resource nor data source",
     };
     // The read operation is already listed as skipped, with the reason.
-    if !found && context.uncalled.has(proposal.read) && missing_create::is_absent(context, proposal)
+    if !found
+        && context.skip_reasons.has(proposal.read)
+        && missing_create::is_absent(context, proposal)
     {
         return;
     }
@@ -182,7 +185,7 @@ fn lower_if_confident(
     provider: &mut Provider,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.stated());
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.user_entry());
     let is_harmful = proposal.doubts.iter().any(|one| one.is(Fact::Harmful));
     let least = if is_harmful {
         Confidence::Medium
@@ -197,7 +200,7 @@ fn lower_if_confident(
     };
     // A released resource stays despite later doubts, unless it is harmful.
     let is_released = !is_harmful && context.objects.pinned.was_resource(proposal);
-    if own.is_none()
+    if entry.is_none()
         && worst < threshold
         && !is_released
         && let Ok(Resource { at, doubts, .. }) =

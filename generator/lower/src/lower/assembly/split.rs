@@ -25,21 +25,21 @@ pub fn lower(
     provider: &mut Provider,
     sink: &mut Sink,
 ) -> Option<Vec<String>> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
-    let (own, names) = own.and_then(|own| match &own.variants.as_ref()?.value {
-        Variants::Split(names) => Some((own, names)),
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
+    let (entry, names) = entry.and_then(|entry| match &entry.variants.as_ref()?.value {
+        Variants::Split(names) => Some((entry, names)),
         _ => None,
     })?;
-    let place = own
+    let place = entry
         .variants
         .as_ref()
-        .map_or(&own.position, |placed| &placed.position);
+        .map_or(&entry.position, |placed| &placed.position);
     let naming = Naming {
         version: Some(context.mapping.version.unwrap_or_default()),
         mentioned: names.keys().map(String::as_str).collect(),
     };
-    let forms = variant_names(context.api, proposal, own, &naming);
-    if forms.is_empty() {
+    let variants = variant_names(context.api, proposal, entry, &naming);
+    if variants.is_empty() {
         let message = format!("`{}` has no variants to split it by", proposal.name);
         sink.push(
             Diagnostic::error(Code::MappingUnmatched, message)
@@ -48,35 +48,42 @@ pub fn lower(
         );
         return Some(Vec::new());
     }
-    for form in names.keys().filter(|form| !forms.contains(form)) {
-        let message = format!("`{}` has no variant `{form}`", proposal.name);
-        let position = place.child("split").child(form);
-        unmatched(sink, &position, message, form, forms.clone());
+    for variant in names.keys().filter(|variant| !variants.contains(variant)) {
+        let message = format!("`{}` has no variant `{variant}`", proposal.name);
+        let position = place.child("split").child(variant);
+        unmatched(sink, &position, message, variant, variants.clone());
     }
     let mut added = Vec::new();
     let mut matched = BTreeSet::new();
     let mut addresses = BTreeSet::new();
-    for form in &forms {
-        let name = names.get(form).cloned();
+    for variant in &variants {
+        let name = names.get(variant).cloned();
         let mut reasons = proposal.reasons.clone();
-        reasons.push(
-            Fact::SplitVariant
-                .because(format!("it is the variant `{form}` of `{}`", proposal.name)),
-        );
+        reasons.push(Fact::SplitVariant.because(format!(
+            "it is the variant `{variant}` of `{}`",
+            proposal.name
+        )));
         let proposal = Proposal {
             reasons,
-            name: name.unwrap_or_else(|| format!("{}_{form}", proposal.name)),
+            name: name.unwrap_or_else(|| format!("{}_{variant}", proposal.name)),
             ..proposal.clone()
         };
         added.push(proposal.name.clone());
-        let own = entry_for_variant(context, &proposal, own, form, &mut matched, &mut addresses);
+        let entry = entry_for_variant(
+            context,
+            &proposal,
+            entry,
+            variant,
+            &mut matched,
+            &mut addresses,
+        );
         let subject = Subject {
             context,
             proposal: &proposal,
-            own: Some(&own),
+            entry: Some(&entry),
         };
-        match locked::resource::lower(subject, locked, Some(form), sink) {
-            Ok(resource) => add_variant(subject, provider, (&own, form), resource, sink),
+        match locked::resource::lower(subject, locked, Some(variant), sink) {
+            Ok(resource) => add_variant(subject, provider, (&entry, variant), resource, sink),
             Err(because) => sink.push(
                 Diagnostic::error(
                     Code::ResourceIncomplete,
@@ -87,7 +94,7 @@ pub fn lower(
             ),
         }
     }
-    report_unmatched(proposal, own, &matched, &addresses, sink);
+    report_unmatched(proposal, entry, &matched, &addresses, sink);
     data_source::add_list(subject, provider, None, sink);
     Some(added)
 }
@@ -95,7 +102,7 @@ pub fn lower(
 fn add_variant(
     subject: Subject<'_>,
     provider: &mut Provider,
-    (own, form): (&ResourceMapping, &str),
+    (entry, variant): (&ResourceMapping, &str),
     mut resource: Resource,
     sink: &mut Sink,
 ) {
@@ -103,12 +110,12 @@ fn add_variant(
     let type_name = subject.type_name(provider);
     if provider.resources.contains_key(&type_name) {
         let message = format!("resource `{}` already exists", proposal.name);
-        let split = Value::object([(form, format!("{}_variant", proposal.name).into())]);
-        let line = Suggestion::resource(subject.entry())
+        let split = Value::object([(variant, format!("{}_variant", proposal.name).into())]);
+        let line = Suggestion::resource(subject.entry_name())
             .set("variants", Value::object([("split", split)]));
         sink.push(
             Diagnostic::error(Code::NameCollision, message)
-                .at(&own.position, "one of its variants has the same name")
+                .at(&entry.position, "one of its variants has the same name")
                 .help(format!("give the variant another name, as in {line}")),
         );
         return;
@@ -120,12 +127,12 @@ fn add_variant(
         .values()
         .any(|one| one.presence == Presence::Constant)
     {
-        list_resource::add(context, proposal, Some(own), &mut resource);
+        list_resource::add(context, proposal, Some(entry), &mut resource);
     }
     crate::lower::resource::refresh::decide(subject, &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
     provider.resources.insert(type_name, resource);
-    documentation::add(provider, &proposal.name, own);
+    documentation::add(provider, &proposal.name, entry);
 }
 
 /// The mapping entry, reduced to the attributes and relations of one variant. Records the used keys in `matched`, and
@@ -133,32 +140,30 @@ fn add_variant(
 fn entry_for_variant(
     context: Context<'_>,
     proposal: &Proposal,
-    own: &ResourceMapping,
-    form: &str,
+    type_entry: &ResourceMapping,
+    variant: &str,
     matched: &mut BTreeSet<String>,
     addresses: &mut BTreeSet<String>,
 ) -> ResourceMapping {
-    if own.attributes.is_empty() && own.relations.is_empty() {
-        return own.clone();
+    if type_entry.attributes.is_empty() && type_entry.relations.is_empty() {
+        return type_entry.clone();
     }
     let plain = ResourceMapping {
         attributes: BTreeMap::new(),
-        ..own.clone()
+        ..type_entry.clone()
     };
     // Errors are reported later, when the variant is lowered with its attribute entries.
     let mut quiet = Sink::default();
     let subject = Subject {
         context,
         proposal,
-        own: Some(&plain),
+        entry: Some(&plain),
     };
-    let found = resource::lower(subject, Some(form), &mut quiet);
-    let attributes = found
-        .map(|resource| resource.attributes)
-        .unwrap_or_default();
+    let found = resource::lower(subject, Some(variant), &mut quiet);
+    let attributes = found.map(|one| one.attributes).unwrap_or_default();
     addresses.extend(attributes.keys().cloned());
-    let mut own = own.clone();
-    own.attributes.retain(|address, entry| {
+    let mut type_entry = type_entry.clone();
+    type_entry.attributes.retain(|address, entry| {
         let first = address.split('.').next().unwrap_or_default();
         let wire = |wire: &String| {
             let steps = json_pointer::steps(wire);
@@ -177,48 +182,48 @@ fn entry_for_variant(
     let known = address::all(&attributes);
     let known: Vec<_> = known
         .iter()
-        .chain(own.attributes.keys())
-        .map(|name| renaming::followed(name, &own))
+        .chain(type_entry.attributes.keys())
+        .map(|name| renaming::followed(name, &type_entry))
         .collect();
-    own.relations
+    type_entry
+        .relations
         .retain(|one| one.names.iter().all(|name| known.contains(&name.value)));
     matched.extend(
-        own.relations
+        type_entry
+            .relations
             .iter()
             .map(|one| one.names[0].position.pointer.to_string()),
     );
-    own
+    type_entry
 }
 
-/// The names of the variants of the top-level object.
 fn variant_names(
     api: &Api,
     proposal: &Proposal,
-    own: &ResourceMapping,
+    entry: &ResourceMapping,
     naming: &Naming<'_>,
 ) -> Vec<String> {
-    let flat = |operation: Option<usize>, own: Option<&OperationMapping>| {
+    let flat = |operation: Option<usize>, entry: Option<&OperationMapping>| {
         let operation = &api.operations[operation?];
-        let (_, schema) = envelope::request(api, operation, &infer::inside(api, proposal), own);
+        let (_, schema) = envelope::request(api, operation, &infer::inside(api, proposal), entry);
         Some(infer::flat(api, &schema?))
     };
     let shapes = Shapes {
-        create: flat(proposal.create, own.create.as_ref()),
-        update: flat(proposal.update, own.update.as_ref()),
+        create: flat(proposal.create, entry.create.as_ref()),
+        update: flat(proposal.update, entry.update.as_ref()),
         ..Shapes::default()
     };
     naming::names(api, &shapes, naming)
 }
 
-/// Reports the attribute entries and relations that fit no variant.
 fn report_unmatched(
     proposal: &Proposal,
-    own: &ResourceMapping,
+    type_entry: &ResourceMapping,
     matched: &BTreeSet<String>,
     addresses: &BTreeSet<String>,
     sink: &mut Sink,
 ) {
-    for (address, entry) in &own.attributes {
+    for (address, entry) in &type_entry.attributes {
         if !matched.contains(address) {
             let message = format!(
                 "no variant of `{}` has an attribute `{address}`",
@@ -228,7 +233,11 @@ fn report_unmatched(
             unmatched(sink, &entry.position, message, address, known);
         }
     }
-    for first in own.relations.iter().map(|one| &one.names[0].position) {
+    for first in type_entry
+        .relations
+        .iter()
+        .map(|one| &one.names[0].position)
+    {
         if !matched.contains(first.pointer.as_str()) {
             let message = format!(
                 "no variant of `{}` has all attributes of this relation",

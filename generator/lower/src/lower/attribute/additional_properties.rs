@@ -103,7 +103,7 @@ fn allows_additional(schema: &Schema, root: bool) -> bool {
     }
 }
 
-/// Whether an object names no property and may have any.
+/// Whether an object declares no properties and allows any.
 fn is_free_form(schema: &Schema) -> bool {
     match &schema.shape {
         Shape::Object(object) => {
@@ -115,7 +115,6 @@ fn is_free_form(schema: &Schema) -> bool {
     }
 }
 
-/// The possible names of a map that is the whole request body.
 fn whole_body_names(shapes: &Shapes, scope: &Scope) -> Vec<String> {
     let typed = |schema: &Rc<Schema>| match &schema.shape {
         Shape::Object(object) => matches!(object.additional, Additional::Schema(_)),

@@ -69,10 +69,8 @@ fn collect_scalars(all: &AttributeMap, path: &str, known: &mut Vec<String>) {
 
 /// Whether the attribute at the dotted address `name` exists and is a scalar.
 pub fn has_scalar(attributes: &AttributeMap, name: &str) -> bool {
-    let (first, rest) = match name.split_once('.') {
-        Some((first, rest)) => (first, Some(rest)),
-        None => (name, None),
-    };
+    let (first, rest) = name.split_once('.').unzip();
+    let first = first.unwrap_or(name);
     match (attributes.get(first).map(|one| &one.kind), rest) {
         (Some(Kind::Object(inner)), Some(rest)) => has_scalar(inner, rest),
         (Some(Kind::List(_) | Kind::Set(_) | Kind::Map(_) | Kind::Object(_)), None) => false,

@@ -21,7 +21,7 @@ const SHALLOWEST: usize = 0;
 pub struct Budget {
     /// Objects below this level are JSON text.
     deepest: usize,
-    made: Rc<Cell<usize>>,
+    count: Rc<Cell<usize>>,
     limit: usize,
     /// How many objects were cut.
     cuts: Rc<Cell<usize>>,
@@ -31,7 +31,7 @@ impl Default for Budget {
     fn default() -> Self {
         Self {
             deepest: usize::MAX,
-            made: Rc::default(),
+            count: Rc::default(),
             limit: MAX_ATTRIBUTES,
             cuts: Rc::default(),
         }
@@ -39,12 +39,12 @@ impl Default for Budget {
 }
 
 impl Budget {
-    /// How many attributes there are so far.
-    pub fn made(&self) -> usize {
-        self.made.get()
+    /// The number of attributes lowered so far.
+    pub fn count(&self) -> usize {
+        self.count.get()
     }
 
-    /// How many levels there may be below this one.
+    /// How many more nesting levels are allowed below `level`.
     pub fn room_below(&self, level: usize) -> usize {
         match self.deepest {
             usize::MAX => usize::MAX,
@@ -63,7 +63,7 @@ impl Budget {
 
     /// Adds to the attribute count. Returns false once it exceeds the limit.
     pub fn take(&self, count: usize) -> bool {
-        self.made.set(self.made.get() + count);
+        self.count.set(self.count.get() + count);
         !self.is_spent()
     }
 
@@ -76,7 +76,7 @@ impl Budget {
 
     /// Whether the limit is exceeded, so that this attempt will be discarded.
     pub fn is_spent(&self) -> bool {
-        self.made.get() > self.limit
+        self.count.get() > self.limit
     }
 }
 

@@ -44,6 +44,7 @@ pub struct Objects {
 #[derive(Debug)]
 struct Lowered {
     shapes: Shapes,
+    /// The settings of the scope; see [`rules`].
     rules: (Updatable, ServerDefaults, Collections, usize),
     /// The nesting depth. At a greater one, a part of the object might exceed the depth limit.
     depth: usize,
@@ -82,7 +83,8 @@ impl Objects {
         self.cuts.set(self.cuts.get() + 1);
     }
 
-    /// The attributes of the object `schema`, from the cache or from [`object::lower`].
+    /// Returns the attributes of the object `schema` from the cache, or lowers and caches them. Either way they count
+    /// against the budget of `inside`, and their likely secrets are added to it.
     pub fn lower(&self, api: &Api, schema: &Schema, shapes: &Shapes, inside: &Scope) -> Attributes {
         if schema.name().is_none() || !inside.is_ordinary() {
             return object::lower(api, shapes, inside).into();
@@ -91,7 +93,7 @@ impl Objects {
             return known;
         }
         let before = (self.cuts.get(), inside.findings());
-        let (made, likely) = (inside.budget.made(), inside.likely_secrets.borrow().len());
+        let (count_before, likely) = (inside.budget.count(), inside.likely_secrets.borrow().len());
         let cuts = inside.budget.cuts();
         self.visited.borrow_mut().push(BTreeSet::new());
         let mut attributes = object::lower(api, shapes, inside).into();
@@ -122,7 +124,7 @@ impl Objects {
                 ),
                 visited,
                 attributes: attributes.clone(),
-                count: inside.budget.made() - made,
+                count: inside.budget.count() - count_before,
                 likely: inside.likely_secrets.borrow()[likely..]
                     .iter()
                     .map(below)

@@ -65,19 +65,19 @@ pub fn report(collisions: Vec<Collision>, resource: Option<&str>, sink: &mut Sin
 }
 
 /// Reports an attribute that the mapping renames to `timeouts`, the name of the resource's timeouts block.
-pub fn timeouts(resource: &str, own: Option<&ResourceMapping>, sink: &mut Sink) {
+pub fn timeouts(resource: &str, entry: Option<&ResourceMapping>, sink: &mut Sink) {
     const NAME: &str = "timeouts";
-    let Some(own) = own else { return };
-    let renamed = |entry: &&AttributeMapping| entry.rename.as_deref() == Some(NAME);
-    let Some(entry) = own.attributes.values().find(renamed) else {
+    let Some(entry) = entry else { return };
+    let renamed = |attribute: &&AttributeMapping| attribute.rename.as_deref() == Some(NAME);
+    let Some(attribute) = entry.attributes.values().find(renamed) else {
         return;
     };
     let message = format!(
         "`{resource}` already has an attribute `{NAME}`, which holds its operation timeouts"
     );
     let error = Diagnostic::error(Code::NameCollision, message)
-        .at(&entry.position.child("rename"), "renamed here");
-    let first = own.waiting.timeouts.values().next();
+        .at(&attribute.position.child("rename"), "renamed here");
+    let first = entry.waiting.timeouts.values().next();
     let error = match first {
         Some(limit) => error.at(&limit.position, "conflicts with this"),
         None => error,

@@ -2,6 +2,7 @@
 //!
 //! Elements with a key are matched by it, but order still counts: servers sort lists, yet users may reorder them.
 
+use super::presence;
 use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::formats::Meaning;
@@ -99,10 +100,7 @@ fn key(schema: &Schema, members: &Attributes) -> Option<String> {
 
 /// Whether the server may set the attribute or one of its members.
 fn is_set_by_api(attribute: &crate::model::Attribute) -> bool {
-    let computed = matches!(
-        attribute.presence,
-        Presence::Computed | Presence::OptionalComputed
-    );
+    let computed = presence::may_be_computed(attribute.presence);
     let mut inside = attribute.kind.object().into_iter();
     computed
         || attribute.reset == Some(crate::model::Reset::Empty)
@@ -143,7 +141,7 @@ pub fn set(attribute: &mut Attribute, equality: &Equality) {
     }
 }
 
-/// Applies `equal: similar`. A format still decides what is equal.
+/// Applies `equal: similar`. It leaves the equality that a `format` implies unchanged.
 pub fn accept_similar(attribute: &mut Attribute) {
     let because = "a similar value that a write returns counts as the same";
     attribute

@@ -11,22 +11,23 @@ use std::rc::Rc;
 /// Longer examples are not used.
 const LONGEST: usize = 120;
 
-/// The first usable example of the property: its own, or the one in the example of the enclosing object, `around`.
+/// The first valid and short example of the property `wire`: from its own schemas, or else from the example of the
+/// enclosing object.
 pub fn choose(
     api: &Api,
-    around: &Shapes,
-    own: &Shapes,
+    parent: &Shapes,
+    property: &Shapes,
     wire: &str,
     kind: &Kind,
 ) -> Option<Literal> {
-    let schema = own.first()?;
+    let schema = property.first()?;
     fn each(shapes: &Shapes) -> impl Iterator<Item = &Tree> {
         [&shapes.create, &shapes.update, &shapes.read]
             .into_iter()
             .filter_map(|side| side.as_ref()?.example.as_ref())
     }
-    let inside = each(around).filter_map(|example| example.get(wire));
-    each(own)
+    let inside = each(parent).filter_map(|example| example.get(wire));
+    each(property)
         .chain(inside)
         .filter(|example| is_valid(api, example, schema, kind))
         .filter_map(|example| values::literal(example, kind))
@@ -39,25 +40,27 @@ pub fn choose(
 }
 
 /// A string from an enum or a format that no validator has, such as that of the response.
-pub fn suggested(api: &Api, own: &Shapes, kind: &Kind) -> Option<Literal> {
-    let schema = own.first().filter(|_| *kind == Kind::String)?;
+pub fn suggested(api: &Api, property: &Shapes, kind: &Kind) -> Option<Literal> {
+    let schema = property.first().filter(|_| *kind == Kind::String)?;
     if !schema.values.is_empty() || formats::meaning(schema, kind).reason.is_some() {
         return None;
     }
-    let sides = [&own.create, &own.update, &own.read].into_iter().flatten();
+    let sides = [&property.create, &property.update, &property.read]
+        .into_iter()
+        .flatten();
     sides
         .filter_map(|side| suggested::string(api, side))
         .find(|text| is_valid(api, &Tree::String(text.as_str().into()), schema, kind))
         .map(Literal::String)
 }
 
-/// The initial value of a flag that an update can switch in one direction only.
-pub fn before_switching(own: &Shapes) -> Option<Literal> {
-    let create = own.create.as_ref()?;
+/// For a boolean that an update can set to only one value, the opposite value, so that a test can switch it.
+pub fn before_switching(property: &Shapes) -> Option<Literal> {
+    let create = property.create.as_ref()?;
     match (
         &create.shape,
         &create.values[..],
-        &own.update.as_ref()?.values[..],
+        &property.update.as_ref()?.values[..],
     ) {
         (Shape::Boolean, [], [Tree::Boolean(only)]) => Some(Literal::Boolean(!only)),
         _ => None,
@@ -84,19 +87,19 @@ pub fn of_body(
 }
 
 /// The schemas of the property `wire`, with their part of the enclosing object's example.
-pub fn inherit(own: Shapes, around: &Shapes, wire: &str) -> Shapes {
-    let of = |side: Option<Rc<Schema>>, around: &Option<Rc<Schema>>| {
-        let part = around.as_ref().and_then(|around| around.example.as_ref());
+pub fn inherit(property: Shapes, parent: &Shapes, wire: &str) -> Shapes {
+    let of = |side: Option<Rc<Schema>>, parent: &Option<Rc<Schema>>| {
+        let part = parent.as_ref().and_then(|parent| parent.example.as_ref());
         // Only objects are inherited: `choose` looks up other values in the enclosing example.
         let part = part.and_then(|example| example.get(wire));
         let part = part.filter(|part| is_object(part) || part.elements().iter().any(is_object));
         Some(with_example(side?, part.cloned()))
     };
     Shapes {
-        create: of(own.create, &around.create),
-        update: of(own.update, &around.update),
-        read: of(own.read, &around.read),
-        created: own.created,
+        create: of(property.create, &parent.create),
+        update: of(property.update, &parent.update),
+        read: of(property.read, &parent.read),
+        created: property.created,
     }
 }
 

@@ -135,7 +135,7 @@ pub fn binding(
 
 /// The attribute that fills the path `parameter`, and the location of the extension that specifies it.
 pub fn matched_by(api: &Api, operation: &Operation, parameter: &str) -> Option<(String, Position)> {
-    let declared = declared(operation, parameter)?;
+    let declared = path_parameter(operation, parameter)?;
     let stated = api.stated(&declared.position, MATCH)?;
     let name = naming::attribute(stated.as_str()?).ok()?;
     Some((name, declared.position.child(MATCH)))
@@ -143,11 +143,10 @@ pub fn matched_by(api: &Api, operation: &Operation, parameter: &str) -> Option<(
 
 /// The name that an extension gives to the attribute of a parameter of the path.
 pub fn in_path(api: &Api, operation: &Operation, parameter: &str) -> Option<String> {
-    self::parameter(api, &declared(operation, parameter)?.position)
+    self::parameter(api, &path_parameter(operation, parameter)?.position)
 }
 
-/// The declaration of a parameter of the path.
-fn declared<'a>(operation: &'a Operation, parameter: &str) -> Option<&'a Parameter> {
+fn path_parameter<'a>(operation: &'a Operation, parameter: &str) -> Option<&'a Parameter> {
     let mut declared = operation.parameters.iter();
     declared.find(|known| known.name == parameter && known.location == Location::Path)
 }
@@ -311,6 +310,6 @@ fn already_applied(schemas: &[Rc<Schema>], attribute: &Attribute) -> Vec<&'stati
         set("x-terraform-immutable", replaces),
         set("x-terraform-write-only", never),
     ];
-    let already_applied = all.into_iter().filter(|(_, holds)| *holds);
-    already_applied.map(|(name, _)| name).collect()
+    let applied = all.into_iter().filter(|(_, had_effect)| *had_effect);
+    applied.map(|(name, _)| name).collect()
 }

@@ -16,7 +16,8 @@ use crate::model::{Attribute, Fact, Kind, Literal, Presence};
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
 
-/// The attribute `name` for `field` of the object `parent`.
+/// Builds the attribute `name` for `field` of the object `parent`, and adds its diagnostics to `scope`. `None` if no
+/// body has the field, or the size budget is spent.
 pub fn lower(
     api: &Api,
     field: &Field,
@@ -27,20 +28,20 @@ pub fn lower(
     if scope.budget.is_spent() {
         return None;
     }
-    let stated = retyped::of(scope, name);
-    let corrected = stated.map(|stated| stated.apply(api, field));
+    let mapped_type = retyped::of(scope, name);
+    let corrected = mapped_type.map(|mapped_type| mapped_type.apply(api, field));
     let (documented, field) = (field, corrected.as_ref().unwrap_or(field));
     let mut usage = Usage::of(api, field);
     if scope.follows(Rule::DescribedReadOnly) {
         usage.drop_described_read_only(name);
     }
     // The document's examples have the document's type.
-    let no_examples = stated.map(|_| parent.by_direction(|_| Some(Rc::default()), |_| None));
+    let no_examples = mapped_type.map(|_| parent.by_direction(|_| Some(Rc::default()), |_| None));
     let parent = no_examples.as_ref().unwrap_or(parent);
     usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
-    let is_unordered = unordered::because(api, field, name, &usage.shapes)
+    let unordered_reason = unordered::because(api, field, name, &usage.shapes)
         .filter(|_| scope.follows(Rule::UnorderedByName) && scope.may_reorder(name));
-    if is_unordered.is_some() {
+    if unordered_reason.is_some() {
         usage.shapes = unordered::as_unique(&usage.shapes);
     }
     let Some(schema) = compatibility::widened(&usage.shapes) else {
@@ -77,9 +78,9 @@ pub fn lower(
         .constant(&decided)
         .unwrap_or_else(|| typed.attribute(decided));
     extensions::apply(api, documented, &mut attribute);
-    attribute.sensitive |= stated.is_some_and(|stated| stated.has_secret);
+    attribute.sensitive |= mapped_type.is_some_and(|mapped_type| mapped_type.has_secret);
     attribute.sent_at = field.sent_at.clone().unwrap_or_default();
-    if let Some(because) = is_unordered {
+    if let Some(because) = unordered_reason {
         unordered::explain(&mut attribute, because);
     }
     if !field.reasons.is_empty() {
@@ -181,7 +182,7 @@ impl TypedField<'_> {
         let (api, schema, kind) = (self.api, &self.schema, &self.kind);
         let configured = decided.presence != Presence::Computed;
         let (inner, single) = validators::scalar(api, schema, kind);
-        let seen = schema_warnings::Inspected {
+        let inspected = schema_warnings::Inspected {
             api,
             contrary: formats::contrary(&inner, single),
             inner: &inner,
@@ -193,7 +194,7 @@ impl TypedField<'_> {
             default_fault: self.default_fault.as_deref(),
             decided: &decided,
         };
-        schema_warnings::collect(self.scope, &seen);
+        schema_warnings::collect(self.scope, &inspected);
         let (format, validators) = match configured {
             true => (
                 formats::by_convention(&inner, single)

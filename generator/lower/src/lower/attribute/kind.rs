@@ -39,7 +39,7 @@ impl WhyJson {
 /// The type of a value, and the cause if it is a JSON string. `name` is empty for an element of a list or map.
 pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Option<WhyJson>) {
     let Some(schema) = shapes.first() else {
-        return (Kind::Json, Some(WhyJson::Untyped("no schema describes it")));
+        return untyped("no schema describes it");
     };
     let unrolled = scope.depth_of(name).map(|depth| Scope {
         unrolled: Some((depth, scope.open.len())),
@@ -71,7 +71,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
         }
         Shape::String => (Kind::String, None),
         Shape::Scalar(several) => (scalar(*several, shapes), None),
-        Shape::Any => (Kind::Json, Some(WhyJson::Untyped(Fact::AnyValue.wording()))),
+        Shape::Any => untyped(Fact::AnyValue.wording()),
         Shape::Union(choice) => (
             Kind::Json,
             Some(match layout::excess(choice, scope.union_depth) {
@@ -79,10 +79,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
                 None => WhyJson::Untyped("the schema allows several types"),
             }),
         ),
-        Shape::Array(None) => (
-            Kind::Json,
-            Some(WhyJson::Untyped("the elements have no schema")),
-        ),
+        Shape::Array(None) => untyped("the elements have no schema"),
         Shape::Array(Some(place)) => {
             let elements = shapes.map(|side| match &side.shape {
                 Shape::Array(Some(element)) => {
@@ -92,12 +89,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
             });
             let (element, why) = lower(api, &elements, &scope.inside(schema, name), "");
             if element == Kind::Json && api.is_any_of(place) {
-                return (
-                    Kind::Json,
-                    Some(WhyJson::Untyped(
-                        "it is a tuple, with a type for each position",
-                    )),
-                );
+                return untyped("it is a tuple, with a type for each position");
             }
             let kind = match equality::of_array(schema, &element, scope.collections_of(name)).0 {
                 Order::Set => Kind::Set(Box::new(element)),
@@ -112,14 +104,15 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
                     let (element, why) = lower(api, &values, &scope.inside(schema, name), "");
                     (Kind::Map(Box::new(element)), why)
                 }
-                _ => (
-                    Kind::Json,
-                    Some(WhyJson::Untyped("the object has no named properties")),
-                ),
+                _ => untyped("the object has no named properties"),
             }
         }
         Shape::Object(_) => object(api, shapes, scope, name, schema),
     }
+}
+
+fn untyped(because: &'static str) -> (Kind, Option<WhyJson>) {
+    (Kind::Json, Some(WhyJson::Untyped(because)))
 }
 
 /// Why the value is JSON text whatever its type: recursion, depth or a contradiction.
@@ -128,7 +121,7 @@ fn forced_json(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> O
         scope.objects.cut();
         return Some(WhyJson::Recursion);
     }
-    // A list of objects is two levels.
+    // `max_depth` raises the limit by two levels for each recursion, because a list of objects takes two.
     let deepest = scope
         .unrolled
         .map_or(DEEPEST, |(depth, open)| DEEPEST.max(open + 2 * depth));
@@ -167,7 +160,7 @@ fn union_as_objects(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> Op
     if has_union && is_choice(&schema) && scope.union_depth < layout::DEEPEST {
         let configured = shapes.request().is_some();
         let mut objects = shapes.map(|side| layout::as_object(side, configured));
-        // An attribute can keep its configured value unread, but the elements of a collection cannot.
+        // An attribute can keep its configured value unread, but a collection's element (no `name`) must be read back.
         if let ("", None, Some(read)) = (name, &objects.read, &shapes.read) {
             objects.read = layout::as_only_variant(api, schema, read);
         }
@@ -203,12 +196,7 @@ fn object(
     schema: &Schema,
 ) -> (Kind, Option<WhyJson>) {
     if scope.budget.ends_at(scope.open.len()) {
-        return (
-            Kind::Json,
-            Some(WhyJson::Untyped(
-                "the schema would have too many attributes",
-            )),
-        );
+        return untyped("the schema would have too many attributes");
     }
     let pairs = scope
         .version
@@ -219,12 +207,7 @@ fn object(
         .objects
         .lower(api, schema, shapes, &scope.inside(schema, name));
     match attributes.is_empty() {
-        true => (
-            Kind::Json,
-            Some(WhyJson::Untyped(
-                "none of its properties yields a valid Terraform name",
-            )),
-        ),
+        true => untyped("none of its properties yields a valid Terraform name"),
         false => {
             let attributes = attributes.called(schema.name().as_deref());
             (Kind::Object(attributes), None)

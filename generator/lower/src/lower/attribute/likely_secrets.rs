@@ -10,37 +10,28 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 pub fn report(
     scope: &Scope,
     (resource, entry): (&str, &str),
-    own: Option<&ResourceMapping>,
+    type_entry: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
-    let section = if own.is_some_and(|own| own.is_data_source) {
+    let section = if type_entry.is_some_and(|entry| entry.is_data_source) {
         "data_sources"
     } else {
         "resources"
     };
-    note(section, scope, (resource, entry), own, sink);
+    report_under(section, scope, (resource, entry), type_entry, sink);
 }
 
 /// Like [`report`], for a type under `section` of the mapping.
 pub fn report_under(
     section: &str,
     scope: &Scope,
-    resource: &str,
-    own: Option<&ResourceMapping>,
-    sink: &mut Sink,
-) {
-    note(section, scope, (resource, resource), own, sink);
-}
-
-fn note(
-    section: &str,
-    scope: &Scope,
     (resource, entry): (&str, &str),
-    own: Option<&ResourceMapping>,
+    type_entry: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
     let is_settled = |address: &str| {
-        own.and_then(|own| own.attributes.get(address))
+        type_entry
+            .and_then(|entry| entry.attributes.get(address))
             .is_some_and(|entry| entry.sensitive.is_some() || entry.ignore)
     };
     let mut likely: Vec<(String, Position)> = scope.likely_secrets.take();
@@ -66,20 +57,15 @@ fn note(
     for (address, position) in likely.iter().take(MAX_LABELS) {
         note = note.at(position, format!("`{address}`"));
     }
+    let mut help = help(first, section, entry);
     if likely.len() > MAX_LABELS {
         let others: Vec<String> = likely[MAX_LABELS..]
             .iter()
             .map(|(address, _)| format!("`{address}`"))
             .collect();
-        note = note.help(format!(
-            "{}; also affected: {}",
-            help(first, section, entry),
-            others.join(", ")
-        ));
-    } else {
-        note = note.help(help(first, section, entry));
+        help = format!("{}; also affected: {}", help, others.join(", "));
     }
-    sink.push(note);
+    sink.push(note.help(help));
 }
 
 fn help(address: &str, section: &str, resource: &str) -> String {

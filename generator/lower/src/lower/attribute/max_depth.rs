@@ -10,11 +10,11 @@ pub fn report(
     scope: &Scope,
     attributes: &AttributeMap,
     resource: &str,
-    own: Option<&ResourceMapping>,
+    mapping: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
     let met = scope.overrides.recursions.borrow();
-    for (address, entry) in own.iter().flat_map(|own| &own.attributes) {
+    for (address, entry) in mapping.iter().flat_map(|entry| &entry.attributes) {
         let inside = |place: &String| is_within(place, address);
         // `overrides` reports unknown attribute names.
         if entry.max_depth.is_none() || met.iter().any(inside) || attributes.find(address).is_none()

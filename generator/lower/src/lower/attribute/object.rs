@@ -53,8 +53,8 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     for request in shapes.request().iter() {
         relations::add_all(&request.relations, &mut attributes);
     }
-    if let (Some(forms), Some(schema)) = (parts.variants, shapes.first()) {
-        variants::add(api, &forms, schema, scope, &mut attributes);
+    if let (Some(variants_by_body), Some(schema)) = (parts.variants, shapes.first()) {
+        variants::add(api, &variants_by_body, schema, scope, &mut attributes);
     }
     if let Some(flat) = parts.flat {
         flat.check(&mut attributes);
@@ -71,7 +71,8 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     attributes
 }
 
-/// The attributes of the object's own fields.
+/// Lowers each field to an attribute. Of several fields with one Terraform name, [`precedence`] picks one, and the
+/// others are recorded in `scope` as dropped.
 fn field_attributes(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let (fields, mut dropped) = match scope.site(api) {
         Some(site) => conventions::apply(api, shapes, &site),
@@ -89,9 +90,9 @@ fn field_attributes(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
         }
     }
     let mut attributes = AttributeMap::default();
-    for (name, mut rivals) in claims {
-        rivals.sort_by_key(|field| precedence(api, field, &name, scope));
-        let mut lowered = rivals.into_iter().filter_map(|field| {
+    for (name, mut competing_fields) in claims {
+        competing_fields.sort_by_key(|field| precedence(api, field, &name, scope));
+        let mut lowered = competing_fields.into_iter().filter_map(|field| {
             Some((field, from_field::lower(api, field, shapes, scope, &name)?))
         });
         let Some((kept, attribute)) = lowered.next() else {

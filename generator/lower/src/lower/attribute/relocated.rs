@@ -63,9 +63,9 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
             all.filter(|one| is_called(&one.name, name))
                 .map(|one| vec![one.name.clone()]),
         );
-        let is_stated = scope.follows(Rule::StatedPlaces);
+        let allows_undocumented = scope.follows(Rule::StatedPlaces);
         let is_trusted = scope.overrides.is_open
-            || is_stated
+            || allows_undocumented
                 && from
                     .get(1)
                     .is_some_and(|path| !is_misspelled(api, shapes, path, name));
@@ -76,9 +76,10 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
         let read =
             documented.or_else(|| from.get(1).filter(|_| is_observed || is_trusted).cloned());
         let sent = find(requests, &to);
-        // A one-name `from` only picks that property, unless requests have the attribute under its own name.
+        // A `from` with a single name only picks that property and moves nothing, unless requests have the attribute
+        // under its own name.
         let keeps_argument =
-            (is_stated || is_assumed || is_observed && find(responses, &from).is_none())
+            (allows_undocumented || is_assumed || is_observed && find(responses, &from).is_none())
                 && find(requests, &from).is_none()
                 && find(requests, &named).is_some();
         if to.is_empty()
@@ -134,7 +135,8 @@ pub fn record(attribute: &mut Attribute, paths: [Option<&Path>; 2]) {
     }
 }
 
-/// Whether responses have a property that is spelled nearly like the end of `path`, unless both spell the attribute's name.
+/// Whether `path` looks like a misspelled response property. Another spelling of the attribute's own `name` is no
+/// mistake.
 fn is_misspelled(api: &Api, shapes: &Shapes, path: &Path, name: &str) -> bool {
     let (Some(read), Some((last, outer))) = (&shapes.read, path.split_last()) else {
         return false;
@@ -151,11 +153,15 @@ fn is_misspelled(api: &Api, shapes: &Shapes, path: &Path, name: &str) -> bool {
     surely(properties.filter(|one| !is_respelled(one)), step).is_some()
 }
 
-/// `body` without the field. A schema that serves both directions has it at `other` too.
-pub fn without(api: &Api, body: &Schema, name: &str, own: &Path, other: &Path) -> Rc<Schema> {
-    let (own, other) = (projection::before_each(own), projection::before_each(other));
-    let encloses = own.starts_with(other) && !matches!(other, [only] if is_called(only, name));
-    let rest = api.without(body, own);
+/// Returns `body` without the property at `path`, and without the one at `other` (its path in the opposite direction),
+/// because one schema may serve both requests and responses.
+pub fn without(api: &Api, body: &Schema, name: &str, path: &Path, other: &Path) -> Rc<Schema> {
+    let (path, other) = (
+        projection::before_each(path),
+        projection::before_each(other),
+    );
+    let encloses = path.starts_with(other) && !matches!(other, [only] if is_called(only, name));
+    let rest = api.without(body, path);
     Rc::new(match encloses || rest == *body {
         true => rest,
         false => api.without(&rest, other),

@@ -1,12 +1,14 @@
 //! Marks optional attributes that some request requires, so that generated lifecycle tests configure them.
 
+use super::presence;
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Presence, Validator};
 use crate::openapi::{Api, Schema};
 use crate::source::Tree;
 
-/// Marks the attributes that the update requires, or the first of the create's merged `oneOf` variants.
+/// Marks the attributes that the update requires, and those that the first of the create's merged `oneOf` variants
+/// requires.
 pub fn note(api: &Api, shapes: &Shapes, attributes: &mut AttributeMap) {
     if let Some(create) = &shapes.create {
         mark_first_variant(api, create, attributes);
@@ -66,10 +68,8 @@ fn requires(schema: &Schema, attribute: &Attribute) -> bool {
 
 fn mark(attributes: &mut AttributeMap, because: &str, is_required: impl Fn(&Attribute) -> bool) {
     for attribute in attributes.values_mut() {
-        if matches!(
-            attribute.presence,
-            Presence::Optional | Presence::OptionalComputed
-        ) && attribute.default.is_none()
+        if presence::is_optional(attribute.presence)
+            && attribute.default.is_none()
             && is_required(attribute)
             && !attribute.is(Fact::Needed)
         {

@@ -33,25 +33,28 @@ pub struct Inspected<'a> {
 }
 
 /// Adds the diagnostics and likely secrets to `scope`.
-pub fn collect(scope: &Scope, seen: &Inspected) {
-    let Inspected { schema, kind, .. } = *seen;
-    let address = format!("{}{}", scope.address, seen.name);
-    if !seen.decided.sensitive && secrets::is_likely(seen.name, schema, kind) && !is_verdict(seen) {
+pub fn collect(scope: &Scope, inspected: &Inspected) {
+    let Inspected { schema, kind, .. } = *inspected;
+    let address = format!("{}{}", scope.address, inspected.name);
+    if !inspected.decided.sensitive
+        && secrets::is_likely(inspected.name, schema, kind)
+        && !is_verdict(inspected)
+    {
         let mut likely = scope.likely_secrets.borrow_mut();
         likely.push((address.clone(), schema.position.clone()));
     }
     let mut notes = scope.notes.borrow_mut();
-    notes.extend(json_fallback(seen, &address));
-    conflicts(seen, &address, &mut notes);
-    if seen.decided.presence != Presence::Computed {
-        unchecked_patterns(seen, &address, &mut notes);
-        unusable_keywords(seen, &address, &mut notes);
+    notes.extend(json_fallback(inspected, &address));
+    conflicts(inspected, &address, &mut notes);
+    if inspected.decided.presence != Presence::Computed {
+        unchecked_patterns(inspected, &address, &mut notes);
+        unusable_keywords(inspected, &address, &mut notes);
     }
 }
 
 /// A note on why a typed schema became a JSON string.
-fn json_fallback(seen: &Inspected, address: &str) -> Option<Diagnostic> {
-    let (code, message) = match seen.why_json? {
+fn json_fallback(inspected: &Inspected, address: &str) -> Option<Diagnostic> {
+    let (code, message) = match inspected.why_json? {
         WhyJson::Recursion => (
             Code::Recursion,
             format!("`{address}` is recursive, so it becomes a JSON string where it repeats"),
@@ -66,7 +69,7 @@ fn json_fallback(seen: &Inspected, address: &str) -> Option<Diagnostic> {
         ),
         _ => return None,
     };
-    let note = Diagnostic::note(code, message).at(&seen.schema.position, "this schema");
+    let note = Diagnostic::note(code, message).at(&inspected.schema.position, "this schema");
     Some(
         note.help(
             "nothing needs doing: configurations set it with `jsonencode`, and no data is lost",
@@ -74,10 +77,10 @@ fn json_fallback(seen: &Inspected, address: &str) -> Option<Diagnostic> {
     )
 }
 
-/// Requests that disagree with each other, and `readOnly` beside `writeOnly`.
-fn conflicts(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
-    let schema = seen.schema;
-    if let Some(update) = seen.update
+/// Warns if the create and the update disagree on the type or constant, or if `readOnly` and `writeOnly` are both set.
+fn conflicts(inspected: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
+    let schema = inspected.schema;
+    if let Some(update) = inspected.update
         && are_disjoint(&schema.shape, &update.shape)
     {
         notes.push(
@@ -90,7 +93,7 @@ fn conflicts(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
             .help("give both the same type"),
         );
     }
-    if let Some(update) = seen.update
+    if let Some(update) = inspected.update
         && compatibility::are_different_constants(schema, update)
     {
         notes.push(
@@ -122,8 +125,8 @@ fn conflicts(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
     }
 }
 
-fn unchecked_patterns(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
-    let Inspected { schema, kind, .. } = *seen;
+fn unchecked_patterns(inspected: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
+    let Inspected { schema, kind, .. } = *inspected;
     let patterns = schema.patterns.iter().filter(|_| *kind == Kind::String);
     for why in patterns.filter_map(|pattern| pattern::unfit(pattern, schema.max_length)) {
         let (message, help) = match why {
@@ -150,21 +153,21 @@ fn unchecked_patterns(seen: &Inspected, address: &str, notes: &mut Vec<Diagnosti
     }
 }
 
-/// An `enum`, `patternProperties`, `format` or `default` that cannot be used as written.
-fn unusable_keywords(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
-    let schema = seen.schema;
-    if let Some((value, fault)) = values::unlisted(seen.inner) {
+/// Reports an `enum`, `patternProperties`, `format` or `default` that cannot be used as written.
+fn unusable_keywords(inspected: &Inspected, address: &str, notes: &mut Vec<Diagnostic>) {
+    let schema = inspected.schema;
+    if let Some((value, fault)) = values::unlisted(inspected.inner) {
         let value = value.to_json();
         notes.push(
             Diagnostic::warning(
                 Code::Conflict,
                 format!("the enum value `{value}` of `{address}` violates its schema: {fault}"),
             )
-            .at(&seen.inner.position, "only the enum is checked")
+            .at(&inspected.inner.position, "only the enum is checked")
             .help("correct the enum or the constraints beside it"),
         );
     }
-    for (place, why) in patterns_of_names(seen.api, schema) {
+    for (place, why) in patterns_of_names(inspected.api, schema) {
         let (message, help) = match why {
             Unfit::Malformed => (
                 format!(
@@ -187,8 +190,8 @@ fn unusable_keywords(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic
                 .help(help),
         );
     }
-    if let Some((keyword, value)) = seen.contrary {
-        let (value, format) = (value.to_json(), &seen.inner.format);
+    if let Some((keyword, value)) = inspected.contrary {
+        let (value, format) = (value.to_json(), &inspected.inner.format);
         notes.push(
             Diagnostic::note(
                 Code::FormatContradicted,
@@ -197,7 +200,7 @@ fn unusable_keywords(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic
                 ),
             )
             .at_value(
-                &seen.inner.position.child(keyword),
+                &inspected.inner.position.child(keyword),
                 "does not match the format",
             )
             .help(format!(
@@ -206,7 +209,7 @@ fn unusable_keywords(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic
             )),
         );
     }
-    if let Some(fault) = seen.default_fault {
+    if let Some(fault) = inspected.default_fault {
         notes.push(
             Diagnostic::warning(
                 Code::Conflict,
@@ -219,18 +222,17 @@ fn unusable_keywords(seen: &Inspected, address: &str, notes: &mut Vec<Diagnostic
 }
 
 /// A `pass` beside a `fail` is the result of a check, not a password.
-fn is_verdict(seen: &Inspected) -> bool {
-    let position = &seen.schema.position;
-    let file = seen.api.sources.file(position.file);
+fn is_verdict(inspected: &Inspected) -> bool {
+    let position = &inspected.schema.position;
+    let file = inspected.api.sources.file(position.file);
     let has_fail = |all: &Tree| {
         all.members()
             .iter()
             .any(|(name, _)| name.eq_ignore_ascii_case("fail"))
     };
-    seen.name == "pass" && file.at(&position.pointer.parent()).is_some_and(has_fail)
+    inspected.name == "pass" && file.at(&position.pointer.parent()).is_some_and(has_fail)
 }
 
-/// Whether no value has both types.
 fn are_disjoint(one: &Shape, other: &Shape) -> bool {
     let open = |shape: &Shape| matches!(shape, Shape::Any | Shape::Union(_) | Shape::Scalar(_));
     let number = |shape: &Shape| matches!(shape, Shape::Integer | Shape::Number);

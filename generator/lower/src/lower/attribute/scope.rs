@@ -178,7 +178,8 @@ impl Scope {
         }
     }
 
-    /// What the arrays of the attribute `name` become: an `order` of its own comes before the defaults.
+    /// Whether arrays in the attribute `name` become lists or sets. The mapping's defaults do not apply if it has an
+    /// `order` or `type` of its own.
     pub fn collections_of(&self, name: &str) -> Collections {
         let mut ordered = self.overrides.ordered.iter();
         let is_ordered =
@@ -198,7 +199,8 @@ impl Scope {
         self.overrides.depths.get(&address).copied()
     }
 
-    /// Whether `schema` occurs inside itself, and `max_depth` allows no further expansion.
+    /// Whether `schema` occurs inside itself, and `max_depth` allows no further expansion. A recursion under a
+    /// `max_depth` is recorded in `overrides.recursions`.
     pub fn ends_at(&self, schema: &Schema, name: &str) -> bool {
         let recursions =
             |open: &[Position]| open.iter().filter(|one| **one == schema.position).count();

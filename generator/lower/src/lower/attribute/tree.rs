@@ -40,11 +40,11 @@ impl AttributeTree {
     pub fn prune_resource(
         &mut self,
         name: &str,
-        own: Option<&ResourceMapping>,
+        entry: Option<&ResourceMapping>,
         sink: &mut Sink,
     ) -> Result<Vec<Reason>, String> {
         collision::report(self.scope.collisions.take(), Some(name), sink);
-        let impossible = contradiction::report(&self.scope, Some(name), own, sink);
+        let impossible = contradiction::report(&self.scope, Some(name), entry, sink);
         contradiction::leave_out(&mut self.attributes, &impossible)?;
         Ok(impossible
             .iter()
@@ -52,7 +52,7 @@ impl AttributeTree {
             .collect())
     }
 
-    /// Why some fields got no attribute.
+    /// Takes the fields that got no attribute out of the scope, as reasons.
     pub fn take_dropped(&mut self) -> Vec<Reason> {
         let dropped = self.scope.dropped.take();
         dropped

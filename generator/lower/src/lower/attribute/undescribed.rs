@@ -9,8 +9,8 @@ use crate::naming;
 use crate::openapi::{Additional, Api, Location, Parameter, Schema, Shape};
 use std::collections::{BTreeMap, HashSet};
 
-/// Warnings about the required properties of the body of a create. `is_named` says whether the mapping or
-/// an extension gives a name to a property, and `is_added` whether the mapping supplies it.
+/// Warns of the create body's required properties that get no attribute. `is_named` says whether the mapping or an
+/// extension names a property, and `is_added` whether the mapping supplies it.
 pub fn properties(
     api: &Api,
     schema: &Schema,

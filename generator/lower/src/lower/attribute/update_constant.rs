@@ -1,4 +1,5 @@
-//! Constants that differ between the create and the update. Each request sends its own.
+//! Handles a property that must have one constant value in the create and another in the update, such as an `action` of
+//! `create` and `update`.
 
 use super::construct;
 use crate::infer::reason;
@@ -7,7 +8,7 @@ use crate::lower::schema::values;
 use crate::model::{Attribute, AttributeMap, Fact, Presence, Returned, Sent};
 use crate::openapi::Api;
 
-/// Adds the update's constant beside the attribute `name`, if that is the create's.
+/// If the attribute `name` is such a constant, restricts it to the create and adds `{name}_on_update` for the update.
 pub fn add(api: &Api, field: &Field, name: &str, attributes: &mut AttributeMap) {
     let own_name = format!("{name}_on_update");
     let is_free = !attributes.contains_key(&own_name);

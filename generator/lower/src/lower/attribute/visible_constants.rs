@@ -28,6 +28,7 @@ pub fn add(shapes: &Shapes, attributes: &mut AttributeMap) {
     }
 }
 
+/// Moves each string constant to `{name}_constant`, and gives its name to an argument that allows only that value.
 fn expose_constants(
     attributes: &mut AttributeMap,
     is_read: impl Fn(&str) -> bool,

@@ -28,20 +28,20 @@ enum Listed {
 }
 
 impl Object {
-    pub fn of(api: &Api, proposal: &Proposal, own: &ResourceMapping) -> Self {
+    pub fn of(api: &Api, proposal: &Proposal, entry: &ResourceMapping) -> Self {
         let mut sent = Vec::new();
-        if own.envelope.is_none() && own.calls().next().is_none() {
+        if entry.envelope.is_none() && entry.calls().next().is_none() {
             return Self { sent };
         }
         let inside = infer::inside(api, proposal);
         if let Some(operation) = proposal.create.map(|index| &api.operations[index]) {
-            let object = envelope::request(api, operation, &inside, own.create.as_ref()).1;
+            let object = envelope::request(api, operation, &inside, entry.create.as_ref()).1;
             let object = object.map(|schema| infer::flat(api, &schema));
-            let stated = own.create.as_ref().and_then(|own| {
+            let stated = entry.create.as_ref().and_then(|entry| {
                 template::Request {
                     api,
                     operation,
-                    own,
+                    entry,
                     known: &Shapes::default(),
                     echoes: false,
                 }
@@ -91,21 +91,29 @@ impl Object {
         })
     }
 
-    /// The elements of what the mapping calls a list. `None` if the document agrees, or describes something else.
-    fn list_elements(&self, api: &Api, list: &Operation, own: &OperationMapping) -> Option<Listed> {
+    /// The elements of a response that the mapping treats as a list. `None` if the document already describes that
+    /// list, or describes something else.
+    fn list_elements(
+        &self,
+        api: &Api,
+        list: &Operation,
+        entry: &OperationMapping,
+    ) -> Option<Listed> {
         let Some(response) = list.success() else {
             return Some(Listed::Undescribed);
         };
-        let pointer = json_pointer::normalize(own.unwrap.as_deref().unwrap_or_default());
+        let pointer = json_pointer::normalize(entry.unwrap.as_deref().unwrap_or_default());
         let place = match response_property::find(api, response, &pointer) {
             Found::At(place) => Some(place),
-            Found::Missing if own.undocumented || self.is(api, response) => Some(response.clone()),
+            Found::Missing if entry.undocumented || self.is(api, response) => {
+                Some(response.clone())
+            }
             Found::Missing => return None,
             Found::Open => None,
         };
         let element = place.clone().filter(|place| self.is(api, place));
         // A list inside the object is one of its properties.
-        if let Some((_, found)) = list_response::elements(api, list, Some(own)) {
+        if let Some((_, found)) = list_response::elements(api, list, Some(entry)) {
             return element
                 .filter(|_| !self.is(api, &found))
                 .map(Listed::Documented);
@@ -122,20 +130,20 @@ impl Object {
             let schema = infer::flat(api, &place);
             let beside = || infer::elements(api, response).filter(|(_, one)| self.is(api, one));
             schema.properties().iter().any(has_objects)
-                || !schema.properties().is_empty() && !own.undocumented && beside().is_some()
+                || !schema.properties().is_empty() && !entry.undocumented && beside().is_some()
         });
-        // Without either key, the entry may be that of a list of names.
-        let is_stated = own.list.is_some() || own.unwrap.is_some();
+        // Without `list` or `unwrap`, the response may be a list of names instead of objects.
+        let names_list = entry.list.is_some() || entry.unwrap.is_some();
         match element {
             Some(element) => {
-                (is_stated || own.call.is_some()).then_some(Listed::Documented(element))
+                (names_list || entry.call.is_some()).then_some(Listed::Documented(element))
             }
-            None => (is_stated && !is_other_object).then_some(Listed::Undescribed),
+            None => (names_list && !is_other_object).then_some(Listed::Undescribed),
         }
     }
 
     /// Derives the assumed schema: the sent properties except secrets, and each key that is not among them.
-    fn schema(&self, api: &Api, proposal: &Proposal, own: &ResourceMapping) -> Position {
+    fn schema(&self, api: &Api, proposal: &Proposal, entry: &ResourceMapping) -> Position {
         let is_public = |one: &&Property| {
             !secrets::is_secret_key(&one.name) && !api.schema(&one.schema).write_only
         };
@@ -149,18 +157,18 @@ impl Object {
             .create
             .map(|index| infer::parameters(&api.operations[index].path))
             .unwrap_or_default();
-        for key in keys(api, own) {
+        for key in keys(api, entry) {
             let mut known = properties.iter().map(|one| &one.name).chain(&parents);
-            let is_declared = own
+            let is_declared = entry
                 .attributes
                 .iter()
                 .any(|(name, one)| one.rename.as_ref() == Some(&key) || *name == key && one.extra);
             if !known.any(|one| is_called(one, &key)) && !is_declared && !key.contains('.') {
                 let schema = api.derive(
-                    &own.position,
+                    &entry.position,
                     &key,
                     Schema {
-                        shape: key_shape(api, own, &key),
+                        shape: key_shape(api, entry, &key),
                         ..Schema::default()
                     },
                 );
@@ -171,7 +179,7 @@ impl Object {
                 });
             }
         }
-        let position = own.position.child("assumed");
+        let position = entry.position.child("assumed");
         api.derive(
             &position,
             "object",
@@ -181,9 +189,9 @@ impl Object {
 }
 
 /// The attributes by which the mapping addresses the object.
-fn keys(api: &Api, own: &ResourceMapping) -> Vec<String> {
+fn keys(api: &Api, entry: &ResourceMapping) -> Vec<String> {
     let mut keys = Vec::new();
-    for call in [&own.read, &own.delete].into_iter().flatten() {
+    for call in [&entry.read, &entry.delete].into_iter().flatten() {
         keys.extend(
             call.placeholders()
                 .map(str::to_owned)
@@ -197,14 +205,14 @@ fn keys(api: &Api, own: &ResourceMapping) -> Vec<String> {
     keys
 }
 
-/// The type that a request body gives the key, since it is sent back there.
-fn key_shape(api: &Api, own: &ResourceMapping, key: &str) -> Shape {
-    let of_call = |own: &OperationMapping| {
-        let operation = &api.operations[lookup::index(api, own.named()?)?];
+/// The type that a body template of the read, delete or update gives the key; a string by default.
+fn key_shape(api: &Api, entry: &ResourceMapping, key: &str) -> Shape {
+    let of_call = |entry: &OperationMapping| {
+        let operation = &api.operations[lookup::index(api, entry.named()?)?];
         let request = template::Request {
             api,
             operation,
-            own,
+            entry,
             known: &Shapes::default(),
             echoes: false,
         };
@@ -215,25 +223,26 @@ fn key_shape(api: &Api, own: &ResourceMapping, key: &str) -> Shape {
             .find(|one| is_called(&one.name, key))?;
         Some(api.schema(&property.schema).shape.clone()).filter(infer::is_single)
     };
-    [&own.read, &own.delete, &own.update]
+    [&entry.read, &entry.delete, &entry.update]
         .into_iter()
         .flatten()
         .find_map(of_call)
         .unwrap_or(Shape::String)
 }
 
-/// Marks each `unwrap` that the document lacks as undocumented, and gives undescribed reads and lists a schema.
+/// Marks each `unwrap` of the entry that the document lacks as undocumented. Registers an assumed response schema in
+/// `api` for each undescribed read and list, which [`response`] then returns.
 pub fn complete(
     api: &Api,
     mapping: &Mapping,
     (proposal, object): (&Proposal, &Object),
-    own: &mut ResourceMapping,
+    entry: &mut ResourceMapping,
 ) {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     for (call, index) in [
-        (&mut own.create, proposal.create),
-        (&mut own.read, proposal.read),
-        (&mut own.update, proposal.update),
+        (&mut entry.create, proposal.create),
+        (&mut entry.read, proposal.read),
+        (&mut entry.update, proposal.update),
     ] {
         if let Some((call, operation)) = call.as_mut().zip(at(index)) {
             let unwrap = call.unwrap.as_ref().filter(|unwrap| !unwrap.is_empty());
@@ -245,10 +254,11 @@ pub fn complete(
     let Some(create) = at(proposal.create).filter(|_| !object.sent.is_empty()) else {
         return;
     };
-    let schema = LazyCell::new(|| object.schema(api, proposal, own));
+    let schema = LazyCell::new(|| object.schema(api, proposal, entry));
     let mut assumed = Vec::new();
-    if let Some((call, read)) = own.read.as_ref().zip(at(proposal.read)) {
-        // Earlier versions take the create's bodies for a response without a schema, and keep their models.
+    if let Some((call, read)) = entry.read.as_ref().zip(at(proposal.read)) {
+        // Earlier mapping versions already use the create's bodies for a response without a schema, and must not
+        // change.
         let is_released = !mapping.follows(Rule::StatedPlaces)
             && call.placeholders().next().is_none()
             && responses::assumed(api, create, read).is_some();
@@ -270,12 +280,12 @@ pub fn complete(
             assumed.push((call.position.clone(), Position::clone(&schema)));
         }
     }
-    for call in [&own.read, &own.list, &own.identity.find]
+    for call in [&entry.read, &entry.list, &entry.identity.find]
         .into_iter()
         .flatten()
     {
         let is_list = call.list.is_some()
-            || own
+            || entry
                 .list
                 .as_ref()
                 .is_some_and(|list| std::ptr::eq(list, call));
@@ -300,29 +310,29 @@ pub fn complete(
             ));
         }
     }
-    for (entry, returned) in assumed {
-        api.assume(&entry, Some(returned));
+    for (position, returned) in assumed {
+        api.assume(&position, Some(returned));
     }
 }
 
 /// The envelope pointer and the assumed schema of the operation's response, if it has one.
-pub fn response(api: &Api, own: Option<&OperationMapping>) -> Option<(String, Position)> {
-    let own = own?;
-    let returned = api.assumed(&own.position)?;
+pub fn response(api: &Api, entry: Option<&OperationMapping>) -> Option<(String, Position)> {
+    let entry = entry?;
+    let returned = api.assumed(&entry.position)?;
     Some((
-        json_pointer::normalize(own.unwrap.as_deref().unwrap_or_default()),
+        json_pointer::normalize(entry.unwrap.as_deref().unwrap_or_default()),
         returned,
     ))
 }
 
 /// Sets `undocumented`. A plain name in `wrap` becomes a pointer, so that it still matches the documented property.
-pub fn mark_undocumented(own: &mut OperationMapping) {
-    let name = own
+pub fn mark_undocumented(entry: &mut OperationMapping) {
+    let name = entry
         .wrap
         .as_mut()
-        .filter(|wrap| !own.undocumented && !wrap.is_empty() && !wrap.starts_with('/'));
+        .filter(|wrap| !entry.undocumented && !wrap.is_empty() && !wrap.starts_with('/'));
     if let Some(name) = name {
         *name = json_pointer::of(&[&name]);
     }
-    own.undocumented = true;
+    entry.undocumented = true;
 }

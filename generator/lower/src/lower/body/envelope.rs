@@ -12,21 +12,22 @@ use crate::openapi::{Api, Envelope, Operation, Schema};
 use crate::source::Position;
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// The property around the object in a request, and the object's schema.
+/// Returns the envelope of a request (empty without one), and the schema of the object inside it.
 pub fn request(
     api: &Api,
     operation: &Operation,
     object: &infer::Inside<'_>,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
 ) -> (String, Option<Position>) {
     let Some(schema) = operation.body().and_then(|body| body.schema.as_ref()) else {
         return (String::new(), None);
     };
-    let (wrap, inner) = match own.and_then(|own| own.wrap.as_deref()) {
+    let (wrap, inner) = match entry.and_then(|entry| entry.wrap.as_deref()) {
         Some("") => (String::new(), schema.clone()),
-        // Beside other properties, one of that name is the object's own.
+        // If the body has several properties, the undocumented envelope is around all of them, even if one has its
+        // name.
         Some(name)
-            if own.is_some_and(|own| own.undocumented)
+            if entry.is_some_and(|entry| entry.undocumented)
                 && !name.starts_with('/')
                 && api.schema(schema).properties().len() > 1 =>
         {
@@ -55,12 +56,12 @@ pub fn request_of_update(
     api: &Api,
     update: &Operation,
     object: &infer::Inside<'_>,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
     created: Option<&Schema>,
 ) -> (String, Option<Position>) {
-    let found = request(api, update, object, own);
+    let found = request(api, update, object, entry);
     let is_field = created.is_some_and(|created| created.property(&found.0).is_some());
-    match is_field && own.is_none_or(|own| own.wrap.is_none()) {
+    match is_field && entry.is_none_or(|entry| entry.wrap.is_none()) {
         true => {
             let schema = update.body().and_then(|body| body.schema.clone());
             (String::new(), schema)
@@ -74,15 +75,15 @@ pub fn response(
     api: &Api,
     schema: &Position,
     object: &infer::Inside<'_>,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
 ) -> (String, Position) {
-    if let Some(assumed) = super::assumed::response(api, own) {
+    if let Some(assumed) = super::assumed::response(api, entry) {
         return assumed;
     }
-    match own.and_then(|own| own.unwrap.as_deref()) {
+    match entry.and_then(|entry| entry.unwrap.as_deref()) {
         Some(name) => {
             let pointer = json_pointer::normalize(name);
-            let described = match own.is_some_and(|own| own.undocumented) {
+            let described = match entry.is_some_and(|entry| entry.undocumented) {
                 true => split_undocumented(api, schema, &pointer).1,
                 false => &pointer,
             };
@@ -106,8 +107,8 @@ fn split_undocumented<'p>(api: &Api, schema: &Position, pointer: &'p str) -> (&'
 }
 
 /// The pointer of an envelope that the document omits; empty if there is none.
-pub fn undocumented(api: &Api, operation: &Operation, own: Option<&OperationMapping>) -> String {
-    let stated = own.and_then(|own| Some((own.unwrap.as_deref()?, own.undocumented)));
+pub fn undocumented(api: &Api, operation: &Operation, entry: Option<&OperationMapping>) -> String {
+    let stated = entry.and_then(|entry| Some((entry.unwrap.as_deref()?, entry.undocumented)));
     match (stated, operation.success(), &api.envelope) {
         (Some((name, true)), Some(schema), _) => {
             split_undocumented(api, schema, &json_pointer::normalize(name))
@@ -120,27 +121,27 @@ pub fn undocumented(api: &Api, operation: &Operation, own: Option<&OperationMapp
 }
 
 /// Reports a `wrap` or `unwrap` that names no documented property.
-pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, sink: &mut Sink) {
-    let Some(own) = own.filter(|own| !own.undocumented) else {
+pub fn report(api: &Api, operation: &Operation, entry: Option<&OperationMapping>, sink: &mut Sink) {
+    let Some(entry) = entry.filter(|entry| !entry.undocumented) else {
         return;
     };
     let call = operation.call();
     let mut lacks = |key: &str, what: &str, name: &str, known: Vec<String>| {
         let message = format!(
             "the {what} of `{call}` has no property `{name}` (write {} if the API has it anyway)",
-            Suggestion::at(own.position.pointer.segments()).set("undocumented", true)
+            Suggestion::at(entry.position.pointer.segments()).set("undocumented", true)
         );
-        unmatched(sink, &own.position.child(key), message, name, known);
+        unmatched(sink, &entry.position.child(key), message, name, known);
     };
-    if let Some(name) = own.wrap.as_deref().filter(|name| !name.is_empty()) {
+    if let Some(name) = entry.wrap.as_deref().filter(|name| !name.is_empty()) {
         let schema = operation.body().and_then(|body| body.schema.as_ref());
         if schema.is_none_or(|schema| wrapped(api, schema, name).is_none()) {
             let known = schema.map(|schema| json_pointer::suggestions(api, schema, name));
             lacks("wrap", "request", name, known.unwrap_or_default());
         }
     }
-    let is_assumed = api.assumed(&own.position).is_some() && own.list.is_some();
-    if let Some(name) = own
+    let is_assumed = api.assumed(&entry.position).is_some() && entry.list.is_some();
+    if let Some(name) = entry
         .unwrap
         .as_deref()
         .filter(|name| !name.is_empty() && !is_assumed)
@@ -156,16 +157,16 @@ pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, 
 }
 
 /// Reports an `unwrap` of a list operation that does not point at a list of objects.
-pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &mut Sink) {
-    let Some(name) = own.unwrap.as_deref() else {
+pub fn report_list(api: &Api, list: &Operation, entry: &OperationMapping, sink: &mut Sink) {
+    let Some(name) = entry.unwrap.as_deref() else {
         return;
     };
-    if list_response::elements(api, list, Some(own)).is_some() || list.success().is_none() {
+    if list_response::elements(api, list, Some(entry)).is_some() || list.success().is_none() {
         return;
     }
-    let place = own.position.child("unwrap");
-    let inner = list.success().and_then(|schema| match own.undocumented {
-        true => Some(response(api, schema, &"".into(), Some(own)).1),
+    let place = entry.position.child("unwrap");
+    let inner = list.success().and_then(|schema| match entry.undocumented {
+        true => Some(response(api, schema, &"".into(), Some(entry)).1),
         false => json_pointer::schema_at(api, schema, &json_pointer::normalize(name)),
     });
     match inner {
@@ -182,7 +183,7 @@ pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &m
                     .help("give the property path of the list, with `/` between nested names"),
             );
         }
-        None => report(api, list, Some(own), sink),
+        None => report(api, list, Some(entry), sink),
     }
 }
 

@@ -10,9 +10,9 @@ use crate::source::Position;
 pub fn elements(
     api: &Api,
     list: &Operation,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
 ) -> Option<(String, Position)> {
-    array(api, list, own)
+    array(api, list, entry)
         .filter(|(_, element)| matches!(infer::flat(api, element).shape, Shape::Object(_)))
 }
 
@@ -20,23 +20,24 @@ pub fn elements(
 pub fn values(
     api: &Api,
     list: &Operation,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
 ) -> Option<(String, Position)> {
-    array(api, list, own).filter(|(_, element)| infer::is_single(&infer::flat(api, element).shape))
+    array(api, list, entry)
+        .filter(|(_, element)| infer::is_single(&infer::flat(api, element).shape))
 }
 
 fn array(
     api: &Api,
     list: &Operation,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
 ) -> Option<(String, Position)> {
-    if let Some((pointer, array)) = super::assumed::response(api, own) {
+    if let Some((pointer, array)) = super::assumed::response(api, entry) {
         return Some((pointer, infer::elements_of_part(api, &array)?.1));
     }
     let response = list.success()?;
-    let (pointer, element) = match own.and_then(|own| own.unwrap.as_ref()) {
+    let (pointer, element) = match entry.and_then(|entry| entry.unwrap.as_ref()) {
         Some(_) => {
-            let (pointer, inner) = envelope::response(api, response, &"".into(), own);
+            let (pointer, inner) = envelope::response(api, response, &"".into(), entry);
             let (below, element) = infer::elements_of_part(api, &inner)?;
             (pointer + &below, element)
         }

@@ -13,19 +13,18 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use tfsdk_conventions::envelope::is_generic;
 
-/// How many runners-up the reason lists.
 const RUNNERS_UP: usize = 3;
 
 /// The inputs of the search.
 pub struct Search<'a> {
     pub api: &'a Api,
     pub noun: &'a str,
-    pub own: Option<&'a ResourceMapping>,
+    pub entry: Option<&'a ResourceMapping>,
     /// See [`noise::collections`].
     pub collections: &'a OnceCell<BTreeSet<String>>,
     /// Whether the read's path names one object, so that an array has one element.
     pub is_item: bool,
-    /// Whether an envelope may be taken off although its fields could be read as those of a section.
+    /// Whether the object may be unwrapped even from a section (a grouping object such as `settings`).
     pub may_reshape: bool,
     /// Whether the previous model has an attribute for a property of the response.
     pub was_attribute: &'a dyn Fn(&str) -> bool,
@@ -86,7 +85,7 @@ impl Search<'_> {
         let is_named = name.is_empty()
             || is_generic(&name)
             || format!("_{}", self.noun).ends_with(&format!("_{noun}"));
-        let is_little = 2 * inner.fields.len() < sent
+        let is_weak_match = 2 * inner.fields.len() < sent
             || inner.fields.len() == 1 && (root.has_id || !inner.has_id);
         let names_other_object = || {
             let collections = self
@@ -95,7 +94,8 @@ impl Search<'_> {
             noise::names_other_object(collections, &noun)
         };
         let may_unwrap_section = self.may_reshape && inner.has_id && (is_named || !root.has_id);
-        // What is inside the elements of a list is mostly of other objects.
+        // The object may be the only element of a list, but what is nested in an element mostly belongs to other
+        // objects.
         let may_be_element = self.is_item
             && !root.has_id
             && inner.steps.last().is_some_and(|last| last == "0")
@@ -103,7 +103,7 @@ impl Search<'_> {
         match () {
             () if !inner.fields.is_superset(&root.fields) => Some("the root has others"),
             () if inner.is_element() && !may_be_element => Some("it is in a list"),
-            () if !is_named && is_little => Some("that may be a coincidence"),
+            () if !is_named && is_weak_match => Some("that may be a coincidence"),
             () if !is_named && names_other_object() => Some("it is named like another object"),
             () if self.is_section(inner, &name) && !may_unwrap_section => {
                 Some("it is a section of the object")
@@ -142,15 +142,18 @@ impl Search<'_> {
     }
 
     fn is_mapped(&self, inner: &Place) -> bool {
-        let (Some(own), Some(outermost)) = (self.own, inner.steps.first()) else {
+        let (Some(entry), Some(outermost)) = (self.entry, inner.steps.first()) else {
             return false;
         };
-        let ids = match own.identity.id.as_ref().map(|id| &id.value) {
+        let ids = match entry.identity.id.as_ref().map(|id| &id.value) {
             Some(Id::Attributes(names)) => &names[..],
             _ => &[],
         };
-        let sources = own.attributes.values().filter_map(|one| one.from.as_ref());
-        let mut paths = own.attributes.keys().chain(sources).chain(ids);
+        let sources = entry
+            .attributes
+            .values()
+            .filter_map(|one| one.from.as_ref());
+        let mut paths = entry.attributes.keys().chain(sources).chain(ids);
         paths.any(|path| {
             let first = path.trim_start_matches('/').split(['.', '/']).next();
             first.map(naming::fold) == Some(naming::fold(outermost))

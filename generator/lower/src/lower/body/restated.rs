@@ -63,38 +63,37 @@ impl<'a> Paths<'a> {
         );
     }
 
-    /// Restates the paths and the body template of one operation.
-    fn call(self, operation: &Operation, own: &mut OperationMapping, sink: &mut Sink) {
+    fn call(self, operation: &Operation, entry: &mut OperationMapping, sink: &mut Sink) {
         let api = self.api;
         let request = operation.body().and_then(|body| body.schema.as_ref());
         for (key, path, body) in [
-            ("wrap", &mut own.wrap, request),
-            ("unwrap", &mut own.unwrap, operation.success()),
+            ("wrap", &mut entry.wrap, request),
+            ("unwrap", &mut entry.unwrap, operation.success()),
         ] {
             if let Some(text) = path {
                 self.resolve(
                     text,
                     body,
-                    (own.undocumented, &own.position.child(key)),
+                    (entry.undocumented, &entry.position.child(key)),
                     sink,
                 );
             }
         }
-        let element = super::list_response::elements(api, operation, Some(own))
-            .filter(|_| !own.same.is_empty());
-        own.same = std::mem::take(&mut own.same)
+        let element = super::list_response::elements(api, operation, Some(entry))
+            .filter(|_| !entry.same.is_empty());
+        entry.same = std::mem::take(&mut entry.same)
             .into_iter()
             .map(|(mut property, name)| {
                 self.resolve(
                     &mut property,
                     element.iter().map(|(_, one)| one),
-                    (false, &own.position),
+                    (false, &entry.position),
                     sink,
                 );
                 (property, name)
             })
             .collect();
-        wrap_others(own, sink);
+        wrap_others(entry, sink);
         let find = |body: Option<&Position>, path: &Option<String>| {
             let pointer = json_pointer::normalize(path.as_ref().filter(|path| !path.is_empty())?);
             Some(body.map_or(Found::Open, |body| {
@@ -102,36 +101,36 @@ impl<'a> Paths<'a> {
             }))
         };
         let found = [
-            find(request, &own.wrap),
-            find(operation.success(), &own.unwrap),
+            find(request, &entry.wrap),
+            find(operation.success(), &entry.unwrap),
         ];
         if found.contains(&Some(Found::Open))
             && !found.contains(&Some(Found::Missing))
             && !matches!(found[1], Some(Found::At(_)))
         {
-            assumed::mark_undocumented(own);
+            assumed::mark_undocumented(entry);
         }
     }
 }
 
 /// Moves `wrap` into a body template that has `"{*}"`, and then sets `wrap` to the location of `"{*}"`.
-fn wrap_others(own: &mut OperationMapping, sink: &mut Sink) {
+fn wrap_others(entry: &mut OperationMapping, sink: &mut Sink) {
     let Some(body) =
-        template::parse(own).filter(|_| own.template().is_some_and(placeholder::has_others))
+        template::parse(entry).filter(|_| entry.template().is_some_and(placeholder::has_others))
     else {
         return;
     };
-    let body = template::wrapped(own.wrap.as_deref().unwrap_or_default(), body);
+    let body = template::wrapped(entry.wrap.as_deref().unwrap_or_default(), body);
     match &template::places_of_others(&body)[..] {
         [place] => {
-            (own.wrap, own.body) = (Some(place.clone()), Some(Body::Fixed(body.to_string())))
+            (entry.wrap, entry.body) = (Some(place.clone()), Some(Body::Fixed(body.to_string())))
         }
         _ => sink.push(
             Diagnostic::error(
                 Code::MappingValue,
                 "a template takes `\"{*}\"` once, as a value",
             )
-            .at(&own.position.child("body"), "")
+            .at(&entry.position.child("body"), "")
             .help("to send the other arguments beside named ones, write `\"...\": \"{*}\"`"),
         ),
     }
@@ -154,8 +153,8 @@ fn refuse_others<'a>(calls: impl IntoIterator<Item = &'a OperationMapping>, sink
     }
 }
 
-fn named_operation<'a>(api: &'a Api, own: &OperationMapping) -> Option<&'a Operation> {
-    Some(&api.operations[lookup::index(api, own.named()?)?])
+fn named_operation<'a>(api: &'a Api, entry: &OperationMapping) -> Option<&'a Operation> {
+    Some(&api.operations[lookup::index(api, entry.named()?)?])
 }
 
 /// Restates the operations of data sources, actions and ephemeral resources.
@@ -175,48 +174,54 @@ pub fn other_types(api: &Api, mapping: &mut Mapping, sink: &mut Sink) {
             .flat_map(|one| one.renew.iter().chain(&one.close)),
         sink,
     );
-    for own in mapping.other_calls_mut() {
-        if let Some(operation) = named_operation(api, own) {
-            paths.call(operation, own, sink);
+    for entry in mapping.other_calls_mut() {
+        if let Some(operation) = named_operation(api, entry) {
+            paths.call(operation, entry, sink);
         }
     }
 }
 
-/// The entry of a resource, restated for the operations of its proposal.
+/// Returns a normalised copy of a resource's entry, for the operations of its proposal. Also registers assumed response
+/// schemas in `api` (see `assumed`).
 pub fn resource(
     api: &Api,
     mapping: &Mapping,
     proposal: &Proposal,
-    own: &ResourceMapping,
+    entry: &ResourceMapping,
     sink: &mut Sink,
 ) -> ResourceMapping {
-    let (paths, mut own) = (Paths::new(api, mapping), own.clone());
+    let (paths, mut entry) = (Paths::new(api, mapping), entry.clone());
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
-    let unwriting = [&own.read, &own.delete, &own.list, &own.identity.find]
-        .into_iter()
-        .flatten();
-    let members = own
+    let non_writing_calls = [
+        &entry.read,
+        &entry.delete,
+        &entry.list,
+        &entry.identity.find,
+    ]
+    .into_iter()
+    .flatten();
+    let members = entry
         .parts
         .members
         .values()
         .flat_map(|set| [&set.add, &set.remove].into_iter().chain(&set.list));
     refuse_others(
-        unwriting
+        non_writing_calls
             .chain(members)
-            .chain(own.parts.reads.iter().map(|one| &one.operation)),
+            .chain(entry.parts.reads.iter().map(|one| &one.operation)),
         sink,
     );
     let steps = [
-        (&own.create, proposal.create),
-        (&own.read, proposal.read.or(proposal.list)),
-        (&own.update, proposal.update),
-        (&own.delete, proposal.delete),
-        (&own.list, proposal.list),
-        (&own.identity.find, proposal.list),
+        (&entry.create, proposal.create),
+        (&entry.read, proposal.read.or(proposal.list)),
+        (&entry.update, proposal.update),
+        (&entry.delete, proposal.delete),
+        (&entry.list, proposal.list),
+        (&entry.identity.find, proposal.list),
     ];
     let steps =
         steps.map(|(step, index)| (step.as_ref().map(|step| step.position.clone()), at(index)));
-    for call in own.calls_mut() {
+    for call in entry.calls_mut() {
         api.assume(&call.position, None);
         let inferred = || {
             steps
@@ -228,7 +233,7 @@ pub fn resource(
             paths.call(operation, call, sink);
         }
     }
-    if let Some(element) = &mut own.element {
+    if let Some(element) = &mut entry.element {
         let parent = at(proposal.read).and_then(Operation::success);
         paths.resolve(
             &mut element.at.value,
@@ -237,29 +242,31 @@ pub fn resource(
             sink,
         );
     }
-    let object = assumed::Object::of(api, proposal, &own);
-    shared_envelope::spread(paths, api, (proposal, &object), &mut own, sink);
-    assumed::complete(api, mapping, (proposal, &object), &mut own);
-    respell_update(api, proposal, &mut own);
-    own
+    let object = assumed::Object::of(api, proposal, &entry);
+    shared_envelope::spread(paths, api, (proposal, &object), &mut entry, sink);
+    assumed::complete(api, mapping, (proposal, &object), &mut entry);
+    respell_update(api, proposal, &mut entry);
+    entry
 }
 
-/// Sends each argument with `replace: false` under the update's own spelling of its property.
-fn respell_update(api: &Api, proposal: &Proposal, own: &mut ResourceMapping) -> Option<()> {
-    let mut kept = own
+/// Adds a body template to the update if it spells an argument with `replace: false` differently than the create, such
+/// as `displayName` and `display_name`.
+fn respell_update(api: &Api, proposal: &Proposal, step_entry: &mut ResourceMapping) -> Option<()> {
+    let mut kept = step_entry
         .attributes
         .iter()
         .filter(|(_, entry)| entry.replace == Some(false))
         .peekable();
     kept.peek()?;
     let inside = infer::inside(api, proposal);
-    let request = |index: Option<usize>, own: &Option<OperationMapping>| {
-        let (wrap, schema) = envelope::request(api, &api.operations[index?], &inside, own.as_ref());
+    let request = |index: Option<usize>, step_entry: &Option<OperationMapping>| {
+        let (wrap, schema) =
+            envelope::request(api, &api.operations[index?], &inside, step_entry.as_ref());
         Some((wrap, infer::flat(api, &schema?)))
     };
     let ((_, create), (wrap, update)) = (
-        request(proposal.create, &own.create)?,
-        request(proposal.update, &own.update)?,
+        request(proposal.create, &step_entry.create)?,
+        request(proposal.update, &step_entry.update)?,
     );
     let respelled = kept.filter_map(|(name, _)| {
         let created = create
@@ -275,9 +282,9 @@ fn respell_update(api: &Api, proposal: &Proposal, own: &mut ResourceMapping) -> 
         Some((found.name.clone(), name.clone()))
     });
     let body = Some(template::others_with(respelled)).filter(|body| body.is_object())?;
-    let call = own
+    let call = step_entry
         .update
-        .get_or_insert_with(|| OperationMapping::at(&own.position.child("attributes")));
+        .get_or_insert_with(|| OperationMapping::at(&step_entry.position.child("attributes")));
     if call.body.is_none() {
         (call.wrap, call.body) = (Some(wrap), Some(Body::Fixed(body.to_string())));
         wrap_others(call, &mut Sink::default());

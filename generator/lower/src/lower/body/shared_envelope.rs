@@ -28,12 +28,12 @@ pub fn default_envelope(api: &Api, mapping: &Mapping, sink: &mut Sink) -> Option
 }
 
 /// The resource's `unwrap` as the mapping of one operation.
-pub fn of_call(own: &ResourceMapping) -> Option<OperationMapping> {
-    let envelope = own.envelope.as_ref()?;
+pub fn of_call(entry: &ResourceMapping) -> Option<OperationMapping> {
+    let envelope = entry.envelope.as_ref()?;
     Some(OperationMapping {
         unwrap: Some(envelope.unwrap.clone()),
         undocumented: envelope.undocumented,
-        ..OperationMapping::at(&own.position)
+        ..OperationMapping::at(&entry.position)
     })
 }
 
@@ -43,7 +43,7 @@ pub fn spread(
     paths: Paths<'_>,
     api: &Api,
     (proposal, object): (&Proposal, &Object),
-    own: &mut ResourceMapping,
+    entry: &mut ResourceMapping,
     sink: &mut Sink,
 ) {
     let steps = [
@@ -53,7 +53,7 @@ pub fn spread(
         proposal.list,
     ];
     let steps = steps.map(|index| index.map(|index| &api.operations[index]));
-    let Some(envelope) = &mut own.envelope else {
+    let Some(envelope) = &mut entry.envelope else {
         return;
     };
     let responses = steps.iter().flatten().filter_map(|call| call.success());
@@ -63,7 +63,7 @@ pub fn spread(
         (envelope.undocumented, &envelope.position),
         sink,
     );
-    if own.element.is_some() {
+    if entry.element.is_some() {
         return;
     }
     let mut wrapped = steps.map(|call| call.is_some_and(|call| has_envelope(api, call, envelope)));
@@ -77,17 +77,17 @@ pub fn spread(
         report_unmatched(api, steps.into_iter().flatten(), envelope, sink);
     }
     let slots = [
-        ("create", &mut own.create),
-        ("read", &mut own.read),
-        ("update", &mut own.update),
-        ("list", &mut own.list),
+        ("create", &mut entry.create),
+        ("read", &mut entry.read),
+        ("update", &mut entry.update),
+        ("list", &mut entry.list),
     ];
     for ((key, slot), _) in slots
         .into_iter()
         .zip(wrapped)
         .filter(|(_, is_wrapped)| *is_wrapped)
     {
-        let call = slot.get_or_insert_with(|| OperationMapping::at(&own.position.child(key)));
+        let call = slot.get_or_insert_with(|| OperationMapping::at(&entry.position.child(key)));
 
         if call.unwrap.is_none() {
             call.unwrap = Some(envelope.unwrap.clone());

@@ -34,8 +34,8 @@ pub fn strings(template: &Value) -> Vec<(Vec<String>, &str)> {
     }
 }
 
-pub fn parse(own: &OperationMapping) -> Option<Value> {
-    serde_json::from_str(own.template()?).ok()
+pub fn parse(entry: &OperationMapping) -> Option<Value> {
+    serde_json::from_str(entry.template()?).ok()
 }
 
 /// The JSON pointers to each `"{*}"`.
@@ -78,7 +78,7 @@ pub fn others_with(slots: impl IntoIterator<Item = (String, String)>) -> Value {
 pub struct Request<'a> {
     pub api: &'a Api,
     pub operation: &'a Operation,
-    pub own: &'a OperationMapping,
+    pub entry: &'a OperationMapping,
     /// The resource's bodies so far, whose spelling of a property wins.
     pub known: &'a Shapes,
     /// Whether a value that only responses have is sent back, instead of becoming an argument.
@@ -89,8 +89,8 @@ impl Request<'_> {
     /// The request's schema: a property for each placeholder, typed as the document types that location, and with
     /// `"{*}"` the other properties of `object`.
     pub fn schema(&self, object: Option<&Rc<Schema>>) -> Option<Rc<Schema>> {
-        let template = parse(self.own)?;
-        let position = self.own.position.child("body");
+        let template = parse(self.entry)?;
+        let position = self.entry.position.child("body");
         let others = places_of_others(&template).pop();
         let mut schema = match object.filter(|_| others.is_some()) {
             Some(object) => Schema::clone(object),
@@ -119,7 +119,7 @@ impl Request<'_> {
         Some(Rc::new(schema))
     }
 
-    /// The properties of one object, for placeholders by their address in it.
+    /// Builds the properties of one object from `slots`: the address in each placeholder, and its path in the template.
     fn properties(
         &self,
         slots: Vec<(&str, &[String])>,
@@ -135,16 +135,17 @@ impl Request<'_> {
                     .find(|one| is_called(&one.name, &name))
                     .cloned()
             };
-            let namesakes = known.by_direction(find, find);
+            let same_named = known.by_direction(find, find);
             let is_in_path = infer::parameters(&self.operation.path)
                 .iter()
                 .any(|one| is_called(one, &name));
-            if namesakes.create.is_none() && (is_in_path || self.echoes && namesakes.read.is_some())
+            if same_named.create.is_none()
+                && (is_in_path || self.echoes && same_named.read.is_some())
             {
                 return None;
             }
             let spelled = steps.last().filter(|last| is_called(last, &name));
-            let wire = namesakes
+            let wire = same_named
                 .first()
                 .map(|one| &one.name)
                 .or(spelled)
@@ -154,12 +155,12 @@ impl Request<'_> {
                 .is_some_and(|step| placeholder::address(&format!("{{{step}}}")).is_none());
             let (required, schema) = match address.contains('.') {
                 // An element or a key needs its whole collection as an argument.
-                _ if selects_part => namesakes
+                _ if selects_part => same_named
                     .first()
                     .map(|one| (one.required, one.schema.clone()))?,
                 false => self
                     .slot(steps)
-                    .or_else(|| Some((false, namesakes.first()?.schema.clone())))
+                    .or_else(|| Some((false, same_named.first()?.schema.clone())))
                     .unwrap_or_else(|| {
                         (
                             false,
@@ -178,7 +179,7 @@ impl Request<'_> {
                     let inner =
                         inner.filter_map(|(other, steps)| Some((other.split_once('.')?.1, *steps)));
                     let flat = |one: &Property| Some(infer::flat(self.api, &one.schema));
-                    let outer = namesakes.by_direction(flat, flat);
+                    let outer = same_named.by_direction(flat, flat);
                     let inner = Vec::from_iter(inner.filter(|slot| !self.is_stray(slot, &outer)));
                     inner.first()?;
                     let members = self.properties(inner, &outer, &object.child(&name));
@@ -217,10 +218,10 @@ impl Request<'_> {
     fn slot(&self, steps: &[String]) -> Option<(bool, Position)> {
         let mut root = self.operation.body()?.schema.clone()?;
         if let Some(wrap) = self
-            .own
+            .entry
             .wrap
             .as_ref()
-            .filter(|_| !self.own.template().is_some_and(placeholder::has_others))
+            .filter(|_| !self.entry.template().is_some_and(placeholder::has_others))
         {
             root = json_pointer::schema_at(self.api, &root, &json_pointer::normalize(wrap))?;
         }

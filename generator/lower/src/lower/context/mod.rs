@@ -3,8 +3,8 @@
 pub mod skip_reasons;
 pub mod undeleted;
 
-use self::skip_reasons::Uncalled;
-use self::undeleted::Undeleted;
+use self::skip_reasons::SkipReasons;
+use self::undeleted::WithoutDelete;
 use crate::infer::Proposal;
 use crate::infer::evidence::CollectionDeletes;
 use crate::lower::attribute::cache::Objects;
@@ -27,9 +27,9 @@ pub struct Context<'a> {
     pub api: &'a Api,
     pub mapping: &'a Mapping,
     pub servers: &'a Servers<'a>,
-    pub undeleted: &'a Undeleted,
+    pub without_delete: &'a WithoutDelete,
     pub collection_deletes: &'a CollectionDeletes,
-    pub uncalled: &'a Uncalled,
+    pub skip_reasons: &'a SkipReasons,
     pub calls: &'a Calls,
     pub rules: &'a Rules<'a>,
     pub objects: &'a Rc<Objects>,
@@ -40,13 +40,14 @@ impl<'a> Context<'a> {
         index.map(|index| &self.api.operations[index])
     }
 
-    /// The scope of a root object. `open` has the position of its schema.
-    pub fn scope(self, open: Vec<Position>, noun: &str, own: Option<&ResourceMapping>) -> Scope {
+    /// The settings for lowering the attributes of a root object. `open` has the position of its schema, to detect
+    /// recursion.
+    pub fn scope(self, open: Vec<Position>, noun: &str, entry: Option<&ResourceMapping>) -> Scope {
         Scope {
             open,
             noun: noun.to_owned(),
             collections: self.mapping.defaults.collections,
-            overrides: entry::tree_overrides(own),
+            overrides: entry::tree_overrides(entry),
             objects: self.objects.clone(),
             version: Some(self.mapping.version.unwrap_or_default()),
             ..Scope::default()
@@ -59,25 +60,25 @@ impl<'a> Context<'a> {
     }
 }
 
-/// The type being lowered: a proposal (its inferred operations) and `own`, its entry in the mapping.
+/// The type being lowered: a proposal (its inferred operations) and its `entry` in the mapping.
 #[derive(Clone, Copy)]
 pub struct Subject<'a> {
     pub context: Context<'a>,
     pub proposal: &'a Proposal,
-    pub own: Option<&'a ResourceMapping>,
+    pub entry: Option<&'a ResourceMapping>,
 }
 
 impl<'a> Subject<'a> {
-    /// The entry as the user wrote it. `own` also has the keys that `assembly::pairing` found.
-    pub fn stated(self) -> Option<&'a ResourceMapping> {
+    /// The entry as the user wrote it. `entry` also has the keys that `assembly::pairing` found.
+    pub fn user_entry(self) -> Option<&'a ResourceMapping> {
         match self.proposal.is(crate::model::Fact::Paired) {
             true => self.context.mapping.resources.get(&self.proposal.name),
-            false => self.own,
+            false => self.entry,
         }
     }
 
     /// The name of its entry in the mapping, which need not exist yet.
-    pub fn entry(self) -> &'a str {
+    pub fn entry_name(self) -> &'a str {
         let split = self
             .proposal
             .reasons
@@ -86,20 +87,20 @@ impl<'a> Subject<'a> {
         split.unwrap_or(&self.proposal.name)
     }
 
-    /// The mapping of one operation: `subject.step(|own| &own.read)`.
+    /// The mapping of one operation: `subject.step(|entry| &entry.read)`.
     pub fn step(
         self,
         pick: fn(&ResourceMapping) -> &Option<OperationMapping>,
     ) -> Option<&'a OperationMapping> {
-        pick(self.own?).as_ref()
+        pick(self.entry?).as_ref()
     }
 
-    /// `own`, if its body template decides which arguments the request has.
-    pub fn template(self, own: Option<&'a OperationMapping>) -> Option<&'a OperationMapping> {
+    /// Returns the mapping's keys for an operation if their body template decides which arguments the request has.
+    pub fn template(self, entry: Option<&'a OperationMapping>) -> Option<&'a OperationMapping> {
         let decides = |text| {
             self.context.mapping.follows(Rule::StatedRequests) || placeholder::has_others(text)
         };
-        own.filter(|own| own.template().is_some_and(decides))
+        entry.filter(|entry| entry.template().is_some_and(decides))
     }
 
     /// The scope of a resource whose object has the schema at `root`.
@@ -109,8 +110,16 @@ impl<'a> Subject<'a> {
             server_defaults: self.context.mapping.defaults.server_defaults,
             ..self
                 .context
-                .scope(vec![root.clone()], &self.proposal.noun, self.own)
+                .scope(vec![root.clone()], &self.proposal.noun, self.entry)
         }
+    }
+
+    pub fn with_entry(self, entry: Option<&'a ResourceMapping>) -> Self {
+        Self { entry, ..self }
+    }
+
+    pub fn with_proposal(self, proposal: &'a Proposal) -> Self {
+        Self { proposal, ..self }
     }
 
     pub fn type_name(self, provider: &Provider) -> String {

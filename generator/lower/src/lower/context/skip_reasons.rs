@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The reasons, by operation index.
 #[derive(Debug, Default)]
-pub struct Uncalled {
+pub struct SkipReasons {
     reasons: RefCell<BTreeMap<usize, String>>,
     /// The reads that are data sources only if the mapping lists them.
     opt_in: RefCell<BTreeSet<usize>>,
 }
 
-impl Uncalled {
+impl SkipReasons {
     pub fn make_opt_in(&self, reads: impl IntoIterator<Item = usize>) {
         self.opt_in.borrow_mut().extend(reads);
     }
@@ -24,7 +24,7 @@ impl Uncalled {
         self.reasons.borrow().get(&index).cloned()
     }
 
-    /// Whether the operation has a reason.
+    /// Whether a reason is recorded for the operation.
     pub fn has(&self, index: Option<usize>) -> bool {
         index.is_some_and(|index| self.reasons.borrow().contains_key(&index))
     }

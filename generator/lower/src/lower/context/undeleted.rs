@@ -12,13 +12,13 @@ const MAX_LABELS: usize = 5;
 
 /// The resources without a delete operation, each with the location of its create.
 #[derive(Debug, Default)]
-pub struct Undeleted {
+pub struct WithoutDelete {
     creates: RefCell<BTreeMap<String, Position>>,
     /// A suggested value for the mapping's `delete`, where some operation seems to delete the object.
     deletes: RefCell<BTreeMap<String, Value>>,
 }
 
-impl Undeleted {
+impl WithoutDelete {
     /// Records that `resource` has no delete operation.
     pub fn note(&self, resource: &str, create: &Position) {
         let mut known = self.creates.borrow_mut();

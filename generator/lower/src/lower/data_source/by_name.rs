@@ -13,30 +13,30 @@ use crate::model::{
 };
 use crate::naming;
 
-/// Adds the data source of one object, or lets that of a catalogue's read take a name instead of the id.
+/// Adds the singular data source. If a catalogue already has one that reads by id, lets it take a name instead.
 pub fn add(subject: Subject<'_>, provider: &mut Provider, resource: Option<&Resource>) {
     let (mapping, proposal) = (subject.context.mapping, subject.proposal);
     let is_unwanted = mapping.data_sources.contains_key(&proposal.name)
         || proposal.is(Fact::ListedEverywhere)
         || proposal.is(Fact::Association)
-        || (subject.own).is_some_and(|own| matches!(own.data_sources.one, Lookups::None));
+        || (subject.entry).is_some_and(|entry| matches!(entry.data_sources.one, Lookups::None));
     if !mapping.follows(Rule::ChosenDataSources) || is_unwanted {
         return;
     }
-    let Some((mut found, by)) = from_list(subject, provider) else {
+    let Some((mut found, lookup)) = from_list(subject, provider) else {
         return;
     };
     let type_name = subject.type_name(provider);
     match (provider.data_sources.get_mut(&type_name), resource) {
-        (Some(source), None) => search_before_read(source, found, by),
+        (Some(source), None) => search_before_read(source, found, lookup),
         (Some(_), Some(_)) => {}
         (None, _) => {
             if let Some(resource) = resource {
                 found.description.clone_from(&resource.description);
                 found.soft_delete.clone_from(&resource.soft_delete);
             }
-            let wire = found.attributes[by.as_str()].wire.clone();
-            found.read.among.insert(wire, by);
+            let wire = found.attributes[lookup.as_str()].wire.clone();
+            found.read.among.insert(wire, lookup);
             provider.data_sources.insert(type_name, found);
         }
     }
@@ -54,21 +54,24 @@ fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, S
     }
     let attributes = at_root(&all.attributes, noun)?;
     let is_plain = |name: &str| attributes.get(name).is_some_and(list_resource::is_plain);
-    let by = catalogues::unique_name(noun, is_plain)?;
+    let lookup = catalogues::unique_name(noun, is_plain)?;
     let required = all.arguments.iter();
     let required = required.filter(|(_, one)| one.presence == Presence::Required);
     let mut arguments: AttributeMap = required
         .map(|(name, one)| (name.clone(), one.clone()))
         .collect();
     let is_ambiguous = arguments.iter().any(|(name, argument)| {
-        *name == by
+        *name == lookup
             || attributes
                 .get(name)
                 .is_some_and(|own| own.kind != argument.kind)
     });
-    arguments.insert(by.clone(), construct::argument(&attributes[by.as_str()]));
+    arguments.insert(
+        lookup.clone(),
+        construct::argument(&attributes[lookup.as_str()]),
+    );
     let read = narrowed(&all.read, &arguments).filter(|_| !is_ambiguous)?;
-    let because = format!("`{}` returns the `{by}` of all objects", list.call());
+    let because = format!("`{}` returns the `{lookup}` of all objects", list.call());
     let one = DataSource {
         description: String::new(),
         lookup: Lookup::One,
@@ -78,7 +81,7 @@ fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, S
         reasons: vec![reason("data_source.search.name", because)],
         ..all.clone()
     };
-    Some((one, by))
+    Some((one, lookup))
 }
 
 /// The attributes of an element, without the names that Terraform reserves at the root.
@@ -108,7 +111,7 @@ fn narrowed(list: &Operation, arguments: &AttributeMap) -> Option<Operation> {
 
 /// Lets `source` find its id by name in the list `found`. The list must return the read's key and name, and need no
 /// other arguments than the read.
-fn search_before_read(source: &mut DataSource, found: DataSource, by: String) {
+fn search_before_read(source: &mut DataSource, found: DataSource, lookup: String) {
     let own = source.read.path_parameters.values();
     let keys = Vec::from_iter(
         own.filter(|name| !found.arguments.contains_key(name.as_str()))
@@ -121,14 +124,14 @@ fn search_before_read(source: &mut DataSource, found: DataSource, by: String) {
             list_resource::is_plain(own) && own.wire == listed.wire && own.kind == listed.kind
         })
     };
-    let mut needed = found.arguments.keys().filter(|name| **name != by);
+    let mut needed = found.arguments.keys().filter(|name| **name != lookup);
     if source.lookup == Lookup::One
         && is_listed(key)
-        && is_listed(&by)
-        && !source.arguments.contains_key(&by)
+        && is_listed(&lookup)
+        && !source.arguments.contains_key(&lookup)
         && needed.all(|name| source.arguments.contains_key(name))
     {
-        let by = vec![by];
+        let by = vec![lookup];
         search::add_arguments(source, key, &by);
         source.reasons.extend(found.reasons);
         source.search = Some(Search {

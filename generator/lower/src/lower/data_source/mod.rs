@@ -1,7 +1,7 @@
 //! Builds data sources: a singular one reads one object by id or name, and a plural one lists a collection.
 //! `infer::catalogues` and `selection::opt_in` choose which are generated.
 
-mod by_name;
+pub mod by_name;
 pub mod named_sources;
 mod plural;
 mod search;
@@ -24,8 +24,8 @@ use std::collections::BTreeMap;
 /// Adds the data source of one object of a resource, with its lookups.
 pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource, sink: &mut Sink) {
     if subject
-        .own
-        .is_some_and(|own| matches!(own.data_sources.one, Lookups::None))
+        .entry
+        .is_some_and(|entry| matches!(entry.data_sources.one, Lookups::None))
     {
         return;
     }
@@ -40,7 +40,6 @@ pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource
     }
 }
 
-/// Adds the data source that uses the resource's read operation.
 fn add_from_read(provider: &mut Provider, type_name: &str, resource: &Resource) {
     // An object that is read from a list is covered by the plural data source.
     let read = resource.operations.read.as_ref();
@@ -90,27 +89,18 @@ fn add_from_read(provider: &mut Provider, type_name: &str, resource: &Resource) 
 
 /// Adds the data sources of a proposal that is not a resource, or records why there are none.
 pub fn without_resource(subject: Subject<'_>, provider: &mut Provider, sink: &mut Sink) {
-    let (uncalled, proposal) = (subject.context.uncalled, subject.proposal);
-    if !uncalled.is_opt_in(proposal.list) {
+    let (skip_reasons, proposal) = (subject.context.skip_reasons, subject.proposal);
+    if !skip_reasons.is_opt_in(proposal.list) {
         add_list(subject, provider, None, sink);
     }
-    if let Some(read) = proposal.read.filter(|_| !uncalled.is_opt_in(proposal.read))
+    if let Some(read) = proposal
+        .read
+        .filter(|_| !skip_reasons.is_opt_in(proposal.read))
         && let Err(because) = singular::add(subject, read, provider, sink)
     {
-        uncalled.note(Some(read), &because);
+        skip_reasons.note(Some(read), &because);
     }
     by_name::add(subject, provider, None);
-}
-
-/// Adds the data sources of a resource's list.
-pub fn of_list(
-    subject: Subject<'_>,
-    provider: &mut Provider,
-    resource: &Resource,
-    sink: &mut Sink,
-) {
-    add_list(subject, provider, Some(resource), sink);
-    by_name::add(subject, provider, Some(resource));
 }
 
 /// Adds the data source of the proposal's list, or records why there is none.
@@ -123,7 +113,7 @@ pub fn add_list(
     if let Err(because) = plural::add(subject, provider, resource, sink) {
         subject
             .context
-            .uncalled
+            .skip_reasons
             .note(subject.proposal.list, &because);
     }
 }

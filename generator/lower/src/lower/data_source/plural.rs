@@ -40,7 +40,7 @@ pub fn add(
     let (api, list) = (context.api, &context.api.operations[index]);
     let name = plural_name(subject)?;
     let type_name = format!("{}_{name}", provider.name);
-    let own_list = subject.step(|own| &own.list);
+    let own_list = subject.step(|entry| &entry.list);
     let listed = list_response::elements(api, list, own_list)
         .or_else(|| list_response::values(api, list, own_list));
     let Some((pointer, element)) = listed else {
@@ -78,15 +78,19 @@ pub fn add(
     Ok(())
 }
 
-pub fn plural_name(Subject { proposal, own, .. }: Subject<'_>) -> Result<String, String> {
-    if own.is_some_and(|own| matches!(own.data_sources.many, Lookups::None)) {
+pub fn plural_name(
+    Subject {
+        proposal, entry, ..
+    }: Subject<'_>,
+) -> Result<String, String> {
+    if entry.is_some_and(|entry| matches!(entry.data_sources.many, Lookups::None)) {
         return Err("the mapping disables the plural data source".to_owned());
     }
     if proposal.form != Form::Item {
         return Err(format!("`{}` is a singleton", proposal.name));
     }
     Ok(match naming::plural(&proposal.name) {
-        _ if own.is_some_and(|own| own.is_data_source) => proposal.name.clone(),
+        _ if entry.is_some_and(|entry| entry.is_data_source) => proposal.name.clone(),
         // An uncountable noun: the singular and plural data sources must not share a name.
         same if same == proposal.name => format!("{same}_list"),
         plural => plural,
@@ -115,7 +119,7 @@ fn add_as_object(
     let subject = Subject {
         context,
         proposal,
-        own: None,
+        entry: None,
     };
     if provider
         .data_sources
@@ -134,14 +138,14 @@ fn elements(
     resource: Option<&Resource>,
     sink: &mut Sink,
 ) -> (AttributeTree, Vec<Reason>) {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
     let schema = infer::flat(context.api, element);
     let shapes = Shapes::read_only(schema.clone());
     // Elements are nested in the list, where Terraform reserves no names.
-    let scope = context.scope(vec![schema.position.clone(); 2], &proposal.noun, own);
+    let scope = context.scope(vec![schema.position.clone(); 2], &proposal.noun, entry);
     let settings = context
         .rules
-        .of(Owner::DataSource, &[&proposal.name, name], &shapes, own);
+        .of(Owner::DataSource, &[&proposal.name, name], &shapes, entry);
     let scope = settings.reshape(&shapes, scope);
     let scope = settings.correct(&shapes, scope, resource.map(|one| &*one.attributes));
     let AttributeTree {
@@ -155,7 +159,8 @@ fn elements(
         }
         false => AttributeTree::lower(context.api, &shapes, scope, &proposal.name, sink),
     };
-    // The resource's entries know `provider` as `bed_provider`; inside a list, the name is free.
+    // The resource's entries call the reserved name `provider` by its prefixed name, such as `bed_provider`. Inside a
+    // list it is not reserved, so it has that alias only while the entries are applied.
     let aliases = attributes
         .keys()
         .filter(|_| resource.is_some())
@@ -174,7 +179,8 @@ fn elements(
     match resource {
         Some(resource) => keep_secret(&mut attributes, &resource.attributes),
         None if proposal.read.is_none() => {
-            likely_secrets::report_under("rules", &scope, &proposal.name, own, sink)
+            let name = proposal.name.as_str();
+            likely_secrets::report_under("rules", &scope, (name, name), entry, sink)
         }
         None => {}
     }
@@ -191,9 +197,9 @@ fn list_request(
     pointer: String,
     sink: &mut Sink,
 ) -> Result<(model::Operation, AttributeMap, Vec<Reason>), String> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
     let Context { api, servers, .. } = context;
-    let own_list = subject.step(|own| &own.list);
+    let own_list = subject.step(|entry| &entry.list);
     let mut arguments = AttributeMap::default();
     let mut bound = BTreeMap::new();
     for parameter in infer::parameters(&list.path) {
@@ -206,8 +212,8 @@ fn list_request(
             .filter(|short| !arguments.contains_key(short))
             .unwrap_or(name);
         path_example::fit_example(api, list, &parameter, &mut value);
-        value.sensitive = filters::is_sensitive(own, &name);
-        let name = renaming::renamed(own, &name).to_owned();
+        value.sensitive = filters::is_sensitive(entry, &name);
+        let name = renaming::renamed(entry, &name).to_owned();
         arguments.insert(name.clone(), value);
         bound.insert(parameter, name);
     }
@@ -223,12 +229,12 @@ fn list_request(
         context,
         list,
         &proposal.noun,
-        own,
+        entry,
         &mut call,
         &mut arguments,
         sink,
     );
-    if let Some(Lookups::By(names)) = own.map(|own| &own.data_sources.many) {
+    if let Some(Lookups::By(names)) = entry.map(|entry| &entry.data_sources.many) {
         filters::keep_named(names, list, &mut call, &mut arguments, sink);
     }
     Ok((call, arguments, reasons))

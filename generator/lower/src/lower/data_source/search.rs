@@ -9,29 +9,30 @@ use crate::lower::resource::list_resource;
 use crate::mapping::Lookups;
 use crate::mapping::version::Rule;
 use crate::model::{
-    Argument, Attribute, DataSource, Operation, Presence, Reason, Resource, Search, Validator,
+    Argument, DataSource, Operation, Presence, Reason, Resource, Search, Validator,
 };
 
-/// Adds the lookup arguments to `source`, if the resource has a list operation.
+/// Adds lookup arguments to `source`, if the resource has a list operation: the attributes that the mapping names, or
+/// else a unique name. Reports those that the list does not return.
 pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, sink: &mut Sink) {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
-    let wanted = own.and_then(|own| match &own.data_sources.one {
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
+    let wanted = entry.and_then(|entry| match &entry.data_sources.one {
         Lookups::By(names) => Some(names),
         _ => None,
     });
-    let listing = list_resource::find(context, proposal, own, resource);
+    let listing = list_resource::find(context, proposal, entry, resource);
     let key = source.read.path_parameters.values().filter(|name| {
         let fills_list = |listing: &list_resource::Listing| {
             listing
                 .call
                 .path_parameters
                 .values()
-                .any(|own| own == *name)
+                .any(|other| other == *name)
         };
         !listing.as_ref().is_some_and(fills_list)
     });
     let keys: Vec<String> = key.cloned().collect();
-    let possible: Vec<String> = match &listing {
+    let listed_attributes: Vec<String> = match &listing {
         Some(listing) => resource
             .attributes
             .iter()
@@ -46,24 +47,24 @@ pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, s
         if keys.contains(&name.value) {
             continue;
         }
-        match possible.contains(&name.value) {
+        match listed_attributes.contains(&name.value) {
             true => by.push(name.value.clone()),
             false => {
                 let message = format!(
                     "no list operation returns the `{}` of `{}`",
                     name.value, proposal.name
                 );
-                let known = [keys.clone(), possible.clone()].concat();
+                let known = [keys.clone(), listed_attributes.clone()].concat();
                 unmatched(sink, &name.position, message, &name.value, known);
             }
         }
     }
-    let has = |name: &str| possible.iter().any(|own| own == name);
-    let usual = match context.mapping.follows(Rule::ChosenDataSources) {
+    let has = |name: &str| listed_attributes.iter().any(|other| other == name);
+    let default_lookup = match context.mapping.follows(Rule::ChosenDataSources) {
         true => catalogues::unique_name(&proposal.noun, has),
         false => has("name").then(|| "name".to_owned()),
     };
-    by.extend(usual.filter(|name| wanted.is_none() && !keys.contains(name)));
+    by.extend(default_lookup.filter(|name| wanted.is_none() && !keys.contains(name)));
     let (Some(listing), [key], false) = (listing, keys.as_slice(), by.is_empty()) else {
         return;
     };
@@ -98,15 +99,9 @@ pub fn add_arguments(source: &mut DataSource, key: &String, by: &[String]) {
         let Some(attribute) = source.attributes.get(name) else {
             continue;
         };
-        let argument = construct::argument(attribute);
-        let presence = Presence::Optional;
-        source.arguments.insert(
-            name.clone(),
-            Attribute {
-                presence,
-                ..argument
-            },
-        );
+        let mut argument = construct::argument(attribute);
+        argument.presence = Presence::Optional;
+        source.arguments.insert(name.clone(), argument);
     }
     if let Some(argument) = source.arguments.get_mut(key) {
         argument.validators = vec![Validator::ExactlyOneOf(by.to_vec())];
@@ -121,11 +116,8 @@ fn add_parents(source: &mut DataSource, list: &Operation, by: &[String]) {
     let missing = Vec::from_iter(missing.map(str::to_owned));
     for name in &missing {
         if let Some(attribute) = source.attributes.get(name) {
-            let presence = Presence::Optional;
-            let argument = Attribute {
-                presence,
-                ..construct::argument(attribute)
-            };
+            let mut argument = construct::argument(attribute);
+            argument.presence = Presence::Optional;
             source.arguments.insert(name.clone(), argument);
         }
     }

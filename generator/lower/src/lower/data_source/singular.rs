@@ -29,14 +29,14 @@ pub fn add(
     provider: &mut Provider,
     sink: &mut Sink,
 ) -> Result<(), String> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
     let (api, read) = (context.api, &context.api.operations[read]);
     let (name, noun) = (&proposal.name, proposal.noun.as_str());
     let type_name = subject.type_name(provider);
     let response = read
         .success()
         .ok_or_else(|| unsupported::unreadable(read))?;
-    let own_read = own.and_then(|own| own.read.as_ref());
+    let own_read = entry.and_then(|entry| entry.read.as_ref());
     envelope::report(api, read, own_read, sink);
     let (unwraps, response) = envelope::response(api, response, &noun.into(), own_read);
     let schema = infer::flat(api, &response);
@@ -47,8 +47,8 @@ pub fn add(
         ));
     }
     let shapes = Shapes::read_only(schema.clone());
-    let scope = context.scope(vec![schema.position.clone()], noun, own);
-    let settings = context.rules.of(Owner::DataSource, &[name], &shapes, own);
+    let scope = context.scope(vec![schema.position.clone()], noun, entry);
+    let settings = context.rules.of(Owner::DataSource, &[name], &shapes, entry);
     let scope = settings.correct(&shapes, settings.reshape(&shapes, scope), None);
     let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
     let named = settings.named(&tree.attributes);
@@ -62,11 +62,8 @@ pub fn add(
     tree.prune(sink)?;
     let variants = unsupported::non_object_variants(api, read, "returns", Some(&response));
     tree::record_dropped(provider, &type_name, &variants);
-    let AttributeTree {
-        mut attributes,
-        scope,
-    } = tree;
-    likely_secrets::report_under("rules", &scope, name, own, sink);
+    let (mut attributes, scope) = (tree.attributes, tree.scope);
+    likely_secrets::report_under("rules", &scope, (name, name), entry, sink);
     let entries = attributes
         .is_empty()
         .then(|| entries(api, &schema, &scope))
@@ -103,9 +100,9 @@ fn read_request(
     attributes: &mut AttributeMap,
     sink: &mut Sink,
 ) -> Result<(model::Operation, AttributeMap), String> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
     let Context { api, servers, .. } = context;
-    let (noun, own_read) = (&proposal.noun, subject.step(|own| &own.read));
+    let (noun, own_read) = (&proposal.noun, subject.step(|entry| &entry.read));
     let mut bound = BTreeMap::new();
     let mut arguments = AttributeMap::default();
     for parameter in infer::parameters(&read.path) {
@@ -129,7 +126,7 @@ fn read_request(
         bound.insert(parameter, name);
     }
     let mut call = request::lower(api, servers, read, &bound, own_read);
-    filters::add(context, read, noun, own, &mut call, &mut arguments, sink);
+    filters::add(context, read, noun, entry, &mut call, &mut arguments, sink);
     filters::add_stated(subject, &mut call, &mut arguments);
     for (name, value) in &arguments {
         attributes

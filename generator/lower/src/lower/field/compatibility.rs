@@ -113,7 +113,8 @@ pub fn are_incompatible(api: &Api, create: &Schema, update: &Schema) -> bool {
         })
 }
 
-/// Gives the string fields of a form the type on which the update and the read agree. In a form, all is text anyway.
+/// Gives a string field of the create's form body the type on which the update and the read agree. A form sends every
+/// value as text anyway.
 pub fn type_form_fields(api: &Api, shapes: &mut Shapes) {
     let (Some(create), Some(update), Some(read)) =
         (&mut shapes.create, &shapes.update, &shapes.read)

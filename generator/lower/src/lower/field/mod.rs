@@ -109,13 +109,8 @@ impl Field {
 
     /// Whether every update must have it and reads return it, but no create takes it.
     pub fn is_only_for_updates(&self) -> bool {
-        let PerBody {
-            create,
-            update,
-            read,
-            ..
-        } = &self.bodies;
-        update.as_ref().is_some_and(|one| one.required) && create.is_none() && read.is_some()
+        let is_required = self.bodies.update.as_ref().is_some_and(|one| one.required);
+        is_required && self.bodies.create.is_none() && self.bodies.read.is_some()
     }
 }
 

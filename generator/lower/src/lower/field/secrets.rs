@@ -97,11 +97,8 @@ pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
 /// Whether the response's example, default or enum shows a mask in place of the value.
 pub fn is_masked(response: &Schema) -> bool {
     let shown = [&response.example, &response.default].into_iter().flatten();
-    shown.filter_map(Tree::as_str).any(is_mask) || response.values.iter().any(is_mask_value)
-}
-
-fn is_mask_value(value: &Tree) -> bool {
-    value.as_str().is_some_and(is_mask)
+    shown.filter_map(Tree::as_str).any(is_mask)
+        || response.values.iter().filter_map(Tree::as_str).any(is_mask)
 }
 
 /// `********`, `••••`, `<redacted>`.

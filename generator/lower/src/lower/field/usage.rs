@@ -132,7 +132,6 @@ impl Usage {
     }
 }
 
-/// How the field is read back, and by which schema.
 fn read_back(
     api: &Api,
     request: Option<&Rc<Schema>>,

@@ -16,11 +16,11 @@ pub fn bind(
     attributes: &AttributeMap,
     bound: &mut BTreeMap<String, String>,
 ) {
-    for (parameter, place) in counterparts(api, &other.path, &item.path) {
+    for (parameter, counterpart) in counterparts(api, &other.path, &item.path) {
         let own = extensions::matched_by(api, other, &parameter);
         if let Some((name, _)) = own.filter(|(name, _)| scalar(attributes, name)) {
             bound.entry(parameter).or_insert(name);
-        } else if let Some(name) = place.and_then(|own| bound.get(&own)).cloned() {
+        } else if let Some(name) = counterpart.and_then(|own| bound.get(&own)).cloned() {
             bound.entry(parameter).or_insert(name);
         }
     }
@@ -35,10 +35,10 @@ pub fn of_call(
 ) -> BTreeMap<String, String> {
     let mut own = bound.clone();
     let known = infer::parameters(&read.path);
-    for (parameter, place) in counterparts(api, &call.path, &read.path) {
-        let place = place.filter(|place| *place != parameter && known.contains(&parameter));
+    for (parameter, counterpart) in counterparts(api, &call.path, &read.path) {
+        let counterpart = counterpart.filter(|one| *one != parameter && known.contains(&parameter));
         let attribute = bound.get(&scoped(call, &parameter));
-        if let Some(attribute) = attribute.or_else(|| bound.get(&place?)) {
+        if let Some(attribute) = attribute.or_else(|| bound.get(&counterpart?)) {
             own.insert(parameter, attribute.clone());
         }
     }

@@ -21,31 +21,31 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 pub struct Finder<'a> {
     pub api: &'a Api,
     pub servers: &'a Servers<'a>,
-    pub own: Option<&'a ResourceMapping>,
+    pub entry: Option<&'a ResourceMapping>,
     pub list: Option<&'a openapi::Operation>,
     /// The operation whose path addresses the object.
     pub named: &'a openapi::Operation,
-    /// The argument that may hold the object, where the request has it beside its parts.
+    /// The argument that may hold the object's own fields, if the create request nests them beside other parts.
     pub holder: Option<&'a str>,
     pub bound: &'a BTreeMap<String, String>,
     pub attributes: &'a AttributeMap,
 }
 
 impl Finder<'_> {
-    /// The mapping's `find`, or else the collection's list, if a required argument is unique. The latter is used only
-    /// with a `need`, which explains why.
+    /// Builds the request from the mapping's `find`. Without one, it uses the collection's list if a required argument
+    /// is unique and there is a `need`, which is the reason to record.
     pub fn decide(
         &self,
         need: Option<&str>,
         reasons: &mut Vec<Reason>,
         sink: &mut Sink,
     ) -> Option<Operation> {
-        let own = self.own.and_then(|own| own.identity.find.as_ref());
-        if let Some(own) = own {
-            return self.lower_mapped(own, sink);
+        let entry = self.entry.and_then(|entry| entry.identity.find.as_ref());
+        if let Some(entry) = entry {
+            return self.lower_mapped(entry, sink);
         }
         let (list, need) = self.list.zip(need)?;
-        let own_list = self.own.and_then(|own| own.list.as_ref());
+        let own_list = self.entry.and_then(|entry| entry.list.as_ref());
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
         let (wire, name) = self.key(&element)?;
         let mut call = self.call(list, None)?;
@@ -78,12 +78,12 @@ impl Finder<'_> {
     }
 
     /// A `find` entry to suggest, if the collection's list has an identifying property.
-    pub fn entry(&self) -> Option<Value> {
-        let own_list = self.own.and_then(|own| own.list.as_ref());
+    pub fn suggestion(&self) -> Option<Value> {
+        let own_list = self.entry.and_then(|entry| entry.list.as_ref());
         let list = self.list.filter(|list| self.call(list, None).is_some())?;
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
         let (wire, name) = self.key(&element)?;
-        let is_stated = own_list.is_some_and(|own| own.unwrap.is_some());
+        let is_stated = own_list.is_some_and(|entry| entry.unwrap.is_some());
         let unwrap = is_stated.then(|| ("unwrap", pointer.into()));
         let keys = [("list", list.call().into())].into_iter().chain(unwrap);
         Some(Value::object(
@@ -91,25 +91,24 @@ impl Finder<'_> {
         ))
     }
 
-    /// Lowers and validates the mapping's `find`.
-    fn lower_mapped(&self, own: &OperationMapping, sink: &mut Sink) -> Option<Operation> {
-        let list = listed(self.api, own, self.list, sink)?;
-        let Some((pointer, element)) = list_response::elements(self.api, list, Some(own)) else {
+    fn lower_mapped(&self, entry: &OperationMapping, sink: &mut Sink) -> Option<Operation> {
+        let list = listed(self.api, entry, self.list, sink)?;
+        let Some((pointer, element)) = list_response::elements(self.api, list, Some(entry)) else {
             let message = format!("`{}` does not return a list of objects", list.call());
             sink.push(
                 Diagnostic::error(Code::MappingUnmatched, message)
-                    .at(&own.position, "")
+                    .at(&entry.position, "")
                     .help(
                         "name a list operation, or locate the list in the response with `unwrap`",
                     ),
             );
             return None;
         };
-        if own.same.is_empty() {
+        if entry.same.is_empty() {
             let help = match self.key(&element) {
                 Some((wire, name)) => {
-                    let call = own.list.as_ref().map_or(list.call(), |one| one.value.clone());
-                    let line = Suggestion::at(own.position.pointer.segments()).set("list", call);
+                    let call = entry.list.as_ref().map_or(list.call(), |one| one.value.clone());
+                    let line = Suggestion::at(entry.position.pointer.segments()).set("list", call);
                     let line = line.set("where", Value::object([(wire, name.as_str().into())]));
                     format!("if no two objects have the same `{name}`, write {line}")
                 }
@@ -120,26 +119,26 @@ impl Finder<'_> {
                     Code::MappingValue,
                     "no property is known to identify the object in the list",
                 )
-                .at(&own.position, "")
+                .at(&entry.position, "")
                 .help(help),
             );
             return None;
         }
         let element = infer::flat(self.api, &element);
         let same = list_match::mapped_pairs(
-            (own, self.api.assumed(&own.position).is_some()),
+            (entry, self.api.assumed(&entry.position).is_some()),
             &element,
             self.attributes,
             sink,
         );
-        let Some(mut call) = self.call(list, Some(own)) else {
+        let Some(mut call) = self.call(list, Some(entry)) else {
             let message = format!(
                 "a path parameter of `{}` has no matching attribute in the resource",
                 list.path
             );
             sink.push(
                 Diagnostic::error(Code::MappingUnmatched, message)
-                    .at(&own.position, "")
+                    .at(&entry.position, "")
                     .help("name a list operation whose path uses only the object's parameters"),
             );
             return None;
@@ -150,7 +149,11 @@ impl Finder<'_> {
     }
 
     /// The list request, if an attribute fills each of its path parameters.
-    fn call(&self, list: &openapi::Operation, own: Option<&OperationMapping>) -> Option<Operation> {
+    fn call(
+        &self,
+        list: &openapi::Operation,
+        entry: Option<&OperationMapping>,
+    ) -> Option<Operation> {
         let mut bound = self.bound.clone();
         for (parameter, place) in stated_path::counterparts(self.api, &list.path, &self.named.path)
         {
@@ -159,8 +162,8 @@ impl Finder<'_> {
                 bound.entry(parameter).or_insert_with(|| name.clone());
             }
         }
-        let mut call = request::lower(self.api, self.servers, list, &bound, own);
-        pagination::of_lookup(self.api, list, self.own, &mut call);
+        let mut call = request::lower(self.api, self.servers, list, &bound, entry);
+        pagination::of_lookup(self.api, list, self.entry, &mut call);
         let mut all = infer::parameters(&list.path).into_iter();
         all.all(|parameter| call.path_parameters.contains_key(&parameter))
             .then_some(call)
@@ -170,15 +173,15 @@ impl Finder<'_> {
 /// The list operation that the mapping names, or else the collection's.
 pub fn listed<'a>(
     api: &'a Api,
-    own: &OperationMapping,
+    entry: &OperationMapping,
     known: Option<&'a openapi::Operation>,
     sink: &mut Sink,
 ) -> Option<&'a openapi::Operation> {
-    let Some(named) = &own.list else {
+    let Some(named) = &entry.list else {
         if known.is_none() {
             sink.push(
                 Diagnostic::error(Code::MappingValue, "no operation lists these objects")
-                    .at(&own.position, "")
+                    .at(&entry.position, "")
                     .help("name the operation that does under `list`, or remove the entry"),
             );
         }

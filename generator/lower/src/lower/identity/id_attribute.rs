@@ -12,7 +12,8 @@ use crate::openapi::{Api, Operation, Shape};
 use std::collections::BTreeMap;
 use tfsdk_conventions::id;
 
-/// The best attribute for `parameter`, which the create's path does not have.
+/// Picks the attribute that fills `parameter`, a path parameter that the create's path lacks. `parents` has the
+/// attributes that earlier parameters have taken.
 pub fn pick(
     paths: &Paths<'_>,
     parameter: &str,
@@ -49,7 +50,8 @@ pub fn pick(
         .find(|name| !is_upload(api, paths.create, &attributes[name.as_str()]))
 }
 
-/// The evidence for the `chosen` id and its runners-up, unless `parameter` is named after it.
+/// A reason for `gen explain` that compares the `chosen` id with the other candidates. `None` if there are none, or if
+/// `parameter` is named after it.
 pub fn runners_up(
     paths: &Paths<'_>,
     (parameter, chosen): (&str, &str),
@@ -87,7 +89,8 @@ pub fn runners_up(
     (names.len() > 1).then(|| Topic::IDENTITY.because("candidates", because))
 }
 
-/// The attribute at the mapping's pointer, or a stable id where the parameter takes that or a name.
+/// The attribute that wins over all candidate names: the one at the mapping's `id` pointer, or the server's id if the
+/// parameter accepts an "id or name".
 fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> Option<String> {
     let is_assigned = |name: &&str| {
         path_parameters::scalar(attributes, name)
@@ -116,7 +119,8 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
     .map(str::to_owned)
 }
 
-/// The attributes that a parameter which is not called an id stands for by convention or by its description.
+/// Candidate names for a parameter that is not called an id: `{issue_number}` suggests `number`, and the description
+/// "The slug of the team" suggests `slug`.
 fn by_convention(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> Vec<String> {
     let name = naming::attribute(parameter).unwrap_or_default();
     let declared = paths

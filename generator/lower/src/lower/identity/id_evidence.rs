@@ -1,8 +1,10 @@
-//! Tests a candidate for the id: whether it fits the path parameter, who assigns it, and whether it can be updated.
+//! Tests whether an attribute can be the resource's id: whether it fits the path parameter, who assigns it, and whether
+//! it can be updated.
 
 use super::missing_id;
 use super::path_parameters::Paths;
 use crate::infer::{self, prose};
+use crate::lower::attribute::presence;
 use crate::mapping::Id;
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, Kind, Presence, Returned, Sent, Told};
@@ -22,19 +24,19 @@ pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribut
     let declared = paths.parameter(parameter).map(|schema| api.schema(schema));
     let is_uuid = declared.as_ref().is_some_and(|one| one.format == "uuid");
     let is_integer = declared.is_some_and(|one| one.shape == Shape::Integer);
-    let is_namesake = naming::attribute(parameter).is_ok_and(|own| own == name);
-    if is_uuid && attribute.kind == Kind::Integer && !is_namesake {
+    let has_same_name = naming::attribute(parameter).is_ok_and(|own| own == name);
+    if is_uuid && attribute.kind == Kind::Integer && !has_same_name {
         return false;
     }
     if attribute.presence == Presence::Computed {
         return true;
     }
     let is_uuid_argument = matches!(name, "uuid" | "guid") || has_format(paths, attribute, "uuid");
-    if is_integer && is_uuid_argument && attribute.kind == Kind::String && !is_namesake {
+    if is_integer && is_uuid_argument && attribute.kind == Kind::String && !has_same_name {
         return false;
     }
     let is_free_text = attribute.kind == Kind::String
-        && !is_namesake
+        && !has_same_name
         && !is_id_name(name)
         && !has_format(paths, attribute, "uuid");
     if mapped_location(paths).is_some() {
@@ -51,14 +53,14 @@ pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribut
             .create
             .success()
             .is_none_or(|schema| api.takes_any_object(&api.schema(schema)));
-    let is_linked = (missing_id::has_location(paths.create) || is_undescribed)
+    let may_return_id = (missing_id::has_location(paths.create) || is_undescribed)
         && naming::attribute(parameter).is_ok_and(|own| is_id_name(&own));
-    !(is_free_text && (is_uuid || is_integer || is_linked))
+    !(is_free_text && (is_uuid || is_integer || may_return_id))
 }
 
 /// The location of the id in the create response, if the mapping's `id` specifies one.
 pub fn mapped_location<'a>(paths: &Paths<'a>) -> Option<&'a Told> {
-    match &paths.subject.own?.identity.id.as_ref()?.value {
+    match &paths.subject.entry?.identity.id.as_ref()?.value {
         Id::Told(told) => Some(told),
         Id::Attributes(_) => None,
     }
@@ -91,12 +93,9 @@ pub fn accepts_id(paths: &Paths<'_>, parameter: &str) -> bool {
     })
 }
 
-/// Whether requests have the id only because they repeat the object.
+/// Whether the server assigns this id although a request has it, because that request only repeats the object's schema.
 pub fn is_server_assigned(paths: &Paths<'_>, name: &str, attribute: &Attribute) -> bool {
-    let is_optional = matches!(
-        attribute.presence,
-        Presence::Optional | Presence::OptionalComputed
-    );
+    let is_optional = presence::is_optional(attribute.presence);
     let bodies = paths.declared(&attribute.wire).bodies;
     let is_parameter = paths
         .item

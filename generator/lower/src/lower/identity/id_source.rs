@@ -15,7 +15,8 @@ use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Reso
 use crate::openapi::{self, Api, Schema, Shape};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// Sets the id's location in the create response, or a `find` request. Warns if the id has no source.
+/// Sets where the create response has the id (`create.told`), and the list request that looks the new object up
+/// (`resource.find`) if one is needed. If the id has no source, makes it a required argument or warns.
 pub fn decide(
     subject: Subject<'_>,
     crud: &Crud<'_>,
@@ -24,24 +25,24 @@ pub fn decide(
     resource: &mut Resource,
     sink: &mut Sink,
 ) {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, type_entry) = (subject.context, subject.proposal, subject.entry);
     let (api, create, item) = (context.api, crud.create, crud.reading.named);
-    missing_id::check_mapped(api, create, own, sink);
+    missing_id::check_mapped(api, create, type_entry, sink);
     let id = server_assigned(identity, &resource.attributes);
-    resource.operations.create.told = in_response(api, own, create, id.is_some());
-    let entry = own
+    resource.operations.create.told = in_response(api, type_entry, create, id.is_some());
+    let entry = type_entry
         .zip(identity.id())
-        .and_then(|(own, name)| own.attributes.get(name));
-    let is_stated = entry.is_some_and(|entry| entry.is_undocumented())
+        .and_then(|(type_entry, name)| type_entry.attributes.get(name));
+    let is_undocumented_id = entry.is_some_and(|entry| entry.is_undocumented())
         && !infer::wording::has_status(create, "204");
     let is_unknown = resource.operations.create.told.is_none()
-        && !is_stated
+        && !is_undocumented_id
         && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
     let is_part = id.is_some() && returns_part(api, shapes);
     let finder = Finder {
         api,
         servers: context.servers,
-        own,
+        entry: type_entry,
         list: context.operation(proposal.list),
         named: item,
         holder: is_part.then_some(&proposal.noun),
@@ -60,14 +61,14 @@ pub fn decide(
     if resource.find.is_some() {
         return;
     }
-    let on_conflict = own.and_then(|own| own.identity.on_conflict.as_ref());
-    let find = on_conflict.and_then(|_| finder.entry());
-    // The server assigns an optional `id`, and a response that the document omits has it.
+    let on_conflict = type_entry.and_then(|entry| entry.identity.on_conflict.as_ref());
+    let find = on_conflict.and_then(|_| finder.suggestion());
+    // Assume that the server assigns an optional `id`, and returns it in a response that the document omits.
     let is_assigned = context.mapping.follows(Rule::ConventionalOperations)
         && id.is_some_and(|id| id.wire == "id" && id.presence == Presence::OptionalComputed)
         && create.success().is_none()
         && !infer::wording::has_status(create, "204");
-    if is_unknown && !is_assigned && !missing_id::may_be_discovered(api, create, own) {
+    if is_unknown && !is_assigned && !missing_id::may_be_discovered(api, create, type_entry) {
         let id = identity
             .id()
             .and_then(|name| resource.attributes.get_mut(name));
@@ -139,12 +140,12 @@ fn is_returned(api: &Api, create: &openapi::Operation, shapes: &Shapes, wire: &s
 /// The location of the id in the create response: from the mapping, or the whole body if that is a scalar.
 fn in_response(
     api: &Api,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     create: &openapi::Operation,
-    is_open: bool,
+    is_server_assigned: bool,
 ) -> Option<Told> {
-    if let Some(stated) = own.and_then(|own| own.identity.id.as_ref()) {
-        return match &stated.value {
+    if let Some(key) = entry.and_then(|entry| entry.identity.id.as_ref()) {
+        return match &key.value {
             Id::Told(told) => Some(told.clone()),
             Id::Attributes(_) => None,
         };
@@ -154,17 +155,17 @@ fn in_response(
         response.shape,
         Shape::String | Shape::Integer | Shape::Number
     );
-    (single && is_open).then(|| Told::Answer(String::new()))
+    (single && is_server_assigned).then(|| Told::Answer(String::new()))
 }
 
 /// If the update is the create operation and may change the id, it reads the new id from the same location.
 pub fn follow_upsert(operations: &mut Operations, attributes: &AttributeMap) {
     let (create, read) = (&operations.create, &operations.read);
-    let moves = read.iter().flat_map(|read| read.path_parameters.values());
-    let moves = moves
+    let may_change_id = read.iter().flat_map(|read| read.path_parameters.values());
+    let may_change_id = may_change_id
         .filter_map(|name| attributes.get(name))
         .any(|attribute| attribute.plan == PlanRule::ChangesOnUpdate);
-    if let Some(update) = operations.update.as_mut().filter(|_| moves)
+    if let Some(update) = operations.update.as_mut().filter(|_| may_change_id)
         && (update.method, &update.path) == (create.method, &create.path)
     {
         update.told.clone_from(&create.told);
@@ -173,14 +174,14 @@ pub fn follow_upsert(operations: &mut Operations, attributes: &AttributeMap) {
 
 /// Reports `on_conflict` of a resource whose existing objects cannot be looked up.
 fn refuse_on_conflict(subject: Subject<'_>, find: Option<Value>, sink: &mut Sink) {
-    if let Some(stated) = subject
-        .own
-        .and_then(|own| own.identity.on_conflict.as_ref())
+    if let Some(key) = subject
+        .entry
+        .and_then(|entry| entry.identity.on_conflict.as_ref())
     {
         let help = match find {
             Some(find) => format!(
                 "if no two objects agree in what `where` compares, write {}",
-                Suggestion::resource(subject.entry()).set("find", find)
+                Suggestion::resource(subject.entry_name()).set("find", find)
             ),
             None => "under `find`, name a list and a unique argument, or remove `on_conflict`"
                 .to_owned(),
@@ -188,7 +189,7 @@ fn refuse_on_conflict(subject: Subject<'_>, find: Option<Value>, sink: &mut Sink
         let message = "an existing object cannot be looked up, because the API assigns its id";
         sink.push(
             Diagnostic::error(Code::MappingValue, message)
-                .at(&stated.position, "")
+                .at(&key.position, "")
                 .help(help),
         );
     }

@@ -7,7 +7,7 @@ use crate::model::{AttributeMap, Operation, Presence, Then};
 /// The attributes by which the object is found again.
 pub struct Keys {
     /// The object's own key; `None` for a singleton.
-    own: Option<String>,
+    id: Option<String>,
     parents: Vec<String>,
     /// Other attributes that select the object from a list.
     compared: Vec<String>,
@@ -16,23 +16,23 @@ pub struct Keys {
 impl Keys {
     pub fn of(identity: &Identity, read: Option<&Operation>) -> Self {
         let mut parents = identity.import();
-        let own = parents.pop();
+        let id = parents.pop();
         let compared = read.iter().flat_map(|read| read.among.values());
-        let compared = compared.filter(|name| !identity.bound.values().any(|own| own == *name));
+        let compared = compared.filter(|name| !identity.bound.values().any(|one| one == *name));
         Self {
-            own,
+            id,
             parents,
             compared: compared.cloned().collect(),
         }
     }
 
-    /// Whether `name` is a key of the read, but of no path.
+    /// Whether `name` selects the object from a list, and appears in no path.
     pub fn is_compared(&self, name: &str) -> bool {
-        self.compared.iter().any(|own| own == name)
+        self.compared.iter().any(|one| one == name)
     }
 
-    /// Whether `name` is a key without which `then` could not find the object. With a new value, the request would reach
-    /// another object.
+    /// Whether the request `then` sends the key `name` only to find the object, and not to change it. That holds if it
+    /// has no other key to find the object by: a new value would then reach another object.
     pub fn only_addresses(&self, name: &str, then: &Then, attributes: &AttributeMap) -> bool {
         let in_path = then.call.path_parameters.values().map(String::as_str);
         let in_parameters = then
@@ -40,23 +40,20 @@ impl Keys {
             .arguments()
             .filter_map(|one| Some(one.attribute()?.as_str()));
         let (outside, body) = (Vec::from_iter(in_path.chain(in_parameters)), then.carried());
-        let is_parent = |name: &str| self.parents.iter().any(|own| own == name);
+        let is_parent = |name: &str| self.parents.iter().any(|one| one == name);
         // A computed value cannot have been changed by the user, so it addresses the object.
         let is_assigned = |other: &&str| {
             let found = attributes.find(other).filter(|_| !is_parent(other));
             found.is_some_and(|one| one.presence == Presence::Computed)
         };
-        let has_own_key = self
-            .own
-            .as_deref()
-            .is_some_and(|own| outside.contains(&own));
+        let has_own_key = self.id.as_deref().is_some_and(|id| outside.contains(&id));
         let has_assigned = outside.iter().chain(&body).any(is_assigned);
         if is_parent(name) {
             // A request that moves the object to another parent sets nothing else.
             let mut values = body.iter().filter(|one| !is_assigned(one));
             !((has_own_key || has_assigned) && values.all(|one| is_parent(one)))
         } else {
-            let is_key = self.own.as_deref() == Some(name) || self.is_compared(name);
+            let is_key = self.id.as_deref() == Some(name) || self.is_compared(name);
             is_key && !(has_own_key || has_assigned || outside.contains(&name))
         }
     }

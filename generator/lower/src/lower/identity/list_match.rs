@@ -12,16 +12,17 @@ use crate::openapi::{Operation, Schema};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 
-/// The element properties to compare, with their attributes: the mapping's `where`, or else the id's property.
+/// Maps the element properties that identify the object to the attributes that they are compared with: the mapping's
+/// `where`, or else the id's property. `bound` has the attribute for each path parameter.
 pub fn among(
     reading: &Reading,
     element: &Schema,
     attributes: &AttributeMap,
     bound: &BTreeMap<String, String>,
-    (own, is_assumed, sink): (Option<&OperationMapping>, bool, &mut Sink),
+    (entry, is_assumed, sink): (Option<&OperationMapping>, bool, &mut Sink),
 ) -> Result<BTreeMap<String, String>, String> {
-    if let Some(own) = own.filter(|own| !own.same.is_empty()) {
-        return Ok(mapped_pairs((own, is_assumed), element, attributes, sink));
+    if let Some(entry) = entry.filter(|entry| !entry.same.is_empty()) {
+        return Ok(mapped_pairs((entry, is_assumed), element, attributes, sink));
     }
     let parameters = infer::parameters(&reading.named.path);
     let last = parameters.last().map(String::as_str).unwrap_or_default();
@@ -118,14 +119,14 @@ pub fn alternatives(element: &Schema, operation: &Operation, parameter: &str) ->
 
 /// Validates the mapping's `where`, and returns its pairs of property and attribute.
 pub fn mapped_pairs(
-    (own, is_assumed): (&OperationMapping, bool),
+    (entry, is_assumed): (&OperationMapping, bool),
     element: &Schema,
     attributes: &AttributeMap,
     sink: &mut Sink,
 ) -> BTreeMap<String, String> {
     let mut same = BTreeMap::new();
-    for (property, name) in &own.same {
-        let place = own.position.child("where").child(property);
+    for (property, name) in &entry.same {
+        let place = entry.position.child("where").child(property);
         let first = property.trim_start_matches('/').split('/').next();
         let first = first.unwrap_or_default();
         let has_property =

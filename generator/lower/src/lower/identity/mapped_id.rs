@@ -8,20 +8,21 @@ use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence};
 use std::collections::BTreeMap;
 
-/// Binds the last path parameters to the mapping's `id`. `before` are the attributes before any binding.
+/// Binds the last path `parameters` to the attributes under the mapping's `id`, in `bound` (parameter to attribute
+/// name). An attribute that inference had chosen instead is restored from `before`, the attributes before any binding.
 pub fn rebind(
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     parameters: &[String],
     before: Option<AttributeMap>,
     attributes: &mut AttributeMap,
     bound: &mut BTreeMap<String, String>,
     sink: &mut Sink,
 ) {
-    let stated = own.and_then(|own| own.identity.id.as_ref());
-    let (Some(stated), Some(before)) = (stated, before) else {
+    let mapped_id = entry.and_then(|entry| entry.identity.id.as_ref());
+    let (Some(mapped_id), Some(before)) = (mapped_id, before) else {
         return;
     };
-    let Id::Attributes(names) = &stated.value else {
+    let Id::Attributes(names) = &mapped_id.value else {
         return;
     };
     if names.len() > parameters.len() {
@@ -32,7 +33,7 @@ pub fn rebind(
         );
         sink.push(
             Diagnostic::error(Code::MappingUnmatched, message)
-                .at(&stated.position, "")
+                .at(&mapped_id.position, "")
                 .help("list one attribute for each parameter, in path order"),
         );
         return;
@@ -47,7 +48,7 @@ pub fn rebind(
             let known = address::id_addresses(&before, "");
             unmatched(
                 sink,
-                &stated.position,
+                &mapped_id.position,
                 lacks("attribute", name),
                 name,
                 known,

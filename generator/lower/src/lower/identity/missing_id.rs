@@ -14,7 +14,7 @@ use tfsdk_conventions::suggestion::Suggestion;
 
 /// Warns that the last path parameter of `named` is in neither the configuration nor the response of `create`.
 pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), sink: &mut Sink) {
-    let (resource, own) = (&subject.proposal.name, subject.own);
+    let (resource, entry) = (&subject.proposal.name, subject.entry);
     let parameters = infer::parameters(&named.path);
     let Some(parameter) = parameters.last() else {
         return;
@@ -24,7 +24,7 @@ pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), s
         return;
     }
 
-    let stated = own.and_then(|own| own.identity.id.as_ref());
+    let stated = entry.and_then(|entry| entry.identity.id.as_ref());
     let label = match create.unsupported().filter(|media| !media.is_empty()) {
         Some(media) => {
             format!("it returns `{media}`, which is not JSON, so `{{{parameter}}}` cannot be read")
@@ -48,8 +48,8 @@ pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), s
         that returns the object under `find`";
     let help = match new_id(subject, create) {
         Some(name) => {
-            let line =
-                Suggestion::resource(subject.entry()).set("id", infer::json_pointer::of(&[&name]));
+            let line = Suggestion::resource(subject.entry_name())
+                .set("id", infer::json_pointer::of(&[&name]));
             format!("if `{name}` in the response is that id, write {line}; otherwise {others}")
         }
         None => others.to_owned(),
@@ -78,8 +78,10 @@ fn new_id(subject: Subject<'_>, create: &Operation) -> Option<String> {
 }
 
 /// Whether the provider may learn the id at run time in a way that no schema shows.
-pub fn may_be_discovered(api: &Api, create: &Operation, own: Option<&ResourceMapping>) -> bool {
-    own.is_some_and(looks_it_up) || has_location(create) || is_open_response(api, create.success())
+pub fn may_be_discovered(api: &Api, create: &Operation, entry: Option<&ResourceMapping>) -> bool {
+    entry.is_some_and(looks_it_up)
+        || has_location(create)
+        || is_open_response(api, create.success())
 }
 
 /// Makes an optional id that the create accepts required. Returns whether it did.
@@ -97,8 +99,13 @@ pub fn require(id: &mut Attribute) -> bool {
 }
 
 /// Reports a mapping `id` that names a header or property which the create response lacks.
-pub fn check_mapped(api: &Api, create: &Operation, own: Option<&ResourceMapping>, sink: &mut Sink) {
-    let Some(stated) = own.and_then(|own| own.identity.id.as_ref()) else {
+pub fn check_mapped(
+    api: &Api,
+    create: &Operation,
+    entry: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) {
+    let Some(stated) = entry.and_then(|entry| entry.identity.id.as_ref()) else {
         return;
     };
     match &stated.value {
@@ -106,8 +113,8 @@ pub fn check_mapped(api: &Api, create: &Operation, own: Option<&ResourceMapping>
             response_property::header(create, name, &stated.position, sink)
         }
         Id::Told(Told::Answer(_))
-            if own
-                .and_then(|own| own.create.as_ref())
+            if entry
+                .and_then(|entry| entry.create.as_ref())
                 .is_some_and(|one| one.undocumented) => {}
         Id::Told(Told::Answer(pointer)) => {
             let response = (create, create.success());
@@ -119,8 +126,8 @@ pub fn check_mapped(api: &Api, create: &Operation, own: Option<&ResourceMapping>
 }
 
 /// Whether the mapping has a `find` or a wait, either of which may yield the id.
-fn looks_it_up(own: &ResourceMapping) -> bool {
-    own.identity.find.is_some() || own.waiting.waits.is_some()
+fn looks_it_up(entry: &ResourceMapping) -> bool {
+    entry.identity.find.is_some() || entry.waiting.waits.is_some()
 }
 
 /// Whether the create documents a `Location` header, which the runtime reads the id from by default.

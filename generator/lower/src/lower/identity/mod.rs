@@ -43,7 +43,8 @@ pub struct Identity {
 }
 
 impl Identity {
-    /// The mapping's `id` comes first, then extensions, then the previous model, then inference.
+    /// Binds the path parameters, adding and adjusting `attributes` as needed. For the id, the mapping's `id` wins,
+    /// then extensions, then the previous model, then inference.
     pub fn of(
         subject: Subject<'_>,
         crud: &Crud<'_>,
@@ -51,9 +52,9 @@ impl Identity {
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) -> Self {
-        let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+        let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
         let item = crud.reading.named;
-        let is_mapped = own.is_some_and(|own| own.identity.id.is_some());
+        let is_mapped = entry.is_some_and(|entry| entry.identity.id.is_some());
         let unbound =
             (is_mapped && !stated_keys::are_keys(subject, crud)).then(|| attributes.clone());
         let marked = extensions::identity(context.api, shapes, attributes);
@@ -70,25 +71,17 @@ impl Identity {
             others: [crud.update, last],
             marked,
         };
-        let Self {
-            parameters,
-            mut bound,
-            is_id_picked,
-            ..
-        } = paths.bind(attributes, sink);
-        let picked = parameters.last().filter(|_| is_id_picked && !is_mapped);
-        let candidates = picked
+        let mut identity = paths.bind(attributes, sink);
+        let (parameters, bound) = (&identity.parameters, &mut identity.bound);
+        let picked = parameters
+            .last()
+            .filter(|_| identity.is_id_picked && !is_mapped);
+        identity.candidates = picked
             .and_then(|id| id_attribute::runners_up(&paths, (id, bound.get(id)?), attributes));
         if let Some(id) = parameters.last().filter(|_| !is_mapped) {
-            mapped_id::bind_in_metadata(id, &proposal.noun, attributes, &mut bound);
+            mapped_id::bind_in_metadata(id, &proposal.noun, attributes, bound);
         }
-        mapped_id::rebind(own, &parameters, unbound, attributes, &mut bound, sink);
-        let mut identity = Self {
-            parameters,
-            bound,
-            is_id_picked,
-            candidates,
-        };
+        mapped_id::rebind(entry, parameters, unbound, attributes, bound, sink);
         stated_keys::add(subject, crud, &mut identity, attributes);
         identity
     }

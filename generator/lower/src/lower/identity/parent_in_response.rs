@@ -21,6 +21,7 @@ pub fn read_back(paths: &Paths<'_>, parameter: &str, attribute: &mut Attribute) 
     }
 }
 
+/// The JSON pointer to the parent's key in the read response, such as `/organization/name`.
 fn find(paths: &Paths<'_>, parameter: &str) -> Option<String> {
     let (api, create) = (paths.subject.context.api, paths.create);
     let declared = create.parameters.iter().find(|one| one.name == parameter)?;

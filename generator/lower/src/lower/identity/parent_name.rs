@@ -10,8 +10,8 @@ pub fn of(subject: Subject<'_>, path: &str, parameter: &str) -> Option<String> {
     let mapping = subject.context.mapping;
     let full = naming::attribute(parameter).ok()?;
     let is_mentioned = subject
-        .own
-        .is_some_and(|own| own.attributes.contains_key(&full))
+        .entry
+        .is_some_and(|entry| entry.attributes.contains_key(&full))
         || mapping.provider.parameters.contains_key(parameter);
     if is_mentioned || !mapping.follows(Rule::PublishableNames) {
         return None;
@@ -23,7 +23,7 @@ pub fn of(subject: Subject<'_>, path: &str, parameter: &str) -> Option<String> {
     (!naming::is_reserved(&noun)).then_some(noun)
 }
 
-/// What precedes the alternatives, if all of them are keys.
+/// The noun before the alternative keys: `organization` in `organization_id_or_slug`. `None` unless they are keys.
 fn stem(name: &str) -> Option<&str> {
     let (first, others) = name.split_once("_or_")?;
     let (stem, key) = first.rsplit_once('_').unwrap_or(("", first));

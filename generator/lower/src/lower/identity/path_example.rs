@@ -17,7 +17,7 @@ const USUAL: [&str; 6] = [
     "example.com",
 ];
 
-/// Gives `attribute` an example that the parameter `name` accepts, unless it would show one anyway.
+/// Gives `attribute` an example that the path parameter `name` accepts, unless its current example is accepted.
 pub fn fit_example(api: &Api, operation: &Operation, name: &str, attribute: &mut Attribute) {
     let mut parameters = operation.parameters.iter();
     let Some(declared) = parameters.find(|one| one.name == name && one.location == Location::Path)

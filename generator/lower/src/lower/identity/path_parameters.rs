@@ -27,6 +27,7 @@ pub struct Paths<'a> {
     pub create: &'a Operation,
     /// The operation whose path addresses the object.
     pub item: &'a Operation,
+    /// The other operations whose paths need attributes. The first is the update, if the resource has one.
     pub others: [Option<&'a Operation>; 2],
     /// The attribute with `x-terraform-id`.
     pub marked: Option<String>,
@@ -42,7 +43,7 @@ struct Slot<'a> {
 }
 
 impl Paths<'_> {
-    /// A property as the document declares it. Released providers chose their ids without the fields' conventions.
+    /// The field as the document declares it, without field conventions: released providers chose their ids that way.
     pub fn declared(&self, wire: &str) -> Field {
         Field::named(self.shapes, wire)
     }
@@ -67,11 +68,13 @@ impl Paths<'_> {
         let (mut bound, mut is_id_picked) = (BTreeMap::new(), false);
         for (position, parameter) in parameters.iter().enumerate() {
             // At the position of another parameter, the same name is a coincidence.
-            let is_same = |(at, own): (usize, &String)| {
-                own == parameter && parameters.get(at).is_none_or(|known| known == own)
+            let is_same = |(at, other): (usize, &String)| {
+                other == parameter && parameters.get(at).is_none_or(|known| known == other)
             };
             let in_create = match mixed.get(position) {
-                Some((_, own)) => own.as_ref().is_some_and(|own| of_create.contains(own)),
+                Some((_, other)) => other
+                    .as_ref()
+                    .is_some_and(|other| of_create.contains(other)),
                 None => of_create.len() > position || of_create.iter().enumerate().any(is_same),
             };
             let slot = Slot {
@@ -92,12 +95,12 @@ impl Paths<'_> {
             }
             bound.insert(parameter.clone(), name);
         }
-        let of_create = stated_path::bound(self.subject.step(|own| &own.create), self.create);
+        let of_create = stated_path::bound(self.subject.step(|entry| &entry.create), self.create);
         for (parameter, name) in &of_create {
             let name = self
                 .subject
-                .own
-                .map_or(&**name, |own| renaming::original(own, attributes, name))
+                .entry
+                .map_or(&**name, |entry| renaming::original(entry, attributes, name))
                 .to_owned();
             if !name.contains('.') {
                 attributes
@@ -112,12 +115,12 @@ impl Paths<'_> {
             .into_iter()
             .filter(|one| !of_create.contains_key(one))
         {
-            let is_namesake = parameters.contains(&parameter);
+            let is_also_in_item = parameters.contains(&parameter);
             let short = self.parent_name(self.create, &parameter, attributes);
             if let Some(name) = parent_of_create(
                 attributes,
                 self.create,
-                (&parameter, is_namesake),
+                (&parameter, is_also_in_item),
                 short,
                 &proposal.noun,
             ) {
@@ -125,7 +128,7 @@ impl Paths<'_> {
                     path_example::fit_example(api, self.create, &parameter, attribute);
                     parent_in_response::read_back(self, &parameter, attribute);
                 }
-                let key = match is_namesake {
+                let key = match is_also_in_item {
                     true => aliases::scoped(self.create, &parameter),
                     false => parameter,
                 };
@@ -157,7 +160,7 @@ impl Paths<'_> {
     /// Whether the create's parent is the item's owner, so that one attribute fills both parameters.
     fn shares_owner(&self) -> bool {
         self.is_conventional()
-            && self.subject.step(|own| &own.create).is_none()
+            && self.subject.step(|entry| &entry.create).is_none()
             && infer::names_owner(self.create, self.item)
     }
 
@@ -200,7 +203,8 @@ impl Paths<'_> {
         !slot.is_id || roles::is_association(self.subject.context.api, self.subject.proposal)
     }
 
-    /// A property of the parent's name holds only one of the keys that the parameter accepts.
+    /// The short name for a parent parameter that accepts several keys, unless an attribute has that name: such a
+    /// property holds only one of the keys.
     fn parent_name(
         &self,
         call: &Operation,
@@ -214,8 +218,8 @@ impl Paths<'_> {
 
     /// The attribute that the mapping writes in place of a parameter of the item's path.
     fn stated(&self, parameter: &str) -> Option<String> {
-        let own = self.subject.own?;
-        let steps = [&own.read, &own.delete, &own.create];
+        let entry = self.subject.entry?;
+        let steps = [&entry.read, &entry.delete, &entry.create];
         steps
             .into_iter()
             .find_map(|step| stated_path::bound(step.as_ref(), self.item).remove(parameter))
@@ -235,8 +239,8 @@ impl Paths<'_> {
         if let Some(name) = self.stated(parameter) {
             let name = self
                 .subject
-                .own
-                .map_or(&*name, |own| renaming::original(own, attributes, &name))
+                .entry
+                .map_or(&*name, |entry| renaming::original(entry, attributes, &name))
                 .to_owned();
             if attributes.find(&name).is_none() && !name.contains('.') {
                 attributes.insert(name.clone(), new_attribute(item, parameter, by_server));
@@ -256,13 +260,13 @@ impl Paths<'_> {
                     .filter(|_| self.is_reference(slot))
             })
             .unwrap_or_else(|| spelled(item, position, parameter, slot.is_id));
-        let own = naming::root_attribute(&spelled, &self.subject.proposal.noun)
+        let plain_name = naming::root_attribute(&spelled, &self.subject.proposal.noun)
             .ok()
             .map(|root| root.name);
         let found = match matched.filter(|name| scalar(attributes, name)) {
             Some(matched) => Some(matched),
             None if by_server => id_attribute::pick(self, parameter, bound, attributes),
-            None => own
+            None => plain_name
                 .clone()
                 .filter(|name| scalar(attributes, name))
                 .or_else(|| {
@@ -270,7 +274,7 @@ impl Paths<'_> {
                 }),
         };
         let name = found.unwrap_or_else(|| {
-            let mut name = own.unwrap_or_else(|| format!("parameter_{position}"));
+            let mut name = plain_name.unwrap_or_else(|| format!("parameter_{position}"));
             if attributes.contains_key(&name) && position == 0 && self.shares_owner() {
                 let of_create = infer::parameters(&self.create.path).concat();
                 name = naming::attribute(&self::spelled(self.create, 0, &of_create, false))
@@ -285,7 +289,8 @@ impl Paths<'_> {
         (name, extension)
     }
 
-    /// A value in the path is either configured or kept from the state. Only a rename updates it.
+    /// Adapts an attribute to filling a path parameter: it becomes required or keeps its value from the state, and a
+    /// change forces replacement unless the update can rename the object.
     fn constrain(&self, slot: &Slot<'_>, name: &str, attribute: &mut Attribute) {
         let parameter = slot.parameter;
         attribute.keep_when_removed();
@@ -306,16 +311,16 @@ impl Paths<'_> {
             attribute.plan = PlanRule::KeepsPriorValue;
             attribute.replaces = attribute.presence == Presence::OptionalComputed;
         }
-        // In the body of a PATCH it would be a rename.
+        // A name that the user chooses in the path stays out of a PATCH body, where it would mean a rename.
         let update = self.others[0].filter(|update| update.method == Method::Patch);
         let sent = self.declared(&attribute.wire).bodies.update;
-        let is_demanded = sent.is_some_and(|one| one.required);
+        let is_required = sent.is_some_and(|one| one.required);
         if self.is_conventional()
             && slot.is_id
             && slot.in_create
             && update.is_some()
             && attribute.sent == Sent::OnUpdate
-            && !is_demanded
+            && !is_required
         {
             attribute.sent = Sent::Never;
         }
@@ -335,14 +340,14 @@ impl Paths<'_> {
 fn parent_of_create(
     attributes: &mut AttributeMap,
     create: &Operation,
-    (parameter, is_namesake): (&str, bool),
+    (parameter, is_also_in_item): (&str, bool),
     short: Option<String>,
     noun: &str,
 ) -> Option<String> {
     let position = infer::parameters(&create.path)
         .iter()
         .position(|one| one == parameter)?;
-    let spelled = match is_namesake {
+    let spelled = match is_also_in_item {
         true => after_collection(create, position, parameter),
         false => spelled(create, position, parameter, false),
     };
@@ -389,7 +394,7 @@ fn require(attribute: &mut Attribute) {
     attribute.default = None;
 }
 
-/// The property of the request for the first part of a key of two: `name` in `/{rr_name}/{rr_type}`.
+/// For a two-part key such as `/{rr_name}/{rr_type}`, finds the request attribute for the first part: `name`.
 fn in_body(
     attributes: &AttributeMap,
     parameter: &str,
@@ -440,7 +445,6 @@ fn after_collection(read: &Operation, position: usize, parameter: &str) -> Strin
     }
 }
 
-/// An attribute for a parameter that no body has.
 fn new_attribute(read: &Operation, parameter: &str, by_server: bool) -> Attribute {
     let mut attribute = construct::path_parameter(read, parameter);
     if by_server {

@@ -14,15 +14,16 @@ use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence, Resource, 
 use crate::source::property_path;
 use tfsdk_conventions::placeholder;
 
-/// The entry with each path under `id` resolved: to an attribute, or else to a location in the create response.
+/// Returns a copy of the mapping entry in which each path under `id` is resolved to an attribute, or else to a location
+/// in the create response.
 pub fn with_resolved_id(
     subject: Subject<'_>,
     crud: &Crud<'_>,
     envelopes: [&str; 2],
     attributes: &AttributeMap,
 ) -> Option<ResourceMapping> {
-    let own = subject.own?;
-    let Id::Attributes(names) = &own.identity.id.as_ref()?.value else {
+    let entry = subject.entry?;
+    let Id::Attributes(names) = &entry.identity.id.as_ref()?.value else {
         return None;
     };
     let is_parameter = |name: &str| {
@@ -32,7 +33,7 @@ pub fn with_resolved_id(
     };
     let is_known = |name: &String| {
         attributes
-            .find(renaming::original(own, attributes, name))
+            .find(renaming::original(entry, attributes, name))
             .is_some()
             || is_parameter(name)
     };
@@ -65,9 +66,9 @@ pub fn with_resolved_id(
         .collect::<Option<_>>()
         .map(Id::Attributes)
         .or_else(in_response)?;
-    let mut own = own.clone();
-    own.identity.id.as_mut()?.value = resolved;
-    Some(own)
+    let mut entry = entry.clone();
+    entry.identity.id.as_mut()?.value = resolved;
+    Some(entry)
 }
 
 /// Whether the item's path has a parameter for the object itself, beyond its parents.
@@ -79,18 +80,22 @@ pub fn is_in_path(crud: &Crud<'_>) -> bool {
             .ends_with('}')
 }
 
-/// Adds the keys to `identity`, the object's own last.
+/// Adds the keys to `identity`, the object's own key last, and makes a change of their attributes force replacement.
 pub fn add(
     subject: Subject<'_>,
     crud: &Crud<'_>,
     identity: &mut Identity,
     attributes: &mut AttributeMap,
 ) {
-    let Some(own) = subject.own else { return };
-    let is_stated = subject.context.mapping.follows(Rule::StatedRequests);
+    let Some(entry) = subject.entry else { return };
+    let allows_list_keys = subject.context.mapping.follows(Rule::StatedRequests);
     let (is_listed, is_in_path) = (crud.reading.listed.is_some(), is_in_path(crud));
     let mut keys = Vec::new();
-    if let Some(read) = own.read.as_ref().filter(|_| is_stated || !is_listed) {
+    if let Some(read) = entry
+        .read
+        .as_ref()
+        .filter(|_| allows_list_keys || !is_listed)
+    {
         keys.extend(read.placeholders());
         keys.extend(
             read.same
@@ -104,7 +109,7 @@ pub fn add(
             ));
         }
     }
-    if let Some(Id::Attributes(names)) = own.identity.id.as_ref().map(|id| &id.value)
+    if let Some(Id::Attributes(names)) = entry.identity.id.as_ref().map(|id| &id.value)
         && are_keys(subject, crud)
     {
         keys.retain(|key| !names.iter().any(|name| name == key));
@@ -118,7 +123,7 @@ pub fn add(
     });
     let last = keys.last().copied().filter(|_| !is_in_path);
     for key in keys {
-        let address = renaming::original(own, attributes, key).to_owned();
+        let address = renaming::original(entry, attributes, key).to_owned();
         let is_new = !identity.bound.values().any(|bound| *bound == address);
         let found = address::find_mut(attributes, &address)
             .filter(|one| is_new && address::is_scalar(&one.kind));
@@ -137,6 +142,7 @@ pub fn add(
     }
 }
 
+/// Marks the attribute as a key. A parent's key (not `is_own`) without a default also becomes required.
 fn identify(attribute: &mut Attribute, is_own: bool) {
     attribute.keep_when_removed();
     if !is_own && attribute.default.is_none() && attribute.presence != Presence::Constant {
@@ -151,12 +157,8 @@ fn identify(attribute: &mut Attribute, is_own: bool) {
 /// Replaces a placeholder in an `unwrap` path with `*` (the only member), unless it is a known key. Otherwise a renamed
 /// object would seem deleted.
 pub fn settle_envelopes(resource: &mut Resource) {
-    let Resource {
-        operations,
-        attributes,
-        import,
-        ..
-    } = resource;
+    let (attributes, import) = (&resource.attributes, &resource.import);
+    let operations = &mut resource.operations;
     let is_key = |name: &str, is_create: bool| {
         let is_computed = || {
             attributes
@@ -189,12 +191,12 @@ pub fn settle_envelopes(resource: &mut Resource) {
     }
 }
 
-/// Whether the attributes under `id` are keys beside the path's parameters, instead of filling the last of them.
-/// Before version 4 they filled a parent's if there was one.
+/// Whether the attributes under `id` are additional keys, instead of filling the last path parameters. Before mapping
+/// version 4 they filled a parent's parameter if there was one.
 pub fn are_keys(subject: Subject<'_>, crud: &Crud<'_>) -> bool {
     let Some(Id::Attributes(names)) = subject
-        .own
-        .and_then(|own| own.identity.id.as_ref())
+        .entry
+        .and_then(|entry| entry.identity.id.as_ref())
         .map(|id| &id.value)
     else {
         return false;

@@ -1,4 +1,4 @@
-//! Finds a path parameter that no attribute fills.
+//! Checks that attributes fill all path parameters.
 
 use crate::infer;
 use crate::model::Operations;

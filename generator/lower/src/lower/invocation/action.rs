@@ -37,19 +37,19 @@ pub fn add(
         return;
     }
     let api = context.api;
-    for (name, own) in &context.mapping.actions {
-        let Some(index) = find(api, &own.operation, sink) else {
+    for (name, entry) in &context.mapping.actions {
+        let Some(index) = find(api, &entry.operation, sink) else {
             continue;
         };
         used[index] = true;
-        match lower(context, name, index, Some(own), sink) {
+        match lower(context, name, index, Some(entry), sink) {
             Ok(action) => insert(context, provider, name, action),
             Err(because) => sink.push(
                 Diagnostic::error(
                     Code::ResourceIncomplete,
                     format!("`{name}` cannot be an action: {because}"),
                 )
-                .at(&own.position, "requested here")
+                .at(&entry.position, "requested here")
                 .help(
                     "name another operation, correct this one with an overlay, or remove the entry",
                 ),
@@ -78,25 +78,26 @@ fn insert(context: Context<'_>, provider: &mut Provider, name: &str, mut action:
     provider.actions.insert(type_name, action);
 }
 
+/// Builds the action for the operation at `index`, or returns why it cannot be one. An inferred action has no `entry`.
 fn lower(
     context: Context<'_>,
     name: &str,
     index: usize,
-    own: Option<&ActionMapping>,
+    entry: Option<&ActionMapping>,
     sink: &mut Sink,
 ) -> Result<Action, String> {
     let operation = &context.api.operations[index];
     let inferred = OperationMapping::at(&operation.position);
-    let stated = own.map_or(&inferred, |own| &own.operation);
+    let request_keys = entry.map_or(&inferred, |entry| &entry.operation);
     let mut invocation = invocation::lower(
         context,
         (name, index),
-        (stated, own.map(|own| &own.about)),
+        (request_keys, entry.map(|entry| &entry.about)),
         Response::Printed,
         sink,
     )?;
     keep_arguments(&mut invocation.attributes);
-    let rule = match own {
+    let rule = match entry {
         Some(_) => ("action.mapping", "the mapping lists it under `actions`"),
         None => (
             "action.post",
@@ -110,12 +111,12 @@ fn lower(
         calls: &[operation],
         attributes: &invocation.attributes,
     };
-    for wait in own.iter().flat_map(|own| &own.waits) {
+    for wait in entry.iter().flat_map(|entry| &entry.waits) {
         polling.report(wait, sink);
     }
-    let waits: Vec<_> = own
+    let waits: Vec<_> = entry
         .into_iter()
-        .flat_map(|own| own.waits.iter().map(|wait| wait.value.clone()))
+        .flat_map(|entry| entry.waits.iter().map(|wait| wait.value.clone()))
         .collect();
     let mut responses = operation.responses.iter();
     let accepted = responses.any(|response| response.status == "202");
@@ -125,16 +126,16 @@ fn lower(
              mapping",
         ));
     }
-    let limit = own.and_then(|own| own.timeout);
+    let limit = entry.and_then(|entry| entry.timeout);
     let limit = limit.or((!waits.is_empty()).then_some(DEFAULT_TIMEOUT));
-    let tells = match own.and_then(|own| own.tell.as_ref()) {
+    let tells = match entry.and_then(|entry| entry.tell.as_ref()) {
         Some(places) => {
             for place in places {
                 check_printed(context.api, operation, place, sink);
             }
             places.iter().map(|place| place.value.clone()).collect()
         }
-        None => default_printed(context.api, (name, operation), stated),
+        None => default_printed(context.api, (name, operation), request_keys),
     };
     Ok(Action {
         description: description::first([&operation.summary, &operation.description]),
@@ -149,16 +150,15 @@ fn lower(
     })
 }
 
-/// The paths of the response properties to print by default.
 fn default_printed(
     api: &Api,
     (name, operation): (&str, &Operation),
-    own: &OperationMapping,
+    entry: &OperationMapping,
 ) -> Vec<String> {
     let Some(response) = operation.success() else {
         return Vec::new();
     };
-    let (pointer, response) = envelope::response(api, response, &name.into(), Some(own));
+    let (pointer, response) = envelope::response(api, response, &name.into(), Some(entry));
     let places = scalar_paths(
         api,
         &response,

@@ -4,9 +4,9 @@
 use super::Response;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, id_names, reason};
-use crate::lower::attribute::address;
 use crate::lower::body::envelope;
 use crate::lower::context::Context;
+use crate::lower::identity::path_parameters::scalar;
 use crate::lower::invocation;
 use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::request;
@@ -19,7 +19,6 @@ use crate::model::{
 };
 use std::collections::BTreeMap;
 
-/// Attribute names that hold an expiry time.
 const EXPIRY_NAMES: [&str; 8] = [
     "expires_at",
     "expires_in",
@@ -36,15 +35,19 @@ pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sin
     if context.mapping.generate.ephemeral == Extent::None {
         return;
     }
-    for (name, own) in &context.mapping.ephemeral {
-        let calls = [Some(&own.open), own.renew.as_ref(), own.close.as_ref()];
-        let mut unread = Sink::default();
+    for (name, entry) in &context.mapping.ephemeral {
+        let calls = [
+            Some(&entry.open),
+            entry.renew.as_ref(),
+            entry.close.as_ref(),
+        ];
+        let mut discarded = Sink::default();
         for call in calls.into_iter().flatten() {
-            if let Some(index) = find(context.api, call, &mut unread) {
+            if let Some(index) = find(context.api, call, &mut discarded) {
                 used[index] = true;
             }
         }
-        match lower(context, name, own, sink) {
+        match lower(context, name, entry, sink) {
             Ok(Some(mut ephemeral)) => {
                 context.share(&mut ephemeral.attributes);
                 let type_name = format!("{}_{name}", provider.name);
@@ -56,7 +59,7 @@ pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sin
                     Code::ResourceIncomplete,
                     format!("`{name}` cannot be an ephemeral resource: {because}"),
                 )
-                .at(&own.position, "requested here")
+                .at(&entry.position, "requested here")
                 .help(
                     "name another operation, correct this one with an overlay, or remove the entry",
                 ),
@@ -65,14 +68,16 @@ pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sin
     }
 }
 
+/// Builds the ephemeral resource that the mapping's `entry` describes. `Ok(None)` means that its `open` operation does
+/// not exist, which is reported to `sink`. `Err` says why the operation is unsuitable.
 pub fn lower(
     context: Context<'_>,
     name: &str,
-    own: &EphemeralMapping,
+    entry: &EphemeralMapping,
     sink: &mut Sink,
 ) -> Result<Option<Ephemeral>, String> {
     let api = context.api;
-    let Some(index) = find(api, &own.open, sink) else {
+    let Some(index) = find(api, &entry.open, sink) else {
         return Ok(None);
     };
     let open = &api.operations[index];
@@ -85,28 +90,28 @@ pub fn lower(
     let mut invocation = invocation::lower(
         context,
         (name, index),
-        (&own.open, Some(&own.about)),
+        (&entry.open, Some(&entry.about)),
         Response::Kept,
         sink,
     )?;
-    let following = FollowUp {
+    let follow_up = FollowUp {
         context,
         name,
         bound: &invocation.bound,
-        about: &own.about,
+        attribute_keys: &entry.about,
     };
-    let mut follow = |own: Option<&OperationMapping>| {
-        own.and_then(|own| following.lower(own, &mut invocation.attributes, sink))
+    let mut follow = |entry: Option<&OperationMapping>| {
+        entry.and_then(|entry| follow_up.lower(entry, &mut invocation.attributes, sink))
     };
-    let (renew, close) = (follow(own.renew.as_ref()), follow(own.close.as_ref()));
+    let (renew, close) = (follow(entry.renew.as_ref()), follow(entry.close.as_ref()));
     let mut reasons = vec![Fact::MappedEphemeral.because("the mapping lists it".to_owned())];
     reasons.extend(invocation.dropped);
-    let expires = expires(own, &invocation.attributes, &mut reasons, sink);
-    if own.renew.is_some() && expires.is_none() && own.expires.is_none() {
+    let expires = expires(entry, &invocation.attributes, &mut reasons, sink);
+    if entry.renew.is_some() && expires.is_none() && entry.expires.is_none() {
         let message = format!("`{name}` has no known expiry time, so it is never renewed");
         sink.push(
             Diagnostic::error(Code::MappingValue, message)
-                .at(&own.position.child("renew"), "")
+                .at(&entry.position.child("renew"), "")
                 .help("name the response attribute that holds it under `expires`"),
         );
     }
@@ -127,26 +132,23 @@ pub fn lower(
 struct FollowUp<'a> {
     context: Context<'a>,
     name: &'a str,
-    /// Attributes by parameters of the opening call's path.
+    /// The name of the attribute that fills each path parameter of the open request.
     bound: &'a BTreeMap<String, String>,
-    about: &'a ResourceMapping,
+    attribute_keys: &'a ResourceMapping,
 }
 
 impl FollowUp<'_> {
+    /// Builds one request, and adds attributes for its other parameters. A path parameter takes the same attribute as
+    /// in the open request, or else one named like an id: `DELETE /tokens/{token_id}` takes `id`.
     fn lower(
         &self,
-        own: &OperationMapping,
+        entry: &OperationMapping,
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) -> Option<Operation> {
-        let Context {
-            api,
-            servers,
-            mapping,
-            ..
-        } = self.context;
-        let call = &api.operations[find(api, own, sink)?];
-        envelope::report(api, call, Some(own), sink);
+        let Context { api, servers, .. } = self.context;
+        let call = &api.operations[find(api, entry, sink)?];
+        envelope::report(api, call, Some(entry), sink);
         let noun = infer::fixed_segments(&call.path).first().copied();
         let noun = crate::naming::singular(noun.unwrap_or(self.name));
         let mut bound = BTreeMap::new();
@@ -156,11 +158,8 @@ impl FollowUp<'_> {
                 let mut all = id_names::candidates(&parameter, self.name);
                 all.extend(id_names::candidates(&parameter, &noun));
                 all.iter()
-                    .map(|name| renaming::followed(name, self.about))
-                    .find(|name| {
-                        let attribute = attributes.get(name);
-                        attribute.is_some_and(|attribute| address::is_id_kind(&attribute.kind))
-                    })
+                    .map(|name| renaming::followed(name, self.attribute_keys))
+                    .find(|name| scalar(attributes, name))
             });
             let Some(name) = name else {
                 let message = format!(
@@ -169,18 +168,18 @@ impl FollowUp<'_> {
                     call.call()
                 );
                 let known = attributes.keys().cloned().collect();
-                unmatched(sink, &own.position, message, &parameter, known);
+                unmatched(sink, &entry.position, message, &parameter, known);
                 continue;
             };
             bound.insert(parameter, name);
         }
-        let (wrap, sent) = envelope::request(api, call, &self.name.into(), Some(own));
-        let mut lowered = request::lower(api, servers, call, &bound, Some(own));
+        let (wrap, sent) = envelope::request(api, call, &self.name.into(), Some(entry));
+        let mut lowered = request::lower(api, servers, call, &bound, Some(entry));
         request::wrap(&mut lowered, wrap);
-        if own.body.is_none() {
+        if entry.body.is_none() {
             // Send only the properties that this request declares, so that a password is not sent again.
             let sent = sent.map(|schema| infer::flat(api, &schema));
-            let carried: Vec<String> = attributes
+            let body_attributes: Vec<String> = attributes
                 .iter()
                 .filter(|(_, one)| {
                     let sent = sent.as_ref();
@@ -188,59 +187,58 @@ impl FollowUp<'_> {
                 })
                 .map(|(name, _)| name.clone())
                 .collect();
-            let bare = [Method::Get, Method::Delete].contains(&lowered.method);
-            lowered.body = match carried.is_empty() {
-                true if bare => Body::ByMethod,
+            let is_bodiless_method = [Method::Get, Method::Delete].contains(&lowered.method);
+            lowered.body = match body_attributes.is_empty() {
+                true if is_bodiless_method => Body::ByMethod,
                 true => Body::None,
-                false => Body::Only(carried),
+                false => Body::Only(body_attributes),
             };
         }
-        if own.unwrap.is_none()
+        if entry.unwrap.is_none()
             && let Some(response) = call.success()
         {
-            lowered.unwraps = envelope::response(api, response, &self.name.into(), Some(own)).0;
+            lowered.unwraps = envelope::response(api, response, &self.name.into(), Some(entry)).0;
         }
         let parameters = Parameters {
             api,
             noun: self.name,
-            mapping,
-            own: None,
+            mapping: self.context.mapping,
+            entry: None,
         };
         let names = parameters.names(&[call], attributes, sink);
         parameters.bind(call, &mut lowered, attributes, &names);
-        renaming::follow_call(&mut lowered, self.about);
+        renaming::follow_call(&mut lowered, self.attribute_keys);
         Some(lowered)
     }
 }
 
 /// The attribute with the expiry time: the mapping's `expires`, or one with an unambiguous name.
 fn expires(
-    own: &EphemeralMapping,
+    entry: &EphemeralMapping,
     attributes: &AttributeMap,
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) -> Option<Expires> {
-    let found = match &own.expires {
-        Some(stated) => {
-            let single = |name: &str| {
-                let attribute = attributes.get(name);
-                attribute.is_some_and(|attribute| address::is_id_kind(&attribute.kind))
-            };
-            if !single(&stated.value) {
-                let message = format!("there is no scalar attribute `{}`", stated.value);
-                let known = attributes.keys().filter(|name| single(name));
+    let found = match &entry.expires {
+        Some(mapped_name) => {
+            if !scalar(attributes, &mapped_name.value) {
+                let message = format!("there is no scalar attribute `{}`", mapped_name.value);
+                let known = attributes.keys().filter(|name| scalar(attributes, name));
                 let known = known.cloned().collect();
-                unmatched(sink, &stated.position, message, &stated.value, known);
+                unmatched(
+                    sink,
+                    &mapped_name.position,
+                    message,
+                    &mapped_name.value,
+                    known,
+                );
                 return None;
             }
-            stated.value.clone()
+            mapped_name.value.clone()
         }
         None => {
             let is_returned = |name: &&&str| {
-                let attribute = attributes.get(**name);
-                attribute.is_some_and(|attribute| {
-                    attribute.presence == Presence::Computed && address::is_id_kind(&attribute.kind)
-                })
+                scalar(attributes, name) && attributes[**name].presence == Presence::Computed
             };
             let name = EXPIRY_NAMES.iter().find(is_returned)?;
             reasons.push(reason(
@@ -250,7 +248,7 @@ fn expires(
             (*name).to_owned()
         }
     };
-    let lasting = [
+    let duration_words = [
         "_in",
         "ttl",
         "lifetime",
@@ -260,8 +258,10 @@ fn expires(
         "left",
         "valid_for",
     ];
-    Some(match lasting.iter().any(|word| found.contains(word)) {
-        true => Expires::In(found),
-        false => Expires::At(found),
-    })
+    Some(
+        match duration_words.iter().any(|word| found.contains(word)) {
+            true => Expires::In(found),
+            false => Expires::At(found),
+        },
+    )
 }

@@ -30,7 +30,7 @@ use std::collections::BTreeMap;
 pub struct Invocation {
     pub attributes: AttributeMap,
     pub call: Operation,
-    /// Parameter of the path → attribute.
+    /// The name of the attribute that fills each path parameter.
     pub bound: BTreeMap<String, String>,
     /// Properties that became no attributes, and why.
     pub dropped: Vec<Reason>,
@@ -44,11 +44,12 @@ pub enum Response {
     Printed,
 }
 
-/// Lowers the operation at `index`, or returns why its request cannot be built from attributes.
+/// Lowers the operation at `index`, or returns why its request cannot be built from attributes. `request_keys` are the
+/// mapping's keys for the request, and `entry` has those for the attributes.
 pub fn lower(
     context: Context<'_>,
     (name, index): (&str, usize),
-    (own, about): (&OperationMapping, Option<&ResourceMapping>),
+    (request_keys, entry): (&OperationMapping, Option<&ResourceMapping>),
     response: Response,
     sink: &mut Sink,
 ) -> Result<Invocation, String> {
@@ -57,8 +58,8 @@ pub fn lower(
     if let Some(refused) = unsupported::unsendable(call) {
         return Err(refused);
     }
-    envelope::report(api, call, Some(own), sink);
-    let (wrap, sent) = envelope::request(api, call, &name.into(), Some(own));
+    envelope::report(api, call, Some(request_keys), sink);
+    let (wrap, sent) = envelope::request(api, call, &name.into(), Some(request_keys));
     let mut dropped = unsupported::non_object_variants(api, call, "takes", sent.as_ref());
     let sent = sent.map(|schema| infer::flat(api, &schema));
     if let Some(schema) = sent.as_ref()
@@ -70,7 +71,7 @@ pub fn lower(
         ));
     }
     let returned = call.success().map(|schema| {
-        let (pointer, schema) = envelope::response(api, schema, &name.into(), Some(own));
+        let (pointer, schema) = envelope::response(api, schema, &name.into(), Some(request_keys));
         (pointer, infer::flat(api, &schema))
     });
     let kept = returned.as_ref().filter(|_| response == Response::Kept);
@@ -83,21 +84,18 @@ pub fn lower(
     let scope = Scope {
         objects: Objects::new(context.objects.pinned.of(Some(index))).into(),
         updatable: Updatable::Yes,
-        ..context.scope(Vec::from_iter(first), name, about)
+        ..context.scope(Vec::from_iter(first), name, entry)
     };
-    let settings = context.rules.of(Owner::Call, &[name], &shapes, about);
+    let settings = context.rules.of(Owner::Call, &[name], &shapes, entry);
     let scope = settings.correct(&shapes, scope, None);
     let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
     tree.prune(sink)?;
     dropped.extend(tree.take_dropped());
-    let AttributeTree {
-        mut attributes,
-        scope,
-    } = tree;
+    let (mut attributes, scope) = (tree.attributes, tree.scope);
     let mut bound = bind_path(context, call, name, &mut attributes)?;
-    let mut lowered = request::lower(api, servers, call, &bound, Some(own));
+    let mut lowered = request::lower(api, servers, call, &bound, Some(request_keys));
     request::wrap(&mut lowered, wrap);
-    if sent.is_none() && own.body.is_none() {
+    if sent.is_none() && request_keys.body.is_none() {
         lowered.body = Body::None;
     }
     if let Some((pointer, _)) = returned.filter(|_| response == Response::Kept) {
@@ -115,14 +113,14 @@ pub fn lower(
     drop_lifecycle(&mut attributes);
     settings.settle_secrets(&attributes, &scope);
     settings.apply(&mut attributes, sink);
-    if let Some(about) = about {
-        inapplicable::of_invocation(about, name, sink);
-        renaming::follow_call(&mut lowered, about);
+    if let Some(entry) = entry {
+        inapplicable::of_invocation(entry, name, sink);
+        renaming::follow_call(&mut lowered, entry);
         bound.clone_from(&lowered.path_parameters);
     }
     // Terraform never shows the values of an ephemeral resource.
     if response == Response::Printed {
-        likely_secrets::report_under("actions", &scope, name, about, sink);
+        likely_secrets::report_under("actions", &scope, (name, name), entry, sink);
     }
     Ok(Invocation {
         attributes,
@@ -141,7 +139,7 @@ fn bind_path(
 ) -> Result<BTreeMap<String, String>, String> {
     let mut bound = BTreeMap::new();
     for parameter in infer::parameters(&call.path) {
-        let attribute = in_path(context, call, &parameter, name);
+        let attribute = path_attribute(context, call, &parameter, name);
         let Some((mut name, attribute)) = attribute else {
             return Err(format!(
                 "no Terraform name can be derived from `{{{parameter}}}`"
@@ -157,8 +155,7 @@ fn bind_path(
     Ok(bound)
 }
 
-/// The attribute of a parameter of the path.
-fn in_path(
+fn path_attribute(
     context: Context<'_>,
     call: &openapi::Operation,
     wire: &str,
@@ -172,8 +169,7 @@ fn in_path(
     };
     let mut attribute =
         parameter::attribute(context.api, parameter, &name, Presence::Required, None);
-    let single = address::is_scalar(&attribute.kind);
-    if !single {
+    if !address::is_scalar(&attribute.kind) {
         attribute.kind = Kind::String;
         attribute.validators.clear();
     }

@@ -11,7 +11,8 @@ use crate::model::{Fact, Presence, Provider};
 use crate::naming;
 use crate::openapi::{Api, Method};
 
-/// Adds them if the mapping has `generate: {ephemeral: auto}`. `is_open` says which operations may be used.
+/// Adds the inferred ephemeral resources if the mapping has `generate: {ephemeral: auto}`, and marks their operations
+/// in `used`. `is_open` says which operations are available.
 pub fn add(
     context: Context<'_>,
     provider: &mut Provider,
@@ -53,8 +54,11 @@ pub fn add(
             .attributes
             .values()
             .any(|one| one.sensitive && one.presence == Presence::Computed);
-        let ends = tried.close.is_some() || tried.expires.is_some();
-        if trial.has_errors() || !has_secret || !ends || provider.ephemeral.contains_key(&type_name)
+        let expires_or_closes = tried.close.is_some() || tried.expires.is_some();
+        if trial.has_errors()
+            || !has_secret
+            || !expires_or_closes
+            || provider.ephemeral.contains_key(&type_name)
         {
             continue;
         }

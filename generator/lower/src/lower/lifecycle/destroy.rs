@@ -21,11 +21,11 @@ pub fn decide(
     delete: Option<&Operation>,
     reasons: &mut Vec<Reason>,
 ) -> OnDestroy {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
-    if let Some(policy) = own.and_then(|own| own.on_destroy.clone()) {
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
+    if let Some(policy) = entry.and_then(|entry| entry.on_destroy.clone()) {
         if let OnDestroy::Reset(values) = policy {
             let values = values.into_iter();
-            let values = values.map(|(name, value)| (renamed(own, &name).to_owned(), value));
+            let values = values.map(|(name, value)| (renamed(entry, &name).to_owned(), value));
             return OnDestroy::Reset(values.collect());
         }
         return policy;
@@ -35,21 +35,22 @@ pub fn decide(
     }
     reasons.push(Fact::NoDelete.because("no operation deletes it"));
     if proposal.form != Form::Singleton {
-        context.undeleted.note(&proposal.name, &create.position);
+        context
+            .without_delete
+            .note(&proposal.name, &create.position);
     }
     OnDestroy::Forget
 }
 
-/// The name of the attribute that protects objects.
 const PROTECTION: &str = "deletion_protection";
 
 /// Adds the `deletion_protection` attribute if the mapping sets `protect`. Returns its name, or an empty string.
 pub fn protect(
     attributes: &mut AttributeMap,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) -> String {
-    let Some(own) = own.filter(|own| own.protect) else {
+    let Some(entry) = entry.filter(|entry| entry.protect) else {
         return String::new();
     };
     if attributes.contains_key(PROTECTION) {
@@ -58,7 +59,7 @@ pub fn protect(
                 Code::NameCollision,
                 format!("the resource already has an attribute `{PROTECTION}` from the API"),
             )
-            .at(&own.position.child("protect"), "requested here")
+            .at(&entry.position.child("protect"), "requested here")
             .help("remove `protect`, or rename the other attribute"),
         );
         return String::new();
@@ -88,22 +89,18 @@ pub fn protect(
 /// Sets the delete's body, and the mapping's `gone` (how the API reports a missing object) on the later requests.
 pub fn settle(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Resource) {
     let Context { api, mapping, .. } = subject.context;
-    let Resource {
-        operations,
-        attributes,
-        ..
-    } = resource;
+    let (operations, attributes) = (&mut resource.operations, &resource.attributes);
     if let (Some(delete), Some(call)) = (delete, &mut operations.delete)
         && call.body == Body::ByMethod
     {
         call.body = body(api, delete, attributes);
         request::supply_required_body(api, delete, call);
     }
-    let own = subject
-        .own
-        .map(|own| &own.gone)
+    let entry = subject
+        .entry
+        .map(|entry| &entry.gone)
         .filter(|gone| !gone.is_empty());
-    let gone = own.unwrap_or(&mapping.defaults.gone);
+    let gone = entry.unwrap_or(&mapping.defaults.gone);
     let optional = [operations.update.as_mut(), operations.delete.as_mut()];
     for operation in (operations.read.as_mut())
         .into_iter()

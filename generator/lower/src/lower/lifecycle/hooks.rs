@@ -9,10 +9,9 @@ use crate::mapping::Placed;
 use crate::model::{NESTED_HOOKS, Presence, Resource};
 use std::collections::BTreeSet;
 
-/// The hook points of a single attribute.
-const OF_ATTRIBUTES: [&str; 2] = ["encode", "decode"];
+const ATTRIBUTE_HOOKS: [&str; 2] = ["encode", "decode"];
 
-/// The hook points of the whole object that it has an operation for.
+/// The object-level hook points that exist for this resource: `before_update` needs an update, and so on.
 fn points(proposal: &Proposal, resource: &Resource) -> impl Iterator<Item = &'static str> {
     let calls = &resource.operations;
     let listed = proposal.list.is_some() || resource.find.is_some();
@@ -27,14 +26,14 @@ fn points(proposal: &Proposal, resource: &Resource) -> impl Iterator<Item = &'st
         ("after_read", calls.read.is_some()),
         ("after_delete", true),
     ];
-    let there = all.into_iter().filter(|(_, is_there)| *is_there);
-    there.map(|(place, _)| place)
+    let existing = all.into_iter().filter(|(_, exists)| *exists);
+    existing.map(|(place, _)| place)
 }
 
 /// The resource's valid hook points, sorted. Reports the others.
 pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec<String> {
     let mut places = BTreeSet::new();
-    for place in subject.own.into_iter().flat_map(|own| &own.hooks) {
+    for place in subject.entry.into_iter().flat_map(|entry| &entry.hooks) {
         let value = place.value.as_str();
         let known = match value.split_once('.') {
             None => points(subject.proposal, resource).any(|known| known == value),
@@ -43,7 +42,7 @@ pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec
                 .find(attribute)
                 .is_some_and(|one| one.presence != Presence::Constant),
             Some((of, attribute)) => {
-                OF_ATTRIBUTES.contains(&of) && resource.attributes.contains_key(attribute)
+                ATTRIBUTE_HOOKS.contains(&of) && resource.attributes.contains_key(attribute)
             }
         };
         if known {
@@ -54,7 +53,7 @@ pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec
         let name = &subject.proposal.name;
         let message = format!("`{name}` has no hook point `{value}`");
         let of_attributes = resource.attributes.keys().flat_map(|attribute| {
-            OF_ATTRIBUTES
+            ATTRIBUTE_HOOKS
                 .iter()
                 .map(move |of| format!("{of}.{attribute}"))
         });
@@ -80,7 +79,7 @@ pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec
     places.into_iter().collect()
 }
 
-/// A hook's function is named after its point, with underscores for dots.
+/// Reports two hooks that need the same function, whose name is the hook point with underscores for dots.
 fn report_same_function(earlier: &BTreeSet<String>, hook: &Placed<String>, sink: &mut Sink) {
     let function = hook.value.replace('.', "_");
     let is_rival = |other: &&String| **other != hook.value && other.replace('.', "_") == function;

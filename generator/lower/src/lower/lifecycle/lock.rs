@@ -10,12 +10,12 @@ use crate::model::{AttributeMap, Reason};
 
 /// The template, or an empty string. Reports placeholders that name no scalar attribute.
 pub fn decide(
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     (name, attributes): (&str, &AttributeMap),
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) -> String {
-    let Some(lock) = own.and_then(|own| own.waiting.lock.as_ref()) else {
+    let Some(lock) = entry.and_then(|entry| entry.waiting.lock.as_ref()) else {
         return String::new();
     };
     let known = address::scalars(attributes);

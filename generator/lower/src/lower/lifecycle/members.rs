@@ -31,7 +31,7 @@ impl<'a> FollowUps<'a> {
     /// Adds the attribute `name`, and returns the requests that list, add and remove its elements.
     pub(super) fn members(
         &self,
-        (name, own): (&str, &'a MembersMapping),
+        (name, entry): (&str, &'a MembersMapping),
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) -> Option<Vec<Then>> {
@@ -46,13 +46,13 @@ impl<'a> FollowUps<'a> {
                     Code::NameCollision,
                     format!("`{name}` is already an argument that is not a list or set"),
                 )
-                .at(&own.position, "")
+                .at(&entry.position, "")
                 .help("choose another name for the members"),
             );
             return None;
         }
-        let listing = self.listing(name, own, sink)?;
-        let (key, kind) = key(context.api, &listing.element, own, sink)?;
+        let listing = self.listing(name, entry, sink)?;
+        let (key, kind) = key(context.api, &listing.element, entry, sink)?;
         let wire = json_pointer::of(&[&listing.property]) + "/*" + &key;
         let attribute = attribute(
             attributes.get(name),
@@ -65,9 +65,9 @@ impl<'a> FollowUps<'a> {
         );
         attributes.insert(name.to_owned(), attribute);
         let mut requests = Vec::new();
-        for (edit, own) in [("added", &own.add), ("removed", &own.remove)] {
-            let operation = &context.api.operations[lookup::find(context.api, own, sink)?];
-            requests.push(self.edit((name, edit), (operation, own), attributes, sink)?);
+        for (edit, entry) in [("added", &entry.add), ("removed", &entry.remove)] {
+            let operation = &context.api.operations[lookup::find(context.api, entry, sink)?];
+            requests.push(self.edit((name, edit), (operation, entry), attributes, sink)?);
         }
         if let Some(part) = &listing.part {
             requests.push(self.further_read(part, vec![name.to_owned()], attributes, sink));
@@ -100,7 +100,7 @@ impl<'a> FollowUps<'a> {
             (**element).clone(),
             infer::reason("update.members", because),
         );
-        // Where the operations take more than a listed value, the list stays as it is.
+        // If the operations need more than one element's value, the list stays as it is.
         let api = self.subject.context.api;
         body_for(api, add, name).filter(|_| takes_element(api, add, name))?;
         let edits = [("added", add), ("removed", remove)].map(|(edit, operation)| {
@@ -117,15 +117,21 @@ impl<'a> FollowUps<'a> {
         Some(requests)
     }
 
-    fn listing(&self, name: &str, own: &'a MembersMapping, sink: &mut Sink) -> Option<Listing<'a>> {
+    /// Finds the members in the response of the entry's `list`, or else in the object that the main read returns.
+    fn listing(
+        &self,
+        name: &str,
+        entry: &'a MembersMapping,
+        sink: &mut Sink,
+    ) -> Option<Listing<'a>> {
         let api = self.subject.context.api;
-        let Some(list) = &own.list else {
+        let Some(list) = &entry.list else {
             let listing = self.listing_in_object(name);
             if listing.is_none() {
                 let message = format!("`{}` returns no list `{name}`", self.read.call());
                 sink.push(
                     Diagnostic::error(Code::MappingUnmatched, message)
-                        .at(&own.position, "")
+                        .at(&entry.position, "")
                         .help("add `list` with the operation that lists the members"),
                 );
             }
@@ -144,7 +150,7 @@ impl<'a> FollowUps<'a> {
             element,
             part: Some(Part {
                 call,
-                own: list,
+                entry: list,
                 unwraps,
                 place: Place::List(name.to_owned()),
             }),
@@ -166,11 +172,13 @@ impl<'a> FollowUps<'a> {
         }
     }
 
-    /// The request that adds or removes one element. The mapping writes `{NAME}` for the element.
+    /// Builds the request that adds or removes one element; `edit` is `added` or `removed`. The element goes where the
+    /// mapping writes `{NAME}`, or else in the last free path parameter, the body, or the only required query
+    /// parameter.
     fn edit(
         &self,
         (name, edit): (&str, &str),
-        (operation, own): (&Operation, &OperationMapping),
+        (operation, entry): (&Operation, &OperationMapping),
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) -> Option<Then> {
@@ -179,7 +187,7 @@ impl<'a> FollowUps<'a> {
         if edit == "added" && operation.method == Method::Delete {
             refuse(
                 operation,
-                own,
+                entry,
                 "cannot add a member",
                 "swap `add` and `remove`",
                 sink,
@@ -191,7 +199,7 @@ impl<'a> FollowUps<'a> {
             context.servers,
             operation,
             &Default::default(),
-            Some(own),
+            Some(entry),
         );
         let mut is_placed = false;
         if let Body::Fixed(text) = &mut call.body {
@@ -211,7 +219,7 @@ impl<'a> FollowUps<'a> {
         bound.extend(stated);
         let mut others = infer::parameters(&operation.path);
         others.retain(|parameter| !bound.contains_key(parameter));
-        // Beside a body that has the element, the path may repeat it.
+        // The path may need the element even if the body has it too.
         if let Some(last) = others.pop_if(|last| !is_placed || by_name(last, attributes).is_none())
         {
             bound.insert(last, element.clone());
@@ -222,7 +230,7 @@ impl<'a> FollowUps<'a> {
             Some((parameter, attribute))
         }));
         call.path_parameters = bound;
-        if !is_placed && own.body.is_none() {
+        if !is_placed && entry.body.is_none() {
             if let Some(body) = body_for(api, operation, &element) {
                 (call.body, is_placed) = (Body::Fixed(body.to_string()), true);
             } else if let Some(parameter) = only_required_query(operation) {
@@ -234,7 +242,7 @@ impl<'a> FollowUps<'a> {
             let help = format!("write `\"{{{name}}}\"` for it in `body` or `query`");
             refuse(
                 operation,
-                own,
+                entry,
                 "has no obvious place for the member",
                 &help,
                 sink,
@@ -257,11 +265,11 @@ impl<'a> FollowUps<'a> {
 fn key(
     api: &Api,
     element: &Position,
-    own: &MembersMapping,
+    entry: &MembersMapping,
     sink: &mut Sink,
 ) -> Option<(String, Kind)> {
     let schema = infer::flat(api, element);
-    let pointer = match &own.key {
+    let pointer = match &entry.key {
         Some(key) => json_pointer::of(&json_pointer::steps(&key.value)),
         None => String::new(),
     };
@@ -273,14 +281,14 @@ fn key(
         _ => {}
     }
     let known = schema.properties().iter().map(|one| one.name.clone());
-    match &own.key {
+    match &entry.key {
         Some(key) => {
             let message = format!("the members have no string or number `{}`", key.value);
             unmatched(sink, &key.position, message, &key.value, known.collect());
         }
         None => sink.push(
             Diagnostic::error(Code::MappingValue, "the members are not strings or numbers")
-                .at(&own.position, "")
+                .at(&entry.position, "")
                 .help("add `key` with the property whose value `add` and `remove` take"),
         ),
     }

@@ -44,7 +44,7 @@ pub fn decide(
         &resource.attributes,
     );
     update::send_changes_below(subject.proposal, &mut resource.operations);
-    version_field::settle(subject.own, &bodies.shapes, resource, sink);
+    version_field::settle(subject.entry, &bodies.shapes, resource, sink);
     update::send_required(
         &bodies.shapes,
         &mut resource.operations,
@@ -52,22 +52,23 @@ pub fn decide(
     );
     id_source::follow_upsert(&mut resource.operations, &resource.attributes);
     destroy::settle(subject, crud.delete, resource);
-    add_safeguards(subject.own, resource, sink);
+    add_safeguards(subject.entry, resource, sink);
     let writes = (crud.create, crud.update, crud.delete);
     add_waits(subject, writes, &bodies.object, resource, sink);
     resource.hooks = hooks::decide(subject, resource, sink);
 }
 
-/// Conditional requests, deletion protection, versions of write-only values and partial ownership.
-pub fn add_safeguards(own: Option<&ResourceMapping>, resource: &mut Resource, sink: &mut Sink) {
-    conditional_headers::settle(own, &mut resource.operations, &mut resource.reasons, sink);
-    resource.protected_by = destroy::protect(&mut resource.attributes, own, sink);
-    resource.versions = write_only_version::add(&mut resource.attributes, own, sink);
+/// Adds conditional requests, deletion protection, versions of write-only values and partial ownership to `resource`.
+pub fn add_safeguards(entry: Option<&ResourceMapping>, resource: &mut Resource, sink: &mut Sink) {
+    conditional_headers::settle(entry, &mut resource.operations, &mut resource.reasons, sink);
+    resource.protected_by = destroy::protect(&mut resource.attributes, entry, sink);
+    resource.versions = write_only_version::add(&mut resource.attributes, entry, sink);
     resource.owns_listed =
-        ownership::listed(&mut resource.attributes, &resource.operations, own, sink);
+        ownership::listed(&mut resource.attributes, &resource.operations, entry, sink);
 }
 
-/// Waits, timeouts and the lock key, then the blocks, which include the timeouts. `object` is what a read returns.
+/// Sets the waits, timeouts and lock key, then the block syntax, which covers `timeouts`. `object` is the read's
+/// schema.
 pub fn add_waits(
     subject: Subject<'_>,
     (create, update, delete): (&Operation, Option<&Operation>, Option<&Operation>),
@@ -87,6 +88,6 @@ pub fn add_waits(
         attributes: &resource.attributes,
         operations: &resource.operations,
     };
-    resource.waiting = wait::decide(facts, mapping, subject.own, &mut resource.reasons, sink);
-    layout::decide(subject.own, &mapping.defaults.layout, resource);
+    resource.waiting = wait::decide(facts, mapping, subject.entry, &mut resource.reasons, sink);
+    layout::decide(subject.entry, &mapping.defaults.layout, resource);
 }

@@ -80,15 +80,15 @@ impl Polling<'_> {
     /// Whether a response may have a value at the property path `text`.
     fn may_return(&self, text: &str) -> bool {
         let pointer = response_property::pointer(text);
-        let mut may_return = self
+        let mut responses = self
             .calls
             .iter()
             .filter_map(|call| call.success())
             .peekable();
         // A response without a schema may have anything.
-        let unknown = may_return.peek().is_none();
+        let unknown = responses.peek().is_none();
         unknown
-            || may_return.any(|response| {
+            || responses.any(|response| {
                 response_property::find(self.api, response, &pointer) != Found::Missing
             })
     }
@@ -113,18 +113,12 @@ impl Polling<'_> {
             );
             return;
         };
-        let Wait {
-            field,
-            message,
-            error,
-            result,
-            ..
-        } = &wait.value;
+        let keys = &wait.value;
         for (key, text, wanted) in [
-            ("field", field, Wanted::Single),
-            ("message", message, Wanted::Anything),
-            ("error", error, Wanted::Anything),
-            ("result", result, Wanted::Anything),
+            ("field", &keys.field, Wanted::Single),
+            ("message", &keys.message, Wanted::Anything),
+            ("error", &keys.error, Wanted::Anything),
+            ("result", &keys.result, Wanted::Anything),
         ] {
             let Some(response) = call.success().filter(|_| !text.is_empty()) else {
                 continue;
@@ -162,8 +156,8 @@ impl Polling<'_> {
             return;
         }
         let place = wait.position.child("operation");
-        for (key, check_statuses) in [("done", &wait.value.done), ("fail", &wait.value.fail)] {
-            for (index, state) in check_statuses.iter().enumerate() {
+        for (key, statuses) in [("done", &wait.value.done), ("fail", &wait.value.fail)] {
+            for (index, state) in statuses.iter().enumerate() {
                 if !values.contains(state) {
                     let text = format!(
                         "the document does not allow the value `{state}` for `{field}` in the \

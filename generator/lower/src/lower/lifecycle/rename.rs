@@ -12,6 +12,8 @@ use serde_json::json;
 use tfsdk_conventions::id;
 
 impl<'a> FollowUps<'a> {
+    /// Tries the three ways below in order. The first that applies makes the name updatable, and may add a follow-up
+    /// request.
     pub(super) fn infer_rename(&self, operations: &mut Operations, attributes: &mut AttributeMap) {
         let Some((name, key)) = self.chosen_key(operations, attributes) else {
             return;
@@ -52,7 +54,7 @@ impl<'a> FollowUps<'a> {
             .then(|| (name.clone(), key.to_owned()))
     }
 
-    /// The create has the name in its path, and the update has it in a body of its own.
+    /// Renames by the update's own `name` property, if the update has a separate schema or describes it as a new name.
     fn by_same_property(
         &self,
         name: &str,
@@ -67,7 +69,8 @@ impl<'a> FollowUps<'a> {
         let mut others = [&self.shapes.create, &self.shapes.read]
             .into_iter()
             .flatten();
-        let is_own = !property.required && others.all(|other| other.position != body.position);
+        let has_own_schema =
+            !property.required && others.all(|other| other.position != body.position);
         let in_create = self
             .shapes
             .create
@@ -77,7 +80,7 @@ impl<'a> FollowUps<'a> {
         if is_upsert || is_fixed(&schema) || attribute.returned == Returned::Never {
             return None;
         }
-        if !(is_own && !in_create || is_described_as_new(&schema)) {
+        if !(has_own_schema && !in_create || is_described_as_new(&schema)) {
             return None;
         }
         attribute.sent = if in_create {
@@ -92,7 +95,8 @@ impl<'a> FollowUps<'a> {
         Some(())
     }
 
-    /// The update has `new_name`. It is sent alone, so only a partial update can take it.
+    /// Renames by the update's `new_name` property: in the update itself, or in a follow-up request that sends nothing
+    /// else, which only a partial update allows.
     fn by_new_name(
         &self,
         (name, key): (&str, &str),
@@ -106,29 +110,29 @@ impl<'a> FollowUps<'a> {
             .properties()
             .iter()
             .find(|one| is_new(one, name, key))?;
-        let own = naming::attribute(&property.name).ok()?;
+        let new_name = naming::attribute(&property.name).ok()?;
         let is_mapped = self
             .subject
-            .own
-            .is_some_and(|entry| entry.attributes.contains_key(&own));
+            .entry
+            .is_some_and(|entry| entry.attributes.contains_key(&new_name));
         if is_mapped
             || call.mask.is_some()
             || !matches!(call.body, model::Body::ByMethod | model::Body::Changed)
         {
             return None;
         }
-        let is_hidden = context.mapping.follows(Rule::PublishableNames);
+        let hides_new_name = context.mapping.follows(Rule::PublishableNames);
         let is_in_create = |one: &Schema| one.property(&property.name).is_some();
         let in_create = self.shapes.create.as_deref().is_some_and(|one| {
             is_in_create(one)
                 || attributes
                     .get(name)
-                    .is_some_and(|own| one.property(&own.request_property()).is_some())
+                    .is_some_and(|key| one.property(&key.request_property()).is_some())
         });
         let has_both = body
             .property(&attributes.get(name)?.request_property())
             .is_some();
-        if is_hidden && !in_create && !has_both {
+        if hides_new_name && !in_create && !has_both {
             let attribute = attributes.get_mut(name)?;
             attribute.sent = Sent::OnUpdate;
             attribute.sent_at = infer::json_pointer::of(&[&property.name]);
@@ -146,15 +150,15 @@ impl<'a> FollowUps<'a> {
         } else {
             return None;
         }
-        if is_hidden {
-            attributes.remove(&own);
+        if hides_new_name {
+            attributes.remove(&new_name);
         }
         let because = format!("the update renames the object by `{}`", property.name);
         update_in_place(attributes.get_mut(name)?, because);
         Some(())
     }
 
-    /// `POST /pets/{name}/rename`, or `PUT /pets/{name}/name`.
+    /// Renames by a follow-up request to `POST /pets/{name}/rename` or `PUT /pets/{name}/name`.
     fn at_own_path(
         &self,
         (name, key): (&str, &str),
@@ -167,8 +171,9 @@ impl<'a> FollowUps<'a> {
         });
         let with_property = |operation: &'a Operation| {
             let body = infer::flat(api, operation.body()?.schema.as_ref()?);
-            let is_it = |one: &&Property| is_new(one, name, key) || naming::fold(&one.name) == key;
-            let property = body.properties().iter().find(is_it)?;
+            let is_new_name =
+                |one: &&Property| is_new(one, name, key) || naming::fold(&one.name) == key;
+            let property = body.properties().iter().find(is_new_name)?;
             (!needs_more(&body, property)).then(|| (operation, property.name.clone()))
         };
         let mut found = places.filter_map(|(method, segment)| self.below(method, segment));

@@ -32,7 +32,7 @@ const FLAGS: [&str; 4] = ["deleted", "isdeleted", "softdeleted", "issoftdeleted"
 /// Words in the description of a deletion that is yet to happen, or of another object's.
 const PENDING: [&str; 5] = ["will ", "schedul", "pending", "being deleted", "marked for"];
 
-/// The mapping's `soft_delete`, else what the read's schema shows.
+/// Sets `resource.soft_delete` from the mapping, or else infers it from the read's schema.
 pub fn decide(
     subject: Subject<'_>,
     Bodies {
@@ -42,12 +42,12 @@ pub fn decide(
     sink: &mut Sink,
 ) {
     let (api, attributes) = (subject.context.api, &resource.attributes);
-    match subject.own.and_then(|own| own.soft_delete.as_ref()) {
-        Some(stated) if stated.value.field == "none" && !attributes.contains_key("none") => {}
-        Some(stated) => {
-            let read = subject.own.and_then(|own| own.read.as_ref());
+    match subject.entry.and_then(|entry| entry.soft_delete.as_ref()) {
+        Some(mapping) if mapping.value.field == "none" && !attributes.contains_key("none") => {}
+        Some(mapping) => {
+            let read = subject.entry.and_then(|entry| entry.read.as_ref());
             let is_open = *is_assumed || read.is_some_and(|one| one.undocumented);
-            resource.soft_delete = mapped(api, stated, attributes, (shapes, is_open), sink)
+            resource.soft_delete = mapped(api, mapping, attributes, (shapes, is_open), sink)
         }
         None if subject.context.mapping.follows(Rule::InferredSoftDelete)
             && resource.operations.delete.is_some() =>
@@ -69,7 +69,8 @@ pub fn decide(
     }
 }
 
-/// The values by which an attribute marks a deleted object, if it does; none stands for any value.
+/// The values by which the attribute marks a deleted object; an empty list means any value. `None` if it is no such
+/// mark.
 fn inferred(api: &Api, read: &Schema, attribute: &Attribute) -> Option<Vec<String>> {
     let name = fold(&attribute.wire);
     let is_mark = match attribute.kind {
@@ -101,17 +102,17 @@ fn inferred(api: &Api, read: &Schema, attribute: &Attribute) -> Option<Vec<Strin
 /// Validates the mapping's `soft_delete`. It may name a property whose attribute the mapping ignores.
 fn mapped(
     api: &Api,
-    stated: &Placed<SoftDelete>,
+    mapping: &Placed<SoftDelete>,
     attributes: &AttributeMap,
     (shapes, is_assumed): (&Shapes, bool),
     sink: &mut Sink,
 ) -> Option<SoftDelete> {
     let in_response = || {
-        let field = property_path::pointer(&stated.value.field);
+        let field = property_path::pointer(&mapping.value.field);
         let found = response_property::find(api, &shapes.read.as_ref()?.position, &field);
         (is_assumed || found != Found::Missing).then_some(field)
     };
-    let address = address::resolve(attributes, &stated.value.field);
+    let address = address::resolve(attributes, &mapping.value.field);
     match address
         .and_then(|address| pointer(attributes, &address))
         .or_else(in_response)
@@ -121,26 +122,26 @@ fn mapped(
             let found = read.map(|read| response_property::find(api, read, &field));
             if let Some(Found::At(found)) = found {
                 let known = keywords::enum_values(api, &found);
-                let unknown = stated.value.values.iter().enumerate();
+                let unknown = mapping.value.values.iter().enumerate();
                 let unknown = unknown.filter(|(_, value)| !known.contains(value));
                 for (index, value) in unknown.filter(|_| !known.is_empty()) {
-                    let name = &stated.value.field;
+                    let name = &mapping.value.field;
                     let message =
                         format!("the document does not allow the value `{value}` for `{name}`");
-                    let place = stated.position.child("values").child(&index.to_string());
+                    let place = mapping.position.child("values").child(&index.to_string());
                     unmatched(sink, &place, message, value, known.clone());
                 }
             }
             Some(SoftDelete {
                 field,
-                values: stated.value.values.clone(),
+                values: mapping.value.values.clone(),
             })
         }
         None => {
-            let name = &stated.value.field;
+            let name = &mapping.value.field;
             let known = attributes.keys().cloned().collect();
             let message = format!("there is no attribute `{name}`");
-            unmatched(sink, &stated.position, message, name, known);
+            unmatched(sink, &mapping.position, message, name, known);
             None
         }
     }
@@ -148,11 +149,8 @@ fn mapped(
 
 /// Where the attribute with this address is in the JSON of the object.
 fn pointer(attributes: &AttributeMap, address: &str) -> Option<String> {
-    let (name, rest) = match address.split_once('.') {
-        Some((name, rest)) => (name, Some(rest)),
-        None => (address, None),
-    };
-    let attribute = attributes.get(name)?;
+    let (name, rest) = address.split_once('.').unzip();
+    let attribute = attributes.get(name.unwrap_or(address))?;
     let own = match attribute.wire.starts_with('/') {
         true => attribute.wire.clone(),
         false => json_pointer::of(&[&attribute.wire]),

@@ -8,30 +8,29 @@ use crate::model::{
     Attribute, AttributeMap, Clear, Kind, PlanRule, Presence, Resource, Sent, Topic,
 };
 
-/// Applies `replace: false` and `clear: omit`, and updates what the update's parameters name.
+/// Applies `replace: false` and `clear: omit`. Attributes that the mapping sends as parameters of the update stop
+/// forcing replacement.
 pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
-    let Resource {
-        operations,
-        attributes,
-        import,
-        ..
-    } = resource;
-    let Some((own, update)) = subject.own.zip(operations.update.as_ref()) else {
+    let (attributes, import) = (&mut resource.attributes, &resource.import);
+    let Some((type_entry, update)) = subject.entry.zip(resource.operations.update.as_ref()) else {
         return;
     };
     let is_omitted =
         update.sends_full_object() && subject.context.mapping.follows(Rule::OmittedInFullBodies);
-    let stated = own.update.iter().flat_map(|update| update.placeholders());
+    let stated = type_entry
+        .update
+        .iter()
+        .flat_map(|update| update.placeholders());
     for name in stated
-        .map(|name| renaming::followed(name, own))
+        .map(|name| renaming::followed(name, type_entry))
         .filter(|name| !import.contains(name))
     {
         if update.arguments().any(|one| one.attribute() == Some(&name)) {
             update_in_place(attributes, &name);
         }
     }
-    for (address, entry) in &own.attributes {
-        let address = renaming::followed(address, own);
+    for (address, entry) in &type_entry.attributes {
+        let address = renaming::followed(address, type_entry);
         let Some(attribute) = attributes.find_mut(&address) else {
             continue;
         };
@@ -53,7 +52,7 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
     }
 }
 
-/// A request other than the update's body sends the attribute at `address`, so its change replaces nothing.
+/// Stops the attribute at `address` from forcing replacement, because a parameter or follow-up request updates it.
 pub fn update_in_place(attributes: &mut AttributeMap, address: &str) {
     if let Some((outer, rest)) = address.split_once('.') {
         let Some(object) = attributes.get_mut(outer) else {

@@ -24,20 +24,20 @@ impl<'a> FollowUps<'a> {
         let mapping = self.subject.context.mapping;
         let is_skipped = self
             .subject
-            .own
-            .is_some_and(|own| own.skip.contains(&Step::Update));
+            .entry
+            .is_some_and(|entry| entry.skip.contains(&Step::Update));
         if is_skipped || !mapping.follows(Rule::UpdatesInPlace) {
             return;
         }
-        let is_open = |(name, one): &(&String, &Attribute)| {
+        let lacks_update = |(name, one): &(&String, &Attribute)| {
             let is_fixed = one.replaces && matches!(one.sent, Sent::Always | Sent::OnCreate);
             let is_list = one.presence == Presence::Computed && is_collection(&one.kind);
-            (is_fixed || is_list) && !one.inline && !self.bound.values().any(|own| own == *name)
+            (is_fixed || is_list) && !one.inline && !self.bound.values().any(|other| other == *name)
         };
         let open = Vec::from_iter(
             attributes
                 .iter()
-                .filter(is_open)
+                .filter(lacks_update)
                 .map(|(name, _)| name.clone()),
         );
         for name in open {
@@ -170,7 +170,8 @@ impl<'a> FollowUps<'a> {
             .then(|| json!({&property.name: value}))
     }
 
-    /// A request that an update makes when an attribute in `body` changes.
+    /// Builds a follow-up request that is sent when an attribute in `body` changes. `None` for an upload, or if a path
+    /// parameter has no attribute.
     pub(super) fn on_update(
         &self,
         operation: &Operation,

@@ -41,25 +41,25 @@ pub struct FollowUps<'a> {
     pub read_schema: &'a Position,
     pub parts: &'a [Part<'a>],
     pub shapes: &'a Shapes,
-    /// Attributes by parameters of queries, headers and cookies.
+    /// The attribute name for each query, header and cookie parameter.
     pub names: &'a Names,
-    /// Attributes by parameters of paths.
+    /// The attribute name for each path parameter.
     pub bound: &'a BTreeMap<String, String>,
     pub keys: &'a Keys,
 }
 
 /// The operations that the mapping names in `then` and `members`, and as further reads.
-pub fn used(api: &Api, own: Option<&ResourceMapping>) -> Vec<usize> {
-    let mut unread = Sink::default();
-    let Some(own) = own else {
+pub fn used(api: &Api, entry: Option<&ResourceMapping>) -> Vec<usize> {
+    let mut discarded = Sink::default();
+    let Some(entry) = entry else {
         return Vec::new();
     };
-    let reads = own.parts.reads.iter().map(|read| &read.operation);
-    let sets = own.parts.members.values();
+    let reads = entry.parts.reads.iter().map(|read| &read.operation);
+    let sets = entry.parts.members.values();
     let edits = sets.flat_map(|set| [&set.add, &set.remove].into_iter().chain(&set.list));
-    let calls = own.then.iter().map(|then| &then.operation);
+    let calls = entry.then.iter().map(|then| &then.operation);
     let all = calls.chain(reads).chain(edits);
-    all.filter_map(|call| find(api, call, &mut unread))
+    all.filter_map(|call| find(api, call, &mut discarded))
         .collect()
 }
 
@@ -71,8 +71,8 @@ impl<'a> FollowUps<'a> {
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) {
-        let own = self.parameters.own.into_iter().flat_map(|own| &own.then);
-        for entry in own {
+        let steps = self.parameters.entry.into_iter().flat_map(|one| &one.then);
+        for entry in steps {
             if entry.when.is_of_deletion() && operations.delete.is_none() {
                 let position = entry.operation.position.child("when");
                 let message = "this step runs on delete, but the resource has no delete operation";
@@ -116,9 +116,9 @@ impl<'a> FollowUps<'a> {
             && self.keys.only_addresses(name, then, attributes)
     }
 
-    /// Members and further reads.
+    /// Adds the requests for the mapping's `members`, and for further reads (the later entries of a list under `read`).
     fn lower_parts(&self, then: &mut Vec<Then>, attributes: &mut AttributeMap, sink: &mut Sink) {
-        let sets = self.subject.own.iter().flat_map(|own| &own.parts.members);
+        let sets = self.subject.entry.iter().flat_map(|one| &one.parts.members);
         for (name, set) in sets {
             then.extend(
                 self.members((name, set), attributes, sink)
@@ -160,8 +160,8 @@ impl<'a> FollowUps<'a> {
         then
     }
 
-    /// The attributes for the path parameters that identify the object, also under other names:
-    /// the first `{id}` of `/teams/{id}/users/{user}` beside a read at `/teams/{team_id}`.
+    /// Binds the path parameters of `call` that the read has too, even under another name: `{id}` in
+    /// `/teams/{id}/users/{user}` gets the attribute of `{team_id}` in `/teams/{team_id}`.
     pub(super) fn shared_parameters(&self, call: &Operation) -> BTreeMap<String, String> {
         let (known, own) = (after_nouns(&self.read.path), after_nouns(&call.path));
         let mut bound = BTreeMap::new();
@@ -185,6 +185,8 @@ impl<'a> FollowUps<'a> {
         bound
     }
 
+    /// Builds the request for one entry of `then`. The attributes in its body become arguments, and leave the main
+    /// request.
     fn lower_entry(
         &self,
         call: &Operation,
@@ -194,14 +196,14 @@ impl<'a> FollowUps<'a> {
         sink: &mut Sink,
     ) -> Then {
         let Context { api, servers, .. } = self.subject.context;
-        let own = &entry.operation;
-        let (wrap, schema) = envelope::request(api, call, &self.parameters.noun.into(), Some(own));
+        let step = &entry.operation;
+        let (wrap, schema) = envelope::request(api, call, &self.parameters.noun.into(), Some(step));
         let object = schema.map(|schema| infer::flat(api, &schema));
-        let stated = self.subject.template(Some(own)).and_then(|own| {
+        let stated = self.subject.template(Some(step)).and_then(|step| {
             template::Request {
                 api,
                 operation: call,
-                own,
+                entry: step,
                 known: self.shapes,
                 echoes: false,
             }
@@ -209,7 +211,7 @@ impl<'a> FollowUps<'a> {
         });
         let accepted = self.accepted(stated.or(object));
         let in_path = |name: &String| self.bound.values().any(|bound| bound == name);
-        let body = match &own.body {
+        let body = match &step.body {
             Some(Body::Fixed(text)) if placeholder::has_others(text) => {
                 let is_other =
                     |name: &&String| !in_path(name) && !mentioned(text).contains(&name.as_str());
@@ -260,7 +262,7 @@ impl<'a> FollowUps<'a> {
                 None => {
                     let known = attributes.keys().chain(accepted.keys()).cloned().collect();
                     let message = format!("there is no attribute `{name}`");
-                    unmatched(sink, &own.position.child("body"), message, name, known);
+                    unmatched(sink, &step.position.child("body"), message, name, known);
                 }
             }
         }
@@ -271,8 +273,8 @@ impl<'a> FollowUps<'a> {
             Some((parameter, attribute))
         });
         let bound: BTreeMap<String, String> = bound.collect();
-        let mut lowered = request::lower(api, servers, call, &bound, Some(own));
-        if own.template().is_some_and(placeholder::has_others) {
+        let mut lowered = request::lower(api, servers, call, &bound, Some(step));
+        if step.template().is_some_and(placeholder::has_others) {
             lowered.wraps.clear();
         }
         if !matches!(body, Body::Fixed(_)) {

@@ -2,6 +2,7 @@
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, keywords};
+use crate::lower::attribute::presence;
 use crate::lower::attribute::undescribed;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::arguments::Parameters;
@@ -14,7 +15,7 @@ use crate::openapi::{Location, Operation, Schema, Shape};
 /// Sets the update's body format, field mask and parameters.
 pub fn settle(
     parameters: &Parameters<'_>,
-    (update, own): (&Operation, Option<&OperationMapping>),
+    (update, entry): (&Operation, Option<&OperationMapping>),
     commands: Option<&String>,
     call: &mut model::Operation,
     attributes: &mut AttributeMap,
@@ -28,7 +29,7 @@ pub fn settle(
         call.wraps.clone_from(wrap);
     }
     prefer_merge_patch(update, call);
-    call.mask = mask(parameters, update, own, call, sink);
+    call.mask = mask(parameters, update, entry, call, sink);
     let parameter = match &call.mask {
         Some(Mask::Joined(name) | Mask::Repeated(name)) => Some(name.clone()),
         Some(Mask::Body(name)) => {
@@ -71,7 +72,8 @@ pub fn send_changes_below(proposal: &infer::Proposal, operations: &mut Operation
     }
 }
 
-/// An upsert has one schema for create and update, so only descriptions can mark a property as create-only.
+/// For an upsert, makes arguments that are described as create-only force replacement. Create and update share one
+/// schema there, so only descriptions can show this.
 pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) {
     let create = &operations.create;
     if operations
@@ -85,10 +87,7 @@ pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) 
         let is_described = is_create_only(&attribute.description);
         if is_described
             && attribute.sent == Sent::Always
-            && matches!(
-                attribute.presence,
-                Presence::Optional | Presence::OptionalComputed
-            )
+            && presence::is_optional(attribute.presence)
         {
             attribute.keep_when_removed();
             (attribute.sent, attribute.replaces) = (Sent::OnCreate, true);
@@ -100,7 +99,7 @@ pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) 
     }
 }
 
-/// "This can only be set during role creation."
+/// Matches texts such as "This can only be set during role creation."
 fn is_create_only(description: &str) -> bool {
     let after = description
         .split_once("only be set ")
@@ -111,7 +110,8 @@ fn is_create_only(description: &str) -> bool {
         .any(|word| word.starts_with("creat"))
 }
 
-/// Sends required properties with every partial body: servers that validate would refuse it otherwise.
+/// Lists in `always` the attributes that a request sends even if they are unchanged, such as required properties in a
+/// PATCH: servers that validate would refuse it otherwise.
 pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &AttributeMap) {
     if let Some(call) = &mut operations.update {
         call.always = required_in_partial(call, shapes.update.as_deref(), attributes);
@@ -129,7 +129,7 @@ pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &
     operations.create.always = constants;
 }
 
-/// A server-assigned id that the body of the update has: servers compare it with the path.
+/// The server-assigned id, if the update's body must repeat it: servers compare it with the path.
 fn repeated_id(
     call: &model::Operation,
     schema: Option<&Schema>,
@@ -173,7 +173,7 @@ fn required_in_partial(
     let in_all_variants = |attribute: &model::Attribute| {
         keywords::choice(schema).is_some_and(|choice| choice.required.contains(&attribute.wire))
     };
-    let required_in_partial = attributes.iter().filter(|(_, attribute)| {
+    let required = attributes.iter().filter(|(_, attribute)| {
         let is_sent = matches!(attribute.sent, Sent::Always | Sent::OnUpdate);
         let configured = attribute.presence != Presence::Computed;
         let alone = !attribute.inline && !attribute.write_only;
@@ -188,7 +188,7 @@ fn required_in_partial(
         };
         is_sent && configured && (alone && required || holds_required)
     });
-    required_in_partial.map(|(name, _)| name.clone()).collect()
+    required.map(|(name, _)| name.clone()).collect()
 }
 
 /// The attributes of path parameters that the body requires too, without describing them.
@@ -214,21 +214,21 @@ fn repeated_from_path(
 fn mask(
     parameters: &Parameters<'_>,
     update: &Operation,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
     call: &model::Operation,
     sink: &mut Sink,
 ) -> Option<Mask> {
     let api = parameters.api;
-    let stated = own.and_then(|own| own.mask.as_deref());
-    let is_it = |name: &str| match stated {
-        Some(stated) => stated == name,
+    let mapped_name = entry.and_then(|entry| entry.mask.as_deref());
+    let is_mask = |name: &str| match mapped_name {
+        Some(mapped_name) => mapped_name == name,
         None => infer::is_mask(name),
     };
     let mut query = update
         .parameters
         .iter()
-        .filter(|parameter| parameter.location == Location::Query && is_it(&parameter.name));
-    let found = query.find(|parameter| stated.is_some() || !parameters.wants(parameter));
+        .filter(|parameter| parameter.location == Location::Query && is_mask(&parameter.name));
+    let found = query.find(|parameter| mapped_name.is_some() || !parameters.wants(parameter));
     if let Some(parameter) = found.filter(|found| !call.query.contains_key(&found.name)) {
         let schema = parameter.schema.as_ref().map(|schema| api.schema(schema));
         let list = schema.is_some_and(|schema| matches!(schema.shape, Shape::Array(_)));
@@ -245,12 +245,12 @@ fn mask(
         .unwrap_or_default();
     let texts = properties.iter().filter(|property| {
         let schema = api.schema(&property.schema);
-        is_it(&property.name) && schema.shape == Shape::String
+        is_mask(&property.name) && schema.shape == Shape::String
     });
     let found = texts
         .map(|property| Mask::Body(property.name.clone()))
         .next();
-    if let (None, Some(own), Some(name)) = (&found, own, stated) {
+    if let (None, Some(entry), Some(name)) = (&found, entry, mapped_name) {
         let in_query = update
             .parameters
             .iter()
@@ -262,7 +262,7 @@ fn mask(
         );
         unmatched(
             sink,
-            &own.position.child("mask"),
+            &entry.position.child("mask"),
             message,
             name,
             known.collect(),

@@ -10,20 +10,16 @@ use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Etag, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, IfMatch, PlanRule, Presence, Resource, Sent};
 
-/// Uses the field that the mapping's `etag` names, or else an unambiguous one.
+/// Picks the field that the mapping's `etag` names, or else an unambiguous one. Makes its attribute computed, and has
+/// the update send it.
 pub fn settle(
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     shapes: &Shapes,
     resource: &mut Resource,
     sink: &mut Sink,
 ) {
-    let Resource {
-        operations,
-        attributes,
-        reasons,
-        ..
-    } = resource;
-    let etag = own.and_then(|own| own.etag.as_ref());
+    let (operations, attributes) = (&mut resource.operations, &mut resource.attributes);
+    let etag = entry.and_then(|entry| entry.etag.as_ref());
     let (name, because) = match etag.map(|etag| (etag, &etag.value)) {
         Some((etag, Etag::Field(name))) => {
             let known = address::scalars(attributes);
@@ -43,7 +39,7 @@ pub fn settle(
         }
         Some((_, Etag::Never | Etag::Required)) => return,
         Some((_, Etag::Auto)) | None => {
-            let decided = |name: &str| own.is_some_and(|own| own.attributes.contains_key(name));
+            let decided = |name: &str| entry.is_some_and(|one| one.attributes.contains_key(name));
             let certain = |(name, one): &(&String, &Attribute)| {
                 !decided(name)
                     && is_version(&one.wire)
@@ -75,7 +71,8 @@ pub fn settle(
         attribute.validators.clear();
     }
     update.if_match = Some(IfMatch::Field(name));
-    reasons.push(infer::reason("update.version_field", because));
+    let reason = infer::reason("update.version_field", because);
+    resource.reasons.push(reason);
 }
 
 const IN_METADATA: &str = "metadata.resource_version";

@@ -17,12 +17,12 @@ use crate::openapi::{Api, Operation, Schema};
 use std::collections::BTreeMap;
 use tfsdk_conventions::status::{self, State};
 
-/// The inputs of the decision.
+/// The resource whose waits are decided.
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub api: &'a Api,
     pub name: &'a str,
-    /// Whether a 202 counts beside another status of a delete.
+    /// Whether a delete counts as asynchronous if 202 is any of its statuses, and not only its first success status.
     pub is_conventional: bool,
     pub create: &'a Operation,
     pub update: Option<&'a Operation>,
@@ -40,13 +40,12 @@ const DEFAULT_TIMEOUT: u64 = 20 * 60;
 pub fn decide(
     facts: Facts<'_>,
     mapping: &Mapping,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) -> Waiting {
-    let entry = own;
-    let own = own.map(|own| &own.waiting);
-    let waits: Vec<Wait> = match own.and_then(|own| own.waits.as_ref()) {
+    let waiting = entry.map(|entry| &entry.waiting);
+    let waits: Vec<Wait> = match waiting.and_then(|keys| keys.waits.as_ref()) {
         Some(waits) => {
             for wait in waits {
                 check(facts, wait, sink);
@@ -60,19 +59,19 @@ pub fn decide(
         .iter()
         .filter(|one| one.is(Fact::WaitsForReceipt))
         .count();
-    let untimed = if mapping.follows(Rule::ReceiptTimeouts) {
+    let waits_without_timeout = if mapping.follows(Rule::ReceiptTimeouts) {
         0
     } else {
         receipts
     };
-    let default = (waits.len() > untimed).then_some(DEFAULT_TIMEOUT);
+    let default = (waits.len() > waits_without_timeout).then_some(DEFAULT_TIMEOUT);
     let timeouts = timeouts(facts, mapping, entry, default, reasons, sink);
     let named = (facts.name, facts.attributes);
     Waiting {
         waits,
         timeouts,
         lock: lock::decide(entry, named, reasons, sink),
-        consistency: own.and_then(|own| own.consistency),
+        consistency: waiting.and_then(|keys| keys.consistency),
     }
 }
 
@@ -109,7 +108,7 @@ fn timeouts(
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) -> BTreeMap<LifeStep, u64> {
-    let own = entry.map(|own| &own.waiting);
+    let waiting = entry.map(|entry| &entry.waiting);
     let has = |step: LifeStep| match step {
         LifeStep::Create | LifeStep::Read => true,
         LifeStep::Update => facts.operations.update.is_some(),
@@ -123,14 +122,18 @@ fn timeouts(
     ];
     let mut timeouts = BTreeMap::new();
     for step in all.into_iter().filter(|step| has(*step)) {
-        let stated = own.and_then(|own| own.timeouts.get(&step));
+        let stated = waiting.and_then(|keys| keys.timeouts.get(&step));
         let stated = stated.or_else(|| mapping.defaults.timeouts.get(&step));
         let limit = stated.map(|limit| limit.value);
         if let Some(limit) = limit.or(default) {
             timeouts.insert(step, limit);
         }
     }
-    for (step, limit) in own.map(|own| own.timeouts.iter()).into_iter().flatten() {
+    for (step, limit) in waiting
+        .map(|keys| keys.timeouts.iter())
+        .into_iter()
+        .flatten()
+    {
         if !has(*step) {
             let message = format!(
                 "`{}` has no `{}` operation to set a timeout for",
@@ -151,7 +154,7 @@ fn timeouts(
         }
     }
     if facts.attributes.contains_key("timeouts") && !timeouts.is_empty() {
-        if let Some(limit) = own.and_then(|own| own.timeouts.values().next()) {
+        if let Some(limit) = waiting.and_then(|keys| keys.timeouts.values().next()) {
             sink.push(
                 Diagnostic::error(
                     Code::NameCollision,
@@ -339,7 +342,6 @@ fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     waits.collect()
 }
 
-/// The wait until a deleted object is gone.
 fn gone() -> Wait {
     Wait {
         after: vec![LifeStep::Delete],

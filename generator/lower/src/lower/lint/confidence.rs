@@ -19,7 +19,7 @@ use tfsdk_conventions::id;
 pub fn doubts(
     context: Context<'_>,
     proposal: &Proposal,
-    own: Option<&ResourceMapping>,
+    type_entry: Option<&ResourceMapping>,
     resource: &Resource,
 ) -> Vec<Doubt> {
     if resource.element.is_some() {
@@ -55,8 +55,8 @@ pub fn doubts(
             lines.chain([line.to_owned()]).collect(),
         ));
     }
-    if let Some(own) = own {
-        doubts.retain(|doubt| !is_settled(doubt, own));
+    if let Some(type_entry) = type_entry {
+        doubts.retain(|doubt| !is_settled(doubt, type_entry));
         for doubt in &mut doubts {
             doubt.confidence = doubt.confidence.max(Confidence::Medium);
         }
@@ -65,14 +65,14 @@ pub fn doubts(
 }
 
 /// Whether the entry has the key that the doubt is about.
-fn is_settled(doubt: &Doubt, own: &ResourceMapping) -> bool {
-    let skips = |step| own.skip.contains(&step);
-    let identity = &own.identity;
+fn is_settled(doubt: &Doubt, entry: &ResourceMapping) -> bool {
+    let skips = |step| entry.skip.contains(&step);
+    let identity = &entry.identity;
     let settled = [
-        (Topic::CREATE, own.create.is_some()),
-        (Topic::PARAMETERS, !own.parameters.is_empty()),
-        (Topic::READ, own.read.is_some()),
-        (Topic::UPDATE, own.update.is_some() || skips(Step::Update)),
+        (Topic::CREATE, entry.create.is_some()),
+        (Topic::PARAMETERS, !entry.parameters.is_empty()),
+        (Topic::READ, entry.read.is_some()),
+        (Topic::UPDATE, entry.update.is_some() || skips(Step::Update)),
         (Topic::DELETE, skips(Step::Delete)),
         (
             Topic::IDENTITY,
@@ -148,7 +148,7 @@ fn mostly_unread(resource: &Resource) -> Option<Vec<&str>> {
         .then(|| unread.iter().map(|(name, _)| name.as_str()).collect())
 }
 
-/// Optional parameters are left out, which leaves little of a create that has no body.
+/// A doubt about a create without a body whose optional query parameters get no attributes, so that little can be set.
 fn of_parameters(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
     let create = Some(&context.api.operations[proposal.create?])
         .filter(|create| create.request.is_none())?;
@@ -168,7 +168,7 @@ fn of_parameters(context: Context<'_>, proposal: &Proposal, resource: &Resource)
     ))
 }
 
-/// A PUT or PATCH on the item, or a create that also updates, which was not chosen although nothing else updates it.
+/// A doubt if the resource has no update, although there is a PUT or PATCH on the item or its create seems an upsert.
 fn of_update(context: Context<'_>, proposal: &Proposal) -> Option<Doubt> {
     let Context { api, calls, .. } = context;
     let item = infer::key(infer::path(api, proposal));
@@ -194,7 +194,7 @@ fn of_update(context: Context<'_>, proposal: &Proposal) -> Option<Doubt> {
     Some(medium(Fact::UpdateUnused.rule(), because, lines))
 }
 
-/// An id whose name has nothing in common with the parameter that it fills.
+/// A doubt if the id's name has nothing in common with the path parameter that it fills.
 fn of_identity(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
     let (parameter, name) = reasons::bindings(context.api, proposal, resource).pop()?;
     let wire = fold(&resource.attributes.get(&name)?.wire);
@@ -237,7 +237,7 @@ pub fn is_free_form(Context { api, .. }: Context<'_>, proposal: &Proposal) -> bo
     body.is_some_and(|body| api.takes_any_object(&api.schema(body)))
 }
 
-/// A free-form object whose id is in no documented place: each create would leave an unmanaged object behind.
+/// A doubt if the object is free-form and nothing locates its id: each create would leave an unmanaged object behind.
 fn of_unknown_id(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
     let create = &context.api.operations[proposal.create?];
     let (parameter, name) = reasons::bindings(context.api, proposal, resource).pop()?;

@@ -18,15 +18,15 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Completes the doubts and reasons of a resource.
 pub fn review(subject: Subject<'_>, resource: &mut Resource) {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.stated());
-    resource.doubts = confidence::doubts(context, proposal, own, resource);
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.user_entry());
+    resource.doubts = confidence::doubts(context, proposal, entry, resource);
     if Fact::NoDelete.is_among(&resource.reasons)
         && let Some(delete) = unused_delete::entry(context, proposal, resource)
     {
-        context.undeleted.suggest(&proposal.name, delete);
+        context.without_delete.suggest(&proposal.name, delete);
     }
     let version = context.mapping.version.unwrap_or_default();
-    reasons::record(context.api, version, proposal, own, resource);
+    reasons::record(context.api, version, proposal, entry, resource);
 }
 
 /// Reports the findings that the mapping's `lint` asks for.
@@ -126,9 +126,9 @@ fn parse_suggestion(entry: &str, alternative: &str) -> Option<Suggestion> {
 
 /// Warns of each mapped delete that does not identify a single object.
 pub fn report_deletes(provider: &Provider, mapping: &Mapping, sink: &mut Sink) {
-    for (name, own) in &mapping.resources {
+    for (name, entry) in &mapping.resources {
         let resource = provider.resources.get(&format!("{}_{name}", provider.name));
-        if let Some(delete) = own
+        if let Some(delete) = entry
             .delete
             .as_ref()
             .filter(|_| resource.is_some_and(Resource::deletes_others))

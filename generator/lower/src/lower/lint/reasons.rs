@@ -12,12 +12,12 @@ pub fn record(
     api: &Api,
     version: Version,
     proposal: &Proposal,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     resource: &mut Resource,
 ) {
     let mut reasons = std::mem::take(&mut resource.reasons);
     if resource.element.is_none() {
-        operations(api, proposal, own, &mut reasons);
+        operations(api, proposal, entry, &mut reasons);
     }
     envelopes(resource, &mut reasons);
     let bindings = bindings(api, proposal, resource);
@@ -28,7 +28,7 @@ pub fn record(
         };
         reasons.push(reason(rule, format!("`{name}` fills `{{{parameter}}}`")));
     }
-    if own.is_some_and(|own| own.waiting.waits.is_some()) {
+    if entry.is_some_and(|entry| entry.waiting.waits.is_some()) {
         reasons.push(reason("wait.mapping", "the mapping sets `wait`"));
     } else if !reasons.iter().any(|one| one.is_about(Topic::WAIT)) {
         reasons.push(reason(
@@ -37,13 +37,16 @@ pub fn record(
         ));
     }
     if let (Some(list), Some(read)) = (proposal.list, &resource.operations.read) {
-        let (list, own) = (&api.operations[list], own.and_then(|own| own.list.as_ref()));
+        let (list, entry) = (
+            &api.operations[list],
+            entry.and_then(|entry| entry.list.as_ref()),
+        );
         // Only the reason is needed: pagination was already decided, and its errors reported.
         let paged = pagination::decide(
             api,
             version,
             list,
-            own,
+            entry,
             &mut read.clone(),
             &mut Sink::default(),
         );
@@ -57,10 +60,18 @@ pub fn record(
 fn operations(
     api: &Api,
     proposal: &Proposal,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     reasons: &mut Vec<Reason>,
 ) {
-    let mapped = own.map(|own| [&own.create, &own.read, &own.update, &own.delete, &own.list]);
+    let mapped = entry.map(|entry| {
+        [
+            &entry.create,
+            &entry.read,
+            &entry.update,
+            &entry.delete,
+            &entry.list,
+        ]
+    });
     let steps = [
         (Topic::CREATE, proposal.create),
         (Topic::READ, proposal.read),

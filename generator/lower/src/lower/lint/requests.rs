@@ -17,16 +17,17 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 struct Lint<'a> {
     subject: Subject<'a>,
-    own: &'a ResourceMapping,
+    entry: &'a ResourceMapping,
     crud: &'a Crud<'a>,
     resource: &'a Resource,
 }
 
+/// Runs all checks on a resource that has a mapping entry, unless there are errors already.
 pub fn report(subject: Subject<'_>, crud: &Crud<'_>, resource: &Resource, sink: &mut Sink) {
-    if let Some(own) = subject.own.filter(|_| !sink.has_errors()) {
+    if let Some(entry) = subject.entry.filter(|_| !sink.has_errors()) {
         let lint = Lint {
             subject,
-            own,
+            entry,
             crud,
             resource,
         };
@@ -38,28 +39,28 @@ pub fn report(subject: Subject<'_>, crud: &Crud<'_>, resource: &Resource, sink: 
 }
 
 impl Lint<'_> {
-    fn entry(&self) -> Suggestion {
-        Suggestion::at(self.own.position.pointer.segments())
+    fn suggestion(&self) -> Suggestion {
+        Suggestion::at(self.entry.position.pointer.segments())
     }
 
-    /// Each read, update and delete that the mapping names must send the object's key.
+    /// Reports each read, update and delete that the mapping names and that does not send the object's key.
     fn keys(&self, sink: &mut Sink) {
-        let (own, crud, operations) = (self.own, self.crud, &self.resource.operations);
+        let (entry, crud, operations) = (self.entry, self.crud, &self.resource.operations);
         let read = operations
             .read
             .as_ref()
             .filter(|read| read.among.is_empty());
         let steps = [
-            ("read", &own.read, Some(crud.reading.call), read),
+            ("read", &entry.read, Some(crud.reading.call), read),
             (
                 "update",
-                &own.update,
+                &entry.update,
                 crud.update,
                 operations.update.as_ref(),
             ),
             (
                 "delete",
-                &own.delete,
+                &entry.delete,
                 crud.delete,
                 operations.delete.as_ref(),
             ),
@@ -70,11 +71,13 @@ impl Lint<'_> {
         if self.subject.proposal.form != Form::Item || key.is_none() && !is_keyless {
             return;
         }
-        for (step, stated, operation, call) in steps {
-            let Some(((stated, operation), call)) = stated.as_ref().zip(operation).zip(call) else {
+        for (step, step_entry, operation, call) in steps {
+            let Some(((step_entry, operation), call)) =
+                step_entry.as_ref().zip(operation).zip(call)
+            else {
                 continue;
             };
-            if stated.call.is_none()
+            if step_entry.call.is_none()
                 || key.is_some_and(|_| self.sends_key(call, step))
                 || step == "delete"
                     && self.resource.deletes_others()
@@ -94,7 +97,7 @@ impl Lint<'_> {
             let line = key
                 .or_else(|| self.likely_key())
                 .zip(self.key_input(operation, call))
-                .map(|(key, input)| self.with_key(step, stated, call, key, &input));
+                .map(|(key, input)| self.with_key(step, step_entry, call, key, &input));
             let help = match line {
                 Some(line) => format!("if that is where the key goes, write {line}"),
                 None => "put the key into its `query` or `body`; `gen explain body` shows how"
@@ -109,7 +112,7 @@ impl Lint<'_> {
             };
             sink.push(
                 diagnostic(Code::IdUntold, message)
-                    .at(&stated.position, "")
+                    .at(&step_entry.position, "")
                     .help(help),
             );
         }
@@ -147,12 +150,8 @@ impl Lint<'_> {
 
     /// Whether `call` sends any value that identifies the object, such as an id beside a name.
     fn sends_key(&self, call: &model::Operation, step: &str) -> bool {
-        let Resource {
-            operations,
-            attributes,
-            import,
-            ..
-        } = self.resource;
+        let (operations, attributes) = (&self.resource.operations, &self.resource.attributes);
+        let import = &self.resource.import;
         let is_parent = |name: &str| {
             operations
                 .create
@@ -189,7 +188,7 @@ impl Lint<'_> {
             || call.sends_object() && self.key().is_some_and(is_in_object)
     }
 
-    /// The one input of the operation that no argument of the create explains.
+    /// The input that probably takes the key: the only scalar one that is neither a constant nor a value to update.
     fn key_input(&self, operation: &Operation, call: &model::Operation) -> Option<Input> {
         let api = self.subject.context.api;
         let created = fields::Object::taken(api, self.crud.create, &self.subject.proposal.noun);
@@ -213,7 +212,7 @@ impl Lint<'_> {
     fn with_key(
         &self,
         step: &str,
-        stated: &OperationMapping,
+        step_entry: &OperationMapping,
         call: &model::Operation,
         key: &str,
         input: &Input,
@@ -227,48 +226,44 @@ impl Lint<'_> {
                 Value::list([value])
             },
         )];
-        if step == "update" && !input.is_in_query && stated.template().is_none() {
+        if step == "update" && !input.is_in_query && step_entry.template().is_none() {
             let wrap = infer::json_pointer::normalize(&call.wraps);
             let outer = infer::json_pointer::steps(&wrap)
                 .into_iter()
                 .next()
-                .filter(|_| !wrap.is_empty() && stated.wrap.is_none());
+                .filter(|_| !wrap.is_empty() && step_entry.wrap.is_none());
             members.push((outer.unwrap_or_else(|| SPREAD.to_owned()), OTHERS.into()));
         }
         let place = if input.is_in_query { "query" } else { "body" };
-        let call = stated.call.as_deref().unwrap_or_default();
-        self.entry().set(
+        let call = step_entry.call.as_deref().unwrap_or_default();
+        self.suggestion().set(
             step,
             Value::object([("call", call.into()), (place, Value::Object(members))]),
         )
     }
 
-    /// Before version 4, a template leaves the arguments that it does not name in the schema.
+    /// Warns of arguments that a body template never sends. Before mapping version 4, they stay in the schema.
     fn unsent_arguments(&self, sink: &mut Sink) {
-        let Resource {
-            operations,
-            attributes,
-            ..
-        } = self.resource;
+        let (operations, attributes) = (&self.resource.operations, &self.resource.attributes);
         let writes = [
             (
                 "create",
-                &self.own.create,
+                &self.entry.create,
                 Some(&operations.create),
                 Sent::OnCreate,
             ),
             (
                 "update",
-                &self.own.update,
+                &self.entry.update,
                 operations.update.as_ref(),
                 Sent::OnUpdate,
             ),
         ];
-        for (step, stated, call, sent) in writes {
-            let Some((stated, call)) = stated
-                .as_ref()
-                .zip(call)
-                .filter(|(stated, call)| stated.template().is_some() && !call.sends_object())
+        for (step, step_entry, call, sent) in writes {
+            let Some((step_entry, call)) =
+                step_entry.as_ref().zip(call).filter(|(step_entry, call)| {
+                    step_entry.template().is_some() && !call.sends_object()
+                })
             else {
                 continue;
             };
@@ -296,21 +291,21 @@ impl Lint<'_> {
                 );
                 sink.push(
                     Diagnostic::warning(Code::MappingContradiction, message)
-                        .at(&stated.position.child("body"), "")
+                        .at(&step_entry.position.child("body"), "")
                         .help(help),
                 );
             }
         }
     }
 
-    /// Before version 4, `from` alone gives the name to a property of responses, and the argument loses it.
+    /// Warns where `from` without `to` has replaced an argument with a computed attribute, as before mapping version 4.
     fn displaced_arguments(&self, sink: &mut Sink) {
         let api = self.subject.context.api;
         let created = std::cell::LazyCell::new(|| {
             fields::Object::taken(api, self.crud.create, &self.subject.proposal.noun)
         });
         for (name, entry) in self
-            .own
+            .entry
             .attributes
             .iter()
             .filter(|(_, one)| one.from.is_some() && one.to.is_none() && one.presence.is_none())
@@ -318,14 +313,14 @@ impl Lint<'_> {
             let attribute = self
                 .resource
                 .attributes
-                .get(&renaming::followed(name, self.own));
+                .get(&renaming::followed(name, self.entry));
             let is_lost = attribute.is_some_and(|one| one.presence == Presence::Computed);
             if let Some(property) = is_lost
                 .then(|| created.own.iter().find(|one| is_called(one, name)))
                 .flatten()
             {
-                let own = Suggestion::at(entry.position.pointer.segments());
-                let (line, computed) = (own.clone().set("to", property), own.set("computed", true));
+                let at = Suggestion::at(entry.position.pointer.segments());
+                let (line, computed) = (at.clone().set("to", property), at.set("computed", true));
                 let message = format!(
                     "`from` without `to` removes the argument `{name}`: requests no longer have `{property}`"
                 );
@@ -340,7 +335,8 @@ impl Lint<'_> {
         }
     }
 
-    /// Before version 4, `clear: omit` sends no request, although a full body would remove the value.
+    /// Warns where removing a `clear: omit` argument sends no request but a later PUT drops it, as before mapping
+    /// version 4.
     fn silent_removals(&self, sink: &mut Sink) {
         let Some(update) = self
             .resource
@@ -352,7 +348,7 @@ impl Lint<'_> {
             return;
         };
         for (name, entry) in self
-            .own
+            .entry
             .attributes
             .iter()
             .filter(|(name, _)| !name.contains('.'))
@@ -360,7 +356,7 @@ impl Lint<'_> {
             let attribute = self
                 .resource
                 .attributes
-                .get(&renaming::followed(name, self.own));
+                .get(&renaming::followed(name, self.entry));
             if entry.clear == Some(Clear::Omit)
                 && attribute.is_some_and(|one| one.clear == Clear::Omit)
             {

@@ -1,4 +1,4 @@
-//! Suggests a `delete` for a resource without one: an operation beside the create that seems to delete objects,
+//! Suggests a `delete` for a resource without one: an operation of the same collection that seems to delete objects,
 //! although inference could not bind its key.
 
 use crate::infer::Proposal;

@@ -23,13 +23,9 @@ pub struct Decisions<'a> {
     pub called: &'a BTreeSet<Call>,
 }
 
+/// Appends to `provider.skipped`. An entry is *deliberate* if the mapping or a rule excludes the operation on purpose.
 pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'_>) {
-    let Context {
-        api,
-        mapping,
-        uncalled,
-        ..
-    } = context;
+    let (api, mapping, skip_reasons) = (context.api, context.mapping, context.skip_reasons);
     let called = operation_index::called(provider);
     let spelled: Vec<Call> = api
         .operations
@@ -60,14 +56,14 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'
         };
         let left_out = (chosen && before.called.contains(call))
             .then_some("the mapping's `generate` excludes the type that would use it");
-        let opt_in = uncalled.is_opt_in(Some(index)).then_some(
+        let opt_in = skip_reasons.is_opt_in(Some(index)).then_some(
             "it reads neither a resource nor a catalogue; an entry under `data_sources` adds it",
         );
         let decided = decided.or(left_out).or(opt_in);
         provider.skipped.push(Skipped {
             subject: operation.call(),
             deliberate: decided.is_some() || extent::takes_only_listed(mapping),
-            reason: match (decided, uncalled.reason(index)) {
+            reason: match (decided, skip_reasons.reason(index)) {
                 (Some(decided), _) => decided.to_owned(),
                 (None, Some(because)) => because,
                 (None, None) => match misses.get(&index) {

@@ -18,7 +18,7 @@ pub struct Body {
     pub schemas: Vec<Rc<Schema>>,
     /// Whether the object around it requires it.
     pub is_required: bool,
-    /// The levels of the attribute's collection that its property path has passed already.
+    /// How many levels of the attribute's collection a `*` in its property path has already entered.
     projected: usize,
 }
 
@@ -29,7 +29,7 @@ struct Variant {
 }
 
 impl Body {
-    /// The object in the request of `call`.
+    /// The object at `wraps` in the request of `operation`.
     pub fn request(api: &Api, operation: Option<&openapi::Operation>, wraps: &str) -> Self {
         let schema = operation.and_then(|one| one.body()?.schema.as_ref());
         Self::of(schema.map(|one| api.schema(one))).at(api, wraps)
@@ -213,7 +213,7 @@ impl Body {
         }
     }
 
-    /// The schemas that are most like the variant with these members. With `is_whole`, they must have them all.
+    /// The schemas that best match the variant with these `members`. With `is_whole`, a schema must have all of them.
     pub fn variant(
         &self,
         api: &Api,
@@ -329,7 +329,6 @@ fn choice(schema: &Schema) -> Option<&Choice> {
     }
 }
 
-/// Whether every value of `schema` must have the property.
 fn requires(api: &Api, schema: &Schema, name: &str, depth: usize) -> bool {
     schema.property(name).is_some_and(|one| one.required)
         || choice(schema).is_some_and(|choice| {

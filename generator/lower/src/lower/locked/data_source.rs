@@ -43,7 +43,7 @@ pub fn keep(
             locked,
             name,
             old,
-            own,
+            entry: own,
             changed: Digests::of_data_source(context, own).changed_since(&old.reasons),
         };
         let has_operation = locked
@@ -76,7 +76,7 @@ struct Source<'a> {
     locked: &'a Locked<'a>,
     name: &'a str,
     old: &'a DataSource,
-    own: Option<&'a ResourceMapping>,
+    entry: Option<&'a ResourceMapping>,
     changed: Changed,
 }
 
@@ -87,7 +87,7 @@ impl Source<'_> {
         let index = self.locked.index.all(&self.old.read);
         let mut owners = proposals
             .iter()
-            .filter(|one| one.operations().any(|own| index.contains(&own)));
+            .filter(|one| one.operations().any(|at| index.contains(&at)));
         let is_renamed = owners.any(|one| {
             let names = [
                 one.name.clone(),
@@ -99,7 +99,7 @@ impl Source<'_> {
         let is_claimed = mapping
             .data_sources
             .values()
-            .flat_map(|own| &own.read)
+            .flat_map(|entry| &entry.read)
             .any(|call| {
                 let named = call.named().and_then(|call| {
                     crate::lower::reference::lookup::index(self.context.api, call)
@@ -133,7 +133,8 @@ impl Source<'_> {
         calls.all(|call| self.request(call).is_some_and(Request::is_allowed))
     }
 
-    /// Whether each of its configurations is valid for `new`, except for an argument whose type the API has changed.
+    /// Whether every configuration of the locked data source is valid for `new`, apart from arguments that the API has
+    /// retyped.
     fn is_served_by(&self, new: &DataSource) -> bool {
         let (api, old) = (self.context.api, &self.old.arguments);
         let operation = self.locked.index.operation(api, &self.old.read);
@@ -158,9 +159,9 @@ impl Source<'_> {
         }
     }
 
-    /// The locked attributes that `source` returns, and the `inferred` ones.
+    /// Merges the `inferred` attributes with the locked ones that the read of `source` still returns.
     fn attributes(&self, source: &DataSource, inferred: &Attributes) -> Attributes {
-        let hides = |address: &str| hidden(self.context.mapping, self.own, self.name, address);
+        let hides = |address: &str| hidden(self.context.mapping, self.entry, self.name, address);
         let arguments = source
             .arguments
             .keys()
@@ -187,6 +188,9 @@ impl Source<'_> {
         Some(kept)
     }
 
+    /// Returns the `inferred` data source with the locked attributes merged in. If that would break existing
+    /// configurations and the locked request still works, returns the locked data source with the new filters and
+    /// attributes instead.
     fn merged(&self, inferred: &DataSource, has_operation: bool) -> DataSource {
         let old = self.old;
         let mut merged = inferred.clone();

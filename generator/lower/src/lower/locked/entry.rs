@@ -40,7 +40,7 @@ const RECORDED: [&str; 22] = [
 ];
 
 /// The keys that do not apply to a resource's data sources.
-const OF_WRITES: [&str; 12] = [
+const WRITE_KEYS: [&str; 12] = [
     "create",
     "defaults.timeouts",
     "delete",
@@ -66,7 +66,7 @@ const RESHAPING: [&str; 6] = [
 ];
 
 /// The keys that apply to every request of a type.
-const OF_REQUESTS: [&str; 5] = [
+const REQUEST_KEYS: [&str; 5] = [
     "defaults.unwrap",
     "parameters",
     "shared parameters",
@@ -93,9 +93,9 @@ impl Changed {
         self.has(&RESHAPING)
     }
 
-    /// Whether the mapping has changed the create, read, update or delete, by its number in that order.
+    /// Whether the mapping has changed the request at index `step` of create, read, update and delete.
     pub fn has_request(&self, step: usize) -> bool {
-        self.reshapes() || self.has(&OF_REQUESTS) || self.has(&STEPS[step..=step])
+        self.reshapes() || self.has(&REQUEST_KEYS) || self.has(&STEPS[step..=step])
     }
 }
 
@@ -140,7 +140,8 @@ impl Digests {
         digests
     }
 
-    /// Skips operation names, which the model has, and `attributes`, which record their own keys.
+    /// Adds the digests of an entry's keys. Skips operation names, which the model has, and `attributes`, which record
+    /// their own keys.
     fn add_entry(&mut self, entry: &Tree) {
         let mut templates = Vec::new();
         let is_template = |body: &&Tree| body.as_str().is_none_or(|word| word.contains('{'));
@@ -169,10 +170,10 @@ impl Digests {
 
     pub fn of_resource(
         context: Context<'_>,
-        own: Option<&ResourceMapping>,
+        entry: Option<&ResourceMapping>,
         resource: &Resource,
     ) -> Self {
-        let mut digests = Self::of_entry(context, own.map(|own| &own.position));
+        let mut digests = Self::of_entry(context, entry.map(|entry| &entry.position));
         if resource.operations.delete.is_none() && has_ignored_delete(context, resource) {
             digests.add("ignore", "delete");
         }
@@ -180,12 +181,12 @@ impl Digests {
     }
 
     /// A data source's arguments follow its resource's attributes and record no keys, so those are added here.
-    pub fn of_data_source(context: Context<'_>, own: Option<&ResourceMapping>) -> Self {
-        let mut digests = Self::of_entry(context, own.map(|own| &own.position));
+    pub fn of_data_source(context: Context<'_>, entry: Option<&ResourceMapping>) -> Self {
+        let mut digests = Self::of_entry(context, entry.map(|entry| &entry.position));
         digests
             .0
-            .retain(|key, _| !OF_WRITES.contains(&key.as_str()));
-        let entries = own.into_iter().flat_map(|own| &own.attributes);
+            .retain(|key, _| !WRITE_KEYS.contains(&key.as_str()));
+        let entries = entry.into_iter().flat_map(|entry| &entry.attributes);
         let entries = entries.filter(|(address, one)| {
             !address.contains('.') && (one.ignore || one.hide || one.rename.is_some())
         });
@@ -311,35 +312,35 @@ pub fn of_resource<'a>(
 pub fn record(context: Context<'_>, proposals: &[Proposal], provider: &mut Provider) {
     let mut resources = std::mem::take(&mut provider.resources);
     for (name, one) in &mut resources {
-        let own = of_resource(context, without_prefix(provider, name), one);
-        Digests::of_resource(context, own, one).write(&mut one.reasons);
+        let entry = of_resource(context, without_prefix(provider, name), one);
+        Digests::of_resource(context, entry, one).write(&mut one.reasons);
     }
     provider.resources = resources;
     let mut sources = std::mem::take(&mut provider.data_sources);
     for (name, one) in &mut sources {
-        let own = of_data_source(
+        let entry = of_data_source(
             context,
             proposals,
             without_prefix(provider, name),
             &one.read,
         );
-        Digests::of_data_source(context, own).write(&mut one.reasons);
+        Digests::of_data_source(context, entry).write(&mut one.reasons);
     }
     provider.data_sources = sources;
-    for (name, own) in &context.mapping.actions {
+    for (name, entry) in &context.mapping.actions {
         let found = provider
             .actions
             .get_mut(&format!("{}_{name}", provider.name));
-        let digests = Digests::of_entry(context, Some(&own.operation.position));
+        let digests = Digests::of_entry(context, Some(&entry.operation.position));
         found
             .into_iter()
             .for_each(|one| digests.write(&mut one.reasons));
     }
-    for (name, own) in &context.mapping.ephemeral {
+    for (name, entry) in &context.mapping.ephemeral {
         let found = provider
             .ephemeral
             .get_mut(&format!("{}_{name}", provider.name));
-        let digests = Digests::of_entry(context, Some(&own.position));
+        let digests = Digests::of_entry(context, Some(&entry.position));
         found
             .into_iter()
             .for_each(|one| digests.write(&mut one.reasons));

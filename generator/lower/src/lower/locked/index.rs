@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 #[derive(Default)]
 pub struct Index {
     by_path: BTreeMap<(model::Method, String), Vec<usize>>,
-    /// Whatever the path parameters are called.
+    /// By the path without its parameter names.
     by_key: BTreeMap<(model::Method, String), Vec<usize>>,
 }
 
@@ -28,7 +28,8 @@ impl Index {
         all
     }
 
-    /// There are several if paths differ only in a fragment, or only in the names of parameters and none has those of `call`.
+    /// The operations that match `call`. Several match if their paths differ only in a fragment, or only in parameter
+    /// names of which none are those of `call`.
     pub fn all(&self, call: &model::Operation) -> &[usize] {
         let found = self.by_path.get(&(call.method, call.path.clone()));
         let found = found.or_else(|| self.by_key.get(&(call.method, infer::key(&call.path))));

@@ -13,6 +13,8 @@ use crate::model::{Attributes, Expires, Operation, PlanRule, Presence, Provider,
 use crate::source::Position;
 use std::collections::BTreeMap;
 
+/// Merges the locked attributes into each action and ephemeral resource that differs, and stores the version that
+/// inference gave in `locked.inferred`.
 pub fn keep(context: Context<'_>, locked: &Locked<'_>, provider: &mut Provider) {
     let mut actions = std::mem::take(&mut provider.actions);
     for (type_name, new) in &mut actions {
@@ -110,7 +112,8 @@ struct Former<'a> {
 }
 
 impl Former<'_> {
-    /// Merges the `attributes` of the first call. Returns the renames; `None` if its operation or envelopes changed.
+    /// Merges the locked attributes into `attributes`, renames them in `calls`, and returns the renames. Does nothing
+    /// if the first call has another operation or other envelopes than in the lock.
     fn merge(
         &self,
         context: Context<'_>,

@@ -115,7 +115,7 @@ impl<'a> Locked<'a> {
         })
     }
 
-    /// The locked form of a type, unless `is_same` holds for it or it is to be updated.
+    /// The locked version of a type, unless `is_same` holds for it or `--update` names it. Records it as contested.
     fn differing<T>(
         &self,
         name: &str,

@@ -80,7 +80,7 @@ pub fn restore(
     overruled
 }
 
-/// The proposal without a read or an update that the locked resource lacks, if it has one.
+/// The proposal without the read and update that the `locked` resource lacks. `None` if that removes nothing.
 pub fn without_gains(proposal: &Proposal, locked: &Resource) -> Option<Proposal> {
     let (mut plain, operations) = (proposal.clone(), &locked.operations);
     if operations.update.is_none() && plain.update.take().is_some() {
@@ -120,7 +120,7 @@ struct Former<'a> {
 }
 
 impl Former<'_> {
-    /// The proposal with its create, or else a `free` one with its read or its delete.
+    /// The index of the proposal with this resource's create, or else of an `is_free` one with its read or delete.
     fn proposal(&self, all: &[Proposal], is_free: impl Fn(&Proposal) -> bool) -> Option<usize> {
         let operations = &self.resource.operations;
         let is = |slot: Option<usize>, call: Option<&model::Operation>| {
@@ -251,7 +251,8 @@ impl Former<'_> {
         }
     }
 
-    /// Replaces the reasons about each operation that inference has not chosen.
+    /// For each operation in which `kept` differs from `inferred`, replaces the reasons and doubts with the locked
+    /// ones.
     fn explain(&self, kept: &mut Proposal, inferred: &Proposal) {
         let topics = [Topic::CREATE, Topic::READ, Topic::UPDATE, Topic::DELETE];
         let pairs = steps(kept).into_iter().zip(steps(inferred));

@@ -82,7 +82,8 @@ impl<'a> Place<'a> {
         }
     }
 
-    /// The place of a member of this object. An `is_paired` variant is known to exist, perhaps with other members.
+    /// Descends to a member of this object. With `is_paired`, a variant is known to still exist, so it may lack some
+    /// members.
     pub fn of(&self, attribute: &Attribute, is_paired: bool) -> Self {
         let api = self.api;
         self.map(|body, is_request| match &attribute.kind {
@@ -149,7 +150,7 @@ impl<'a> Place<'a> {
         self.read.fits(self.api, kind, true)
     }
 
-    /// Whether the attribute works as it is.
+    /// Whether the document still accepts or returns the attribute's type here.
     pub fn allows(&self, attribute: &Attribute) -> bool {
         let kind = &attribute.kind;
         match is_sent(attribute) {

@@ -12,6 +12,7 @@ use crate::model::{Fact, Operation, Provider, Resource};
 use crate::openapi::Api;
 use crate::source::{Position, Tree};
 
+/// Adds a note for each resource that has lost an operation. If `sink` has errors, rewords those instead.
 pub fn report(
     api: &Api,
     mapping: &Mapping,
@@ -113,16 +114,16 @@ impl Removed<'_> {
         let called = crate::lower::reference::operation_index::called(model).into_iter();
         let mut known =
             skipped.chain(called.map(|(method, path)| format!("{} {path}", method.as_str())));
-        let is_there = self
+        let still_exists = self
             .api
             .operations
             .iter()
             .any(|one| lookup::means(text, one));
         let is_operation = text.contains(" /") || position.pointer.parent().last() == "ignore";
-        let is_it = |call: String| {
+        let matches_text = |call: String| {
             call == text || call.split_once(' ').is_some_and(|(_, path)| path == text)
         };
-        (is_operation && !is_there && known.any(is_it)).then(|| {
+        (is_operation && !still_exists && known.any(matches_text)).then(|| {
             let help = "remove the line, or name the operation that replaces it";
             (
                 format!("`{text}` was removed from the API"),

@@ -20,7 +20,8 @@ pub struct Request<'a> {
 }
 
 impl Request<'_> {
-    /// Restores the body style and the parameters. An update may begin to send an attribute that exists.
+    /// Gives the inferred `call` the locked body style, response envelope and parameters. A new optional parameter
+    /// stays only if its attribute is new too, or if `call` is the update.
     pub fn restore(self, call: &mut Operation, attributes: &AttributeMap) {
         let locked = self.locked;
         if locked.media_type == call.media_type && locked.wraps == call.wraps {
@@ -59,30 +60,30 @@ impl Request<'_> {
     /// Whether the document has each of its parameters, and requires no other.
     pub fn is_allowed(self) -> bool {
         let all = parameters(self.locked);
-        let is_declared = all.iter().all(|(location, given)| {
+        let is_declared = all.iter().all(|(location, arguments)| {
             // A media type or the mapping may be the source of a constant.
-            let is_own = |name, value: &Argument| {
+            let is_undeclared_constant = |name, value: &Argument| {
                 value.attribute().is_none() && self.parameter(*location, name).is_none()
             };
-            given
-                .iter()
-                .all(|(name, value)| self.accepts(*location, name, value) || is_own(name, value))
+            arguments.iter().all(|(name, value)| {
+                self.accepts(*location, name, value) || is_undeclared_constant(name, value)
+            })
         });
-        let is_given = |wanted: &Parameter| {
+        let is_supplied = |wanted: &Parameter| {
             let is_paging = self
                 .locked
                 .paging
                 .as_ref()
                 .is_some_and(|one| one.uses(&wanted.name));
-            let given = all
+            let arguments = all
                 .iter()
                 .find(|(location, _)| *location == wanted.location);
             is_paging
                 || crate::lower::operation::parameter::is_ours(self.api, wanted)
-                || given.is_none_or(|(_, given)| given.contains_key(&wanted.name))
+                || arguments.is_none_or(|(_, arguments)| arguments.contains_key(&wanted.name))
         };
         let mut required = self.documented.parameters.iter().filter(|one| one.required);
-        is_declared && required.all(is_given)
+        is_declared && required.all(is_supplied)
     }
 
     fn parameter(&self, location: Location, name: &str) -> Option<&Parameter> {
@@ -113,6 +114,7 @@ impl Request<'_> {
         is_enough && self.keeps([&self.locked.wraps, &call.wraps], body, true)
     }
 
+    /// Whether the `old` envelope differs from the `new` one and has at least as many of the locked attributes.
     fn keeps(self, [old, new]: [&str; 2], body: impl Fn(&str) -> Body, is_request: bool) -> bool {
         if old == new {
             return false;
@@ -125,7 +127,7 @@ impl Request<'_> {
         is_free_form || kept >= other.max(1)
     }
 
-    /// How many of the attributes and their variants' members the body has, of those that the locked one had.
+    /// Counts the `attributes`, including members of variants, that the locked body had and `body` has too.
     fn count(self, body: &Body, attributes: &AttributeMap, is_request: bool) -> usize {
         let (api, other) = (
             self.api,

@@ -21,7 +21,7 @@ pub struct Parameters<'a> {
     pub api: &'a Api,
     pub noun: &'a str,
     pub mapping: &'a Mapping,
-    pub own: Option<&'a ResourceMapping>,
+    pub entry: Option<&'a ResourceMapping>,
 }
 
 impl<'a> Parameters<'a> {
@@ -30,7 +30,7 @@ impl<'a> Parameters<'a> {
             api: subject.context.api,
             noun: &subject.proposal.noun,
             mapping: subject.context.mapping,
-            own: subject.own,
+            entry: subject.entry,
         }
     }
 
@@ -50,8 +50,8 @@ impl<'a> Parameters<'a> {
             let Some(arguments) = parameter::arguments(call, parameter) else {
                 continue;
             };
-            let given = arguments.contains_key(&parameter.name);
-            if given || !self.is_needed(parameter) {
+            let supplied = arguments.contains_key(&parameter.name);
+            if supplied || !self.is_needed(parameter) {
                 continue;
             }
             if let Some(text) = parameter::constant(self.api, parameter).filter(|_| !wanted) {
@@ -95,12 +95,7 @@ impl<'a> Parameters<'a> {
         resource: &mut Resource,
         sink: &mut Sink,
     ) {
-        let Resource {
-            operations,
-            attributes,
-            import,
-            ..
-        } = resource;
+        let (operations, attributes) = (&mut resource.operations, &mut resource.attributes);
         let used: Vec<_> = calls.into_iter().flatten().collect();
         let names = self.names(&used, attributes, sink);
         let lowered = [
@@ -115,7 +110,7 @@ impl<'a> Parameters<'a> {
             }
         }
         settle(operations, attributes);
-        import_id::complete(import, operations, attributes);
+        import_id::complete(&mut resource.import, operations, attributes);
     }
 
     /// Whether the parameter needs a value that neither the runtime nor the provider block supplies.
@@ -158,8 +153,8 @@ impl<'a> Parameters<'a> {
 
     /// Whether the mapping wants an attribute for it.
     pub fn wants(&self, parameter: &Parameter) -> bool {
-        let own = self.own.map(|own| &own.parameters);
-        let lists = own.into_iter().chain([&self.mapping.parameters]);
+        let of_entry = self.entry.map(|entry| &entry.parameters);
+        let lists = of_entry.into_iter().chain([&self.mapping.parameters]);
         lists.flatten().any(|entry| is_named(entry, parameter))
     }
 
@@ -176,7 +171,7 @@ impl<'a> Parameters<'a> {
             let parameters = used.iter().flat_map(|operation| &operation.parameters);
             parameters.filter(|parameter| parameter.location != Location::Path)
         };
-        for entry in self.own.iter().flat_map(|own| &own.parameters) {
+        for entry in self.entry.iter().flat_map(|entry| &entry.parameters) {
             if !all().any(|parameter| is_named(entry, parameter)) {
                 let message = format!(
                     "the operations of this resource have no query, header or cookie parameter \
@@ -217,7 +212,6 @@ fn is_named(entry: &Placed<String>, parameter: &Parameter) -> bool {
     }
 }
 
-/// Whether the attribute exists only for a parameter.
 fn is_parameter(attribute: &Attribute) -> bool {
     let first = attribute.reasons.first();
     first.is_some_and(|one| one.is(Fact::RequiredParameter) || one.is(Fact::MappedParameter))
@@ -226,8 +220,8 @@ fn is_parameter(attribute: &Attribute) -> bool {
 /// Makes an existing attribute required if the parameter that it fills is.
 fn require_for_parameter(known: &mut Attribute, presence: Presence, reason: &Reason) {
     let is_only_parameter = is_parameter(known);
-    let open = known.presence != Presence::Required;
-    if !open || presence != Presence::Required {
+    let is_optional = known.presence != Presence::Required;
+    if !is_optional || presence != Presence::Required {
         return;
     }
     if known.presence == Presence::Computed {
@@ -249,8 +243,8 @@ fn require_for_parameter(known: &mut Attribute, presence: Presence, reason: &Rea
 /// instead. All others are sent with the next request that takes them.
 pub fn settle(operations: &Operations, attributes: &mut AttributeMap) {
     let takes = |call: &Operation, name: &str| {
-        let mut given = call.arguments().filter_map(Argument::attribute);
-        given.any(|given| given == name)
+        let mut supplied = call.arguments().filter_map(Argument::attribute);
+        supplied.any(|supplied| supplied == name)
     };
     for (name, attribute) in attributes {
         if !is_parameter(attribute) {
@@ -268,6 +262,6 @@ pub fn settle(operations: &Operations, attributes: &mut AttributeMap) {
             .query
             .values()
             .filter_map(Argument::attribute);
-        attribute.replaces = is_read || in_query.any(|given| given == name) && !is_changed;
+        attribute.replaces = is_read || in_query.any(|supplied| supplied == name) && !is_changed;
     }
 }

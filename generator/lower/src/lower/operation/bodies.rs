@@ -80,13 +80,15 @@ impl RequestBody {
 }
 
 impl<'a> Bodies<'a> {
+    /// Finds the envelopes and the object's schemas, adapts them to the mapping's templates and further reads, and
+    /// reports unmatched `wrap` and `unwrap` keys. Fails if the read returns no object.
     pub fn of(subject: Subject<'a>, crud: &Crud<'_>, sink: &mut Sink) -> Result<Self, String> {
         let (api, proposal, read) = (subject.context.api, subject.proposal, crud.reading.call);
-        let own_read = subject.step(|own| &own.read);
-        envelope::report(api, crud.create, subject.step(|own| &own.create), sink);
+        let own_read = subject.step(|entry| &entry.read);
+        envelope::report(api, crud.create, subject.step(|entry| &entry.create), sink);
         envelope::report(api, read, own_read, sink);
         if let Some(update) = crud.update {
-            envelope::report(api, update, subject.step(|own| &own.update), sink);
+            envelope::report(api, update, subject.step(|entry| &entry.update), sink);
         }
 
         let inside = infer::inside(api, proposal);
@@ -108,22 +110,13 @@ impl<'a> Bodies<'a> {
             .unwrap_or_default();
         let values = placed_values::of_update(subject, crud).filter(|_| json_patch.is_none());
         let update = update.placed(values.as_ref(), &create);
-        let mut reasons =
-            unsupported::non_object_variants(api, crud.create, "takes", create.schema.as_ref());
+        let dropped =
+            |call, verb, schema| unsupported::non_object_variants(api, call, verb, schema);
+        let mut reasons = dropped(crud.create, "takes", create.schema.as_ref());
         if let Some(operation) = crud.update {
-            reasons.extend(unsupported::non_object_variants(
-                api,
-                operation,
-                "takes",
-                update.schema.as_ref(),
-            ));
+            reasons.extend(dropped(operation, "takes", update.schema.as_ref()));
         }
-        reasons.extend(unsupported::non_object_variants(
-            api,
-            read,
-            "returns",
-            Some(&position),
-        ));
+        reasons.extend(dropped(read, "returns", Some(&position)));
         reasons.extend(located.reason);
         let mut bodies = Self {
             is_located: located.inner.is_some(),
@@ -160,8 +153,8 @@ impl<'a> Bodies<'a> {
             }
         }
 
-        if bodies.read_pointer.is_empty() && own_read.is_none_or(|own| own.unwrap.is_none()) {
-            let resource = (subject.entry(), &bodies.shapes);
+        if bodies.read_pointer.is_empty() && own_read.is_none_or(|entry| entry.unwrap.is_none()) {
+            let resource = (subject.entry_name(), &bodies.shapes);
             envelope::warn_possible_envelope(
                 api,
                 (read, &bodies.position),
@@ -196,12 +189,12 @@ impl<'a> Bodies<'a> {
 
     /// Gives the requests the properties that their templates send.
     fn follow_templates(&mut self, subject: Subject<'_>, crud: &Crud<'_>) {
-        let stated = |operation, own, known: &Shapes, object: &Option<Rc<Schema>>, echoes| {
-            let own = subject.template(own)?;
+        let stated = |operation, entry, known: &Shapes, object: &Option<Rc<Schema>>, echoes| {
+            let entry = subject.template(entry)?;
             template::Request {
                 api: subject.context.api,
                 operation,
-                own,
+                entry,
                 known,
                 echoes,
             }
@@ -214,7 +207,7 @@ impl<'a> Bodies<'a> {
         };
         let create = stated(
             crud.create,
-            subject.step(|own| &own.create),
+            subject.step(|entry| &entry.create),
             &responses,
             &shapes.create,
             false,
@@ -227,7 +220,7 @@ impl<'a> Bodies<'a> {
         let update = crud.update.and_then(|update| {
             stated(
                 update,
-                subject.step(|own| &own.update),
+                subject.step(|entry| &entry.update),
                 &known,
                 &shapes.update,
                 true,
@@ -242,7 +235,7 @@ impl<'a> Bodies<'a> {
         let created = crud.create.success().map(|schema| infer::flat(api, schema));
         let id = created.as_ref().and_then(|one| one.property("id"));
         let id = id.filter(|_| mapping.follows(Rule::FieldsByEvidence));
-        // An element of a list is found by its properties.
+        // A list element is matched by its properties, so those must not be assumed.
         let applies = crud.reading.listed.is_none() && crud.raw_response.is_none();
         self.is_assumed = applies && crud.reading.call.success().is_none();
         if let Some(object) = untyped::assumed(api, &self.shapes, id).filter(|_| applies) {
@@ -251,7 +244,7 @@ impl<'a> Bodies<'a> {
         }
     }
 
-    /// The object in the `response` of a write that has the envelope which was located in the read's.
+    /// The object in a write's `response`, if that has the same envelope as [`locate`] found in the read's.
     fn as_located(&self, api: &Api, response: &Position) -> Option<Position> {
         json_pointer::schema_at(api, response, &self.read_pointer).filter(|_| self.is_located)
     }
@@ -301,17 +294,17 @@ impl<'a> Bodies<'a> {
 
     /// The object in the create response, if it is the one that a read returns.
     fn created(&self, subject: Subject<'_>, crud: &Crud<'_>) -> Option<Rc<Schema>> {
-        let (api, own) = (subject.context.api, subject.step(|own| &own.create));
+        let (api, entry) = (subject.context.api, subject.step(|entry| &entry.create));
         let response = crud.create.success()?;
         let (pointer, created) = match self.as_located(api, response) {
-            Some(object) if own.is_none_or(|own| own.unwrap.is_none()) => {
+            Some(object) if entry.is_none_or(|entry| entry.unwrap.is_none()) => {
                 (self.read_pointer.clone(), object)
             }
-            _ => envelope::response(api, response, &self.inside, own),
+            _ => envelope::response(api, response, &self.inside, entry),
         };
         // The envelope of a list is no evidence for that of one object.
         let is_comparable =
-            crud.reading.listed.is_none() && own.is_none_or(|own| own.unwrap.is_none());
+            crud.reading.listed.is_none() && entry.is_none_or(|entry| entry.unwrap.is_none());
         if is_comparable && pointer != self.read_pointer {
             return None;
         }
@@ -348,7 +341,7 @@ fn locate(
 ) -> Located {
     let context = subject.context;
     let is_mapped = matches!(context.api.envelope, Some(Envelope::Documented(_)))
-        || (subject.step(|own| &own.read)).is_some_and(|own| own.unwrap.is_some());
+        || (subject.step(|entry| &entry.read)).is_some_and(|entry| entry.unwrap.is_some());
     let applies = context.mapping.follows(Rule::CorrectedFields)
         && !is_mapped
         && crud.reading.listed.is_none()
@@ -356,7 +349,7 @@ fn locate(
     let search = Search {
         api: context.api,
         noun: &subject.proposal.noun,
-        own: subject.own,
+        entry: subject.entry,
         collections: &context.objects.collections,
         is_item: (crud.reading.call.path.trim_end_matches('/')).ends_with('}'),
         was_attribute: &|wire| context.objects.pinned.had("", wire),
@@ -373,12 +366,12 @@ fn create_request(
     inside: &infer::Inside<'_>,
     object: &Position,
 ) -> (RequestBody, Option<String>) {
-    let (api, own) = (subject.context.api, subject.step(|own| &own.create));
-    let (wrap, schema) = envelope::request(api, create, inside, own);
+    let (api, entry) = (subject.context.api, subject.step(|entry| &entry.create));
+    let (wrap, schema) = envelope::request(api, create, inside, entry);
     let schema = schema.map(|schema| super::crud::single_variant(subject, schema));
     let batch = |body: Option<&Position>| responses::batch(api, body?, object);
     if wrap.is_empty()
-        && own.is_none()
+        && entry.is_none()
         && create.method == Method::Post
         && let Some(wrap) = batch(schema.as_ref())
         && let Some(pointer) = batch(create.success())
@@ -396,16 +389,16 @@ fn update_request(
     inside: &infer::Inside<'_>,
     create: &RequestBody,
 ) -> (RequestBody, Option<String>) {
-    let (api, own) = (subject.context.api, subject.step(|own| &own.update));
+    let (api, entry) = (subject.context.api, subject.step(|entry| &entry.update));
     let created = create
         .schema
         .as_ref()
         .map(|schema| infer::flat(api, schema));
-    let json_patch = json_patch(api, update, own, created.as_ref());
+    let json_patch = json_patch(api, update, entry, created.as_ref());
     let (wrap, schema) = match json_patch {
         // A JSON Patch can change whatever the create takes.
         Some(_) => (String::new(), create.schema.clone()),
-        None => envelope::request_of_update(api, update, inside, own, created.as_deref()),
+        None => envelope::request_of_update(api, update, inside, entry, created.as_deref()),
     };
     (RequestBody { wrap, schema }, json_patch)
 }
@@ -414,11 +407,11 @@ fn update_request(
 pub fn json_patch(
     api: &Api,
     update: &Operation,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
     create: Option<&Rc<Schema>>,
 ) -> Option<String> {
-    let wrap = own.and_then(|own| own.wrap.clone());
-    match own.and_then(|own| own.body.as_ref()) {
+    let wrap = entry.and_then(|entry| entry.wrap.clone());
+    match entry.and_then(|entry| entry.body.as_ref()) {
         Some(Body::JsonPatch) => Some(wrap.unwrap_or_default()),
         Some(_) => None,
         None => infer::commands(api, update, |name| {

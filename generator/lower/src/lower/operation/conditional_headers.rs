@@ -20,10 +20,14 @@ pub fn fills(parameter: &Parameter) -> bool {
 }
 
 /// Sets these headers on `call`, as the document and the mapping specify.
-pub fn lower(operation: &openapi::Operation, own: Option<&OperationMapping>, call: &mut Operation) {
-    let random: Vec<String> = own
+pub fn lower(
+    operation: &openapi::Operation,
+    entry: Option<&OperationMapping>,
+    call: &mut Operation,
+) {
+    let random: Vec<String> = entry
         .iter()
-        .flat_map(|own| &own.headers)
+        .flat_map(|entry| &entry.headers)
         .filter(|(_, value)| *value == RANDOM)
         .map(|(name, _)| name.clone())
         .collect();
@@ -55,29 +59,30 @@ pub fn lower(operation: &openapi::Operation, own: Option<&OperationMapping>, cal
 
 /// Applies the mapping's `etag`, and stops filling the headers that have become attributes.
 pub fn settle(
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     operations: &mut Operations,
     reasons: &mut Vec<Reason>,
     sink: &mut Sink,
 ) {
     // A new object has no version yet.
     operations.create.if_match = None;
-    let stated = own.and_then(|own| own.etag.as_ref());
+    let stated = entry.and_then(|entry| entry.etag.as_ref());
     let mut changes: Vec<&mut Operation> = operations
         .update
         .iter_mut()
         .chain(&mut operations.delete)
         .collect();
     match stated.map(|stated| &stated.value) {
-        Some(Etag::Required) if changes.is_empty() => {
-            if let Some(stated) = stated {
-                let text = "`etag` does not apply: this resource has no update or delete operation";
-                sink.push(
-                    Diagnostic::error(Code::MappingUnmatched, text)
-                        .at_value(&stated.position, "set here")
-                        .help("remove `etag`"),
-                );
-            }
+        Some(Etag::Required)
+            if let Some(stated) = stated
+                && changes.is_empty() =>
+        {
+            let text = "`etag` does not apply: this resource has no update or delete operation";
+            sink.push(
+                Diagnostic::error(Code::MappingUnmatched, text)
+                    .at_value(&stated.position, "set here")
+                    .help("remove `etag`"),
+            );
         }
         Some(Etag::Required) => {
             for call in &mut changes {

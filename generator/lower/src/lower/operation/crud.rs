@@ -22,12 +22,13 @@ pub struct Crud<'a> {
 }
 
 impl<'a> Crud<'a> {
+    /// Collects the operations, or returns why the object cannot be read or its requests cannot be sent.
     pub fn of(subject: Subject<'a>, create: &'a Operation) -> Result<Self, String> {
-        let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
-        let reading = reading(context.api, proposal, own)?;
+        let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
+        let reading = reading(context.api, proposal, entry)?;
         let (read, update) = (reading.call, context.operation(proposal.update));
         let raw_response = unsupported::body_value(create, read);
-        let own_read = subject.step(|own| &own.read);
+        let own_read = subject.step(|entry| &entry.read);
         let response = assumed::response(context.api, own_read)
             .map(|(_, returned)| returned)
             .or_else(|| {
@@ -86,8 +87,8 @@ impl<'a> Crud<'a> {
         };
         let is_inferred = self.reading.listed.is_none()
             && subject
-                .step(|own| &own.read)
-                .is_none_or(|own| own.unwrap.is_none());
+                .step(|entry| &entry.read)
+                .is_none_or(|entry| entry.unwrap.is_none());
         let request = self.create.body().and_then(|body| body.schema.as_ref());
         let is_taken = |name: &str| {
             let request = request.map(|request| infer::flat(api, request));
@@ -113,15 +114,15 @@ pub fn single_variant(subject: Subject<'_>, request: Position) -> Position {
         .mapping
         .follows(Rule::ConventionalOperations)
         && subject
-            .own
-            .is_none_or(|own| own.variants.is_none() && own.relations.is_empty());
+            .entry
+            .is_none_or(|entry| entry.variants.is_none() && entry.relations.is_empty());
     let single = applies.then(|| bulk::single_variant(subject.context.api, &request));
-    // An entry for the list of the other variant must stay valid.
+    // Keep both variants if the mapping has an entry for the bulk variant's list attribute.
     let is_mapped = |list: &str| {
         let name = crate::naming::attribute(list).unwrap_or_default();
         subject
-            .own
-            .is_some_and(|own| own.attributes.contains_key(&name))
+            .entry
+            .is_some_and(|entry| entry.attributes.contains_key(&name))
     };
     let single = single.flatten().filter(|(_, list)| !is_mapped(list));
     single.map_or(request, |(single, _)| single)
@@ -142,7 +143,7 @@ pub struct Reading<'a> {
 pub fn reading<'a>(
     api: &'a Api,
     proposal: &Proposal,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
 ) -> Result<Reading<'a>, String> {
     const UNREAD: &str = "no operation reads it";
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
@@ -156,13 +157,13 @@ pub fn reading<'a>(
     let (Form::Item, Some(list)) = (proposal.form, at(proposal.list)) else {
         return Err(UNREAD.to_owned());
     };
-    let own_read = own.and_then(|own| own.read.as_ref());
-    let own_list = own.and_then(|own| own.list.as_ref());
-    let own = own_read
+    let own_read = entry.and_then(|entry| entry.read.as_ref());
+    let own_list = entry.and_then(|entry| entry.list.as_ref());
+    let step_entry = own_read
         .filter(|read| read.unwrap.is_some() || api.assumed(&read.position).is_some())
         .or(own_list);
     let named = at(proposal.delete).or(at(proposal.update)).ok_or(UNREAD)?;
-    let listed = list_response::elements(api, list, own).ok_or(UNREAD)?;
+    let listed = list_response::elements(api, list, step_entry).ok_or(UNREAD)?;
     Ok(Reading {
         call: list,
         named,

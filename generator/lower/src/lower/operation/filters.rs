@@ -17,12 +17,13 @@ use crate::openapi::{self, Api, Location};
 use crate::{infer, naming};
 use tfsdk_conventions::placeholder;
 
-/// Adds an argument for each required parameter and each query parameter, except those for pagination.
+/// Adds an argument for each required parameter and each query parameter, except those for pagination, and binds it in
+/// `call`.
 pub fn add(
     context: Context<'_>,
     operation: &openapi::Operation,
     noun: &str,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     call: &mut model::Operation,
     arguments: &mut AttributeMap,
     sink: &mut Sink,
@@ -32,7 +33,7 @@ pub fn add(
         api,
         noun,
         mapping,
-        own,
+        entry,
     };
     let wanted = operation.parameters.iter().filter_map(|parameter| {
         let Ok(naming::RootName { name: root, .. }) = naming::root_property(&parameter.name, noun)
@@ -76,14 +77,14 @@ pub fn add(
         let Some(given) = names.get(parameter, |wire| in_path.get(wire).cloned()) else {
             continue;
         };
-        let name = renaming::renamed(own, &given);
+        let name = renaming::renamed(entry, &given);
         let presence = match parameter.required {
             true => Presence::Required,
             false => Presence::Optional,
         };
         let value = arguments.entry(name.to_owned()).or_insert_with(|| {
             let mut value = parameter::attribute(api, parameter, name, presence, None);
-            value.sensitive |= is_sensitive(own, &given);
+            value.sensitive |= is_sensitive(entry, &given);
             if let Some(default) = given_constant.and_then(|text| literal(text, &value.kind)) {
                 (value.presence, value.default) = (Presence::OptionalComputed, Some(default));
             }
@@ -106,11 +107,11 @@ fn literal(text: String, kind: &Kind) -> Option<Literal> {
 
 /// Gives a data source a required string for each attribute that the mapping puts into its request.
 pub fn add_stated(subject: Subject<'_>, call: &mut model::Operation, arguments: &mut AttributeMap) {
-    let Some(own) = subject.own else { return };
+    let Some(entry) = subject.entry else { return };
     let is_stated = subject.context.mapping.follows(Rule::StatedRequests);
     let flat = |name: &str| match arguments.contains_key(name) {
         true => name.to_owned(),
-        false => renaming::followed(name, own).replace('.', "_"),
+        false => renaming::followed(name, entry).replace('.', "_"),
     };
     call.rename_attributes(&flat);
     for name in call.inputs().chain(placeholder::in_pointer(&call.unwraps)) {
@@ -124,7 +125,7 @@ pub fn add_stated(subject: Subject<'_>, call: &mut model::Operation, arguments: 
                 presence: Presence::Required,
                 sent: Sent::Never,
                 returned: Returned::Never,
-                sensitive: is_sensitive(Some(own), name),
+                sensitive: is_sensitive(Some(entry), name),
                 ..Attribute::default()
             };
             arguments.insert(name.to_owned(), argument);
@@ -164,7 +165,6 @@ pub fn keep_named(
     }
 }
 
-/// Whether it is a pagination parameter, which the runtime sets.
 fn is_pagination(
     api: &Api,
     operation: &openapi::Operation,
@@ -180,7 +180,8 @@ fn is_pagination(
 }
 
 /// Whether the mapping marks the argument as sensitive.
-pub fn is_sensitive(own: Option<&ResourceMapping>, name: &str) -> bool {
-    own.and_then(|own| own.attributes.get(name)?.sensitive)
+pub fn is_sensitive(entry: Option<&ResourceMapping>, name: &str) -> bool {
+    entry
+        .and_then(|entry| entry.attributes.get(name)?.sensitive)
         .unwrap_or(false)
 }

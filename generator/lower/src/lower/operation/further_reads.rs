@@ -25,7 +25,7 @@ use std::rc::Rc;
 /// One further read.
 pub struct Part<'a> {
     pub call: &'a Operation,
-    pub own: &'a OperationMapping,
+    pub entry: &'a OperationMapping,
     /// JSON Pointer to the value in the response.
     pub unwraps: String,
     pub place: Place,
@@ -72,14 +72,14 @@ impl Part<'_> {
         attributes: Vec<String>,
         sink: &mut Sink,
     ) -> Then {
-        let (api, own) = (context.api, Some(self.own));
-        let mut call = request::lower(api, context.servers, self.call, bound, own);
+        let (api, entry) = (context.api, Some(self.entry));
+        let mut call = request::lower(api, context.servers, self.call, bound, entry);
         call.unwraps.clone_from(&self.unwraps);
         call.always = attributes;
         // For a further read, `wraps` is the response's location in the object.
-        if let Some((wrap, body)) = self.own.wrap.as_ref().zip(template::parse(self.own)) {
+        if let Some((wrap, body)) = self.entry.wrap.as_ref().zip(template::parse(self.entry)) {
             call.body = Body::Fixed(template::wrapped(wrap, body).to_string());
-        } else if call.method == model::Method::Post && self.own.body.is_none() {
+        } else if call.method == model::Method::Post && self.entry.body.is_none() {
             call.body = self
                 .call
                 .body()
@@ -89,7 +89,7 @@ impl Part<'_> {
             Place::Merged(_) => String::new(),
             Place::Value(name) => json_pointer::of(&[name]),
             Place::List(name) => {
-                pagination::decide(api, Default::default(), self.call, own, &mut call, sink);
+                pagination::decide(api, Default::default(), self.call, entry, &mut call, sink);
                 json_pointer::of(&[name]) + "/*"
             }
         };
@@ -104,7 +104,7 @@ const KEEP_OR_REMOVE: &str = "name an attribute for its response under `into`, o
 
 /// Adds what the mapping's further reads return to the read's schema.
 pub fn merge<'a>(subject: Subject<'a>, shapes: &mut Shapes, sink: &mut Sink) -> Vec<Part<'a>> {
-    let reads = subject.own.map_or(&[][..], |own| &own.parts.reads);
+    let reads = subject.entry.map_or(&[][..], |entry| &entry.parts.reads);
     let Some(main) = shapes.read.as_deref().filter(|_| !reads.is_empty()) else {
         return Vec::new();
     };
@@ -122,6 +122,7 @@ pub fn merge<'a>(subject: Subject<'a>, shapes: &mut Shapes, sink: &mut Sink) -> 
     parts
 }
 
+/// Resolves one further read, and adds what it returns to the object's `properties`. Reports one that adds nothing.
 fn add<'a>(
     subject: Subject<'a>,
     read: &'a FurtherRead,
@@ -129,8 +130,8 @@ fn add<'a>(
     properties: &mut Vec<Property>,
     sink: &mut Sink,
 ) -> Option<Part<'a>> {
-    let (api, own) = (subject.context.api, &read.operation);
-    let call = get(subject, own, sink)?;
+    let (api, entry) = (subject.context.api, &read.operation);
+    let call = get(subject, entry, sink)?;
     let is_described = |schema: &&Position| !api.takes_any_object(&api.schema(schema));
     let described = call.success().filter(is_described).cloned();
     let response = described.or_else(|| {
@@ -143,16 +144,16 @@ fn add<'a>(
     let Some(response) = &response.or_else(|| call.success().cloned()) else {
         refuse(
             call,
-            own,
+            entry,
             "has no response schema, and earlier reads return all arguments",
             KEEP_OR_REMOVE,
             sink,
         );
         return None;
     };
-    envelope::report(api, call, Some(own), sink);
+    envelope::report(api, call, Some(entry), sink);
     let noun = infer::fixed_segments(&call.path).pop().unwrap_or_default();
-    let (unwraps, position) = envelope::response(api, response, &noun.into(), Some(own));
+    let (unwraps, position) = envelope::response(api, response, &noun.into(), Some(entry));
     let schema = infer::flat(api, &position);
     let name = || read.into.as_deref().unwrap_or(noun).to_owned();
     let place = match &schema.shape {
@@ -166,14 +167,14 @@ fn add<'a>(
         }
         _ => Place::Value(name()),
     };
-    if own.pagination.is_some() && !matches!(place, Place::List(_)) {
+    if entry.pagination.is_some() && !matches!(place, Place::List(_)) {
         let problem = "does not return a list, so `pagination` does not apply";
-        refuse(call, own, problem, "name the list with `unwrap`", sink);
+        refuse(call, entry, problem, "name the list with `unwrap`", sink);
     }
     match &place {
         Place::Merged(names) if names.is_empty() => {
             let problem = "returns only properties that an earlier read has";
-            refuse(call, own, problem, KEEP_OR_REMOVE, sink);
+            refuse(call, entry, problem, KEEP_OR_REMOVE, sink);
             return None;
         }
         Place::Merged(_) => {}
@@ -188,7 +189,13 @@ fn add<'a>(
             let is_taken = |one: &Property| one.name == *name && is_scalar(&one.schema);
             if read.into.is_some() && !is_scalar(&position) && properties.iter().any(is_taken) {
                 let problem = format!("would replace the object's scalar property `{name}`");
-                refuse(call, own, &problem, "choose another name for `into`", sink);
+                refuse(
+                    call,
+                    entry,
+                    &problem,
+                    "choose another name for `into`",
+                    sink,
+                );
                 return None;
             }
             properties.retain(|one| one.name != *name);
@@ -201,21 +208,21 @@ fn add<'a>(
     }
     Some(Part {
         call,
-        own,
+        entry,
         unwraps,
         place,
     })
 }
 
-/// The operation that `own` names, if it can be a read.
+/// The operation that `entry` names, if it can be a read.
 pub fn get<'a>(
     subject: Subject<'a>,
-    own: &OperationMapping,
+    entry: &OperationMapping,
     sink: &mut Sink,
 ) -> Option<&'a Operation> {
     let api = subject.context.api;
-    let call = &api.operations[lookup::find(api, own, sink)?];
-    let (problem, help) = match (call.method, &own.body) {
+    let call = &api.operations[lookup::find(api, entry, sink)?];
+    let (problem, help) = match (call.method, &entry.body) {
         (Method::Get | Method::Post, None | Some(Body::Fixed(_) | Body::None)) => {
             return Some(call);
         }
@@ -228,7 +235,7 @@ pub fn get<'a>(
             "name an operation that reads",
         ),
     };
-    refuse(call, own, problem, help, sink);
+    refuse(call, entry, problem, help, sink);
     None
 }
 
@@ -241,7 +248,7 @@ fn assumed(
     let (api, position) = (subject.context.api, &read.operation.position);
     let place = |property: &Property| {
         let entry = subject
-            .own?
+            .entry?
             .attributes
             .get(&naming::property(&property.name).ok()?)?;
         <[String; 1]>::try_from(json_pointer::steps(entry.from.as_ref()?))
@@ -276,11 +283,11 @@ fn assumed(
 fn sent(subject: Subject<'_>, shapes: &Shapes) -> Vec<Property> {
     let api = subject.context.api;
     let following = subject
-        .own
+        .entry
         .iter()
-        .flat_map(|own| &own.then)
+        .flat_map(|entry| &entry.then)
         .filter_map(|then| {
-            let (own, operation) = (
+            let (entry, operation) = (
                 &then.operation,
                 &api.operations[lookup::index(api, then.operation.named()?)?],
             );
@@ -288,14 +295,14 @@ fn sent(subject: Subject<'_>, shapes: &Shapes) -> Vec<Property> {
                 api,
                 operation,
                 &subject.proposal.noun.as_str().into(),
-                Some(own),
+                Some(entry),
             )
             .1
             .map(|one| infer::flat(api, &one));
             template::Request {
                 api,
                 operation,
-                own,
+                entry,
                 known: shapes,
                 echoes: false,
             }
@@ -319,14 +326,14 @@ fn sent(subject: Subject<'_>, shapes: &Shapes) -> Vec<Property> {
 
 pub fn refuse(
     call: &Operation,
-    own: &OperationMapping,
+    entry: &OperationMapping,
     problem: &str,
     help: &str,
     sink: &mut Sink,
 ) {
     sink.push(
         Diagnostic::error(Code::MappingValue, format!("`{}` {problem}", call.call()))
-            .at(&own.position, "")
+            .at(&entry.position, "")
             .help(help),
     );
 }
@@ -348,7 +355,7 @@ pub fn drop_unused(resource: &mut Resource) {
 
 /// Whether an argument is read from a property that no earlier read has.
 fn has_undocumented_from(subject: Subject<'_>, sent: &[Property], known: &[Property]) -> bool {
-    let entries = subject.own.iter().flat_map(|own| &own.attributes);
+    let entries = subject.entry.iter().flat_map(|entry| &entry.attributes);
     let mut moved = entries
         .filter(|(name, _)| sent.iter().any(|one| is_called(&one.name, name)))
         .filter_map(|(_, entry)| entry.from.as_ref());

@@ -14,21 +14,23 @@ use tfsdk_conventions::placeholder;
 /// Selects one operation's entry in the mapping, with the fact that is set if `infer::evidence` chose that operation.
 pub type Step = (fn(&ResourceMapping) -> &Option<OperationMapping>, Fact);
 
-pub const READ: Step = (|own| &own.read, Fact::ReadByEvidence);
-pub const UPDATE: Step = (|own| &own.update, Fact::UpdateByEvidence);
-pub const DELETE: Step = (|own| &own.delete, Fact::DeleteByEvidence);
+pub const READ: Step = (|entry| &entry.read, Fact::ReadByEvidence);
+pub const UPDATE: Step = (|entry| &entry.update, Fact::UpdateByEvidence);
+pub const DELETE: Step = (|entry| &entry.delete, Fact::DeleteByEvidence);
 
 /// Whether the operation's keys are inferred. A mapping that specifies the body has placed them itself.
 pub fn are_inferred(subject: Subject<'_>, (pick, fact): Step) -> bool {
-    let own = subject.step(pick);
-    let is_placed = own.is_some_and(|own| {
-        matches!(own.body, Some(Body::Only(_) | Body::Fixed(_) | Body::None))
-            || own
-                .query
-                .values()
-                .any(|value| placeholder::address(value).is_some())
+    let entry = subject.step(pick);
+    let is_placed = entry.is_some_and(|entry| {
+        matches!(
+            entry.body,
+            Some(Body::Only(_) | Body::Fixed(_) | Body::None)
+        ) || entry
+            .query
+            .values()
+            .any(|value| placeholder::address(value).is_some())
     });
-    let applies = match own.is_some_and(|own| own.call.is_some()) {
+    let applies = match entry.is_some_and(|entry| entry.call.is_some()) {
         true => subject.context.mapping.follows(Rule::OperationsByEvidence),
         false => subject.proposal.is(fact),
     };
@@ -54,7 +56,7 @@ pub fn item(subject: Subject<'_>, create: &Operation) -> Option<Operation> {
         .ok()
         .filter(|one| one.keys > 0)?;
     let mut addressed = item.clone();
-    // A nameless segment, so that no key is named after the verb before it.
+    // A placeholder segment, so that no key is named after the verb before it, such as `getPet`.
     addressed.path = format!("{}/-", item.path.trim_end_matches('/'));
     for key in &address.parameters[address.parameters.len() - address.keys..] {
         let input = find(subject, item, key)?;
@@ -81,11 +83,11 @@ pub fn find(subject: Subject<'_>, operation: &Operation, key: &str) -> Option<In
 
 /// Whether the mapping gives the input a constant or an attribute of its own.
 pub fn is_mapped(subject: Subject<'_>, (pick, _): Step, input: &Input) -> bool {
-    let own = subject.own.iter().flat_map(|own| &own.parameters);
-    let mut listed = own.chain(&subject.context.mapping.parameters);
+    let of_entry = subject.entry.iter().flat_map(|entry| &entry.parameters);
+    let mut listed = of_entry.chain(&subject.context.mapping.parameters);
     let is_constant = subject
         .step(pick)
-        .is_some_and(|own| own.query.contains_key(&input.name));
+        .is_some_and(|entry| entry.query.contains_key(&input.name));
     input.is_in_query && (is_constant || listed.any(|one| one.value == input.name))
 }
 

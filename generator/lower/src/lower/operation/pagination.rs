@@ -10,35 +10,36 @@ use crate::mapping::{OperationMapping, PagingMapping, Place, ResourceMapping};
 use crate::model::{self, Pages, Paging, Reason, Size};
 use crate::openapi::{Api, Location, Operation, Shape};
 use crate::source::Position;
+use std::mem::discriminant;
 
 /// Sets the pagination of `call`, the lowered `operation`. Returns the reason.
 pub fn decide(
     api: &Api,
     version: Version,
     operation: &Operation,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
     call: &mut model::Operation,
     sink: &mut Sink,
 ) -> Option<Reason> {
-    let outer = envelope::undocumented(api, operation, own);
+    let outer = envelope::undocumented(api, operation, entry);
     let by_pair = || {
         let found = infer::paging_by_pair(api, operation)?;
-        let is_mapped = own.is_some_and(|own| own.query.keys().any(|name| found.0.uses(name)));
+        let is_mapped = entry.is_some_and(|one| one.query.keys().any(|name| found.0.uses(name)));
         (version.follows(Rule::PaginationPairs) && !is_mapped).then_some(found)
     };
     let inferred = infer::paging(api, operation)
         .or_else(by_pair)
         .map(|(paging, why)| (inside_envelope(&outer, paging), why));
-    let stated = own.and_then(|own| Some((own, own.pagination.as_ref()?)));
-    let Some((list, own)) = stated else {
+    let stated = entry.and_then(|entry| Some((entry, entry.pagination.as_ref()?)));
+    let Some((list, entry)) = stated else {
         let (paging, reason) = inferred?;
         call.paging = Some(paging);
         return Some(reason);
     };
     let mut reason = infer::reason("pagination.mapping", "the mapping sets `pagination`");
-    let mut paging = match (&own.pages, inferred) {
+    let mut paging = match (&entry.pages, inferred) {
         (Some(pages), inferred) => {
-            let same = |paging: &Paging| kind(&paging.pages) == kind(pages);
+            let same = |paging: &Paging| discriminant(&paging.pages) == discriminant(pages);
             let rest = inferred.map(|(paging, _)| paging).filter(same);
             Paging {
                 pages: pages.clone(),
@@ -51,21 +52,21 @@ pub fn decide(
         }
         (None, None) => Paging::of(Pages::OnePage),
     };
-    if let Some((parameter, length)) = &own.size {
+    if let Some((parameter, length)) = &entry.size {
         let known = paging.size.as_ref().map(|size| size.length);
         paging.size = Some(Size {
             parameter: parameter.clone(),
             length: length.or(known).unwrap_or(100),
         });
     }
-    if let Some(more) = &own.more {
+    if let Some(more) = &entry.more {
         paging.more.clone_from(more);
     }
-    if let Some(total) = &own.total {
+    if let Some(total) = &entry.total {
         paging.total.clone_from(total);
     }
-    paging.most = own.most.or(paging.most);
-    report(api, operation, (list, own), sink);
+    paging.most = entry.most.or(paging.most);
+    report(api, operation, (list, entry), sink);
     call.paging = Some(paging);
     Some(reason)
 }
@@ -85,22 +86,24 @@ fn inside_envelope(outer: &str, mut paging: Paging) -> Paging {
     paging
 }
 
-fn kind(pages: &Pages) -> std::mem::Discriminant<Pages> {
-    std::mem::discriminant(pages)
+fn query_schema<'a>(operation: &'a Operation, name: &str) -> Option<&'a Position> {
+    let mut all = operation.parameters.iter();
+    let found = all.find(|one| one.location == Location::Query && one.name == name)?;
+    found.schema.as_ref()
 }
 
 /// Reports pagination parameters and properties that the document does not have.
 fn report(
     api: &Api,
     operation: &Operation,
-    (list, own): (&OperationMapping, &PagingMapping),
+    (list, entry): (&OperationMapping, &PagingMapping),
     sink: &mut Sink,
 ) {
-    if let Some((name, Some(asked))) = &own.size {
+    if let Some((name, Some(asked))) = &entry.size {
         let position = list.position.child("pagination");
         check_page_size(api, operation, (name, *asked), &position, sink);
     }
-    for (place, position) in &own.places {
+    for (place, position) in &entry.places {
         match place {
             Place::Parameter(name) => {
                 let known: Vec<String> = operation
@@ -179,9 +182,7 @@ fn check_parameter(
     position: &Position,
     sink: &mut Sink,
 ) {
-    let mut query = operation.parameters.iter();
-    let found = query.find(|one| one.location == Location::Query && one.name == name);
-    let Some(schema) = found.and_then(|parameter| parameter.schema.as_ref()) else {
+    let Some(schema) = query_schema(operation, name) else {
         return;
     };
     let schema = infer::flat(api, schema);
@@ -196,13 +197,13 @@ fn check_parameter(
         );
     }
     // Documents often type numbers as strings, but not as enums.
-    let words = schema.shape == Shape::String && !schema.values.is_empty();
+    let is_enum = schema.shape == Shape::String && !schema.values.is_empty();
     let other = matches!(
         schema.shape,
         Shape::Boolean | Shape::Array(_) | Shape::Object(_)
     );
-    if words || other {
-        let what = match words {
+    if is_enum || other {
+        let what = match is_enum {
             true => "an enum",
             false => response_property::words(&schema.shape),
         };
@@ -216,7 +217,6 @@ fn check_parameter(
     }
 }
 
-/// Reports a page size outside the document's limits.
 fn check_page_size(
     api: &Api,
     operation: &Operation,
@@ -224,9 +224,7 @@ fn check_page_size(
     position: &Position,
     sink: &mut Sink,
 ) {
-    let mut query = operation.parameters.iter();
-    let found = query.find(|one| one.location == Location::Query && one.name == name);
-    let Some(schema) = found.and_then(|parameter| parameter.schema.as_ref()) else {
+    let Some(schema) = query_schema(operation, name) else {
         return;
     };
     let schema = api.schema(schema);
@@ -251,16 +249,16 @@ fn check_page_size(
 pub fn of_lookup(
     api: &Api,
     list: &Operation,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     call: &mut model::Operation,
 ) {
-    let own = own.and_then(|own| own.list.as_ref());
+    let entry = entry.and_then(|entry| entry.list.as_ref());
     // The newest rules apply: a lookup has no arguments to keep, and must not miss an object on a later page.
     decide(
         api,
         Version::default(),
         list,
-        own,
+        entry,
         call,
         &mut Sink::default(),
     );

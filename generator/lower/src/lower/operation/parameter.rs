@@ -160,7 +160,7 @@ pub fn attribute(
 fn as_text(kind: Kind) -> Kind {
     match kind {
         Kind::Json | Kind::Scalar(_) => Kind::String,
-        // The same holds for a union of whole values.
+        // A union with non-object variants is sent as text too.
         Kind::Object(forms) if forms.values().any(|form| form.whole) => Kind::String,
         Kind::List(element) => Kind::List(Box::new(as_text(*element))),
         Kind::Set(element) => Kind::Set(Box::new(as_text(*element))),

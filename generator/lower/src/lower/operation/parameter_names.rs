@@ -22,9 +22,9 @@ type Key = (Location, String);
 /// The names of parameters that become attributes.
 #[derive(Debug, Default)]
 pub struct Names {
-    by: BTreeMap<Key, String>,
+    by_key: BTreeMap<Key, String>,
     /// Parameters that share their name with one of another operation, but none of its enum values.
-    unlike: BTreeMap<Position, String>,
+    by_position: BTreeMap<Position, String>,
     /// Required parameters that are named like a path parameter, and so have its value. Each maps to that parameter,
     /// and to the name to use in an operation whose path lacks it.
     in_path: BTreeMap<Key, (String, String)>,
@@ -75,36 +75,37 @@ impl Names {
         for (parameter, name) in parameters {
             let key = key(parameter);
             if let Some(holder) = names
-                .by
+                .by_key
                 .get(&key)
                 .and_then(|name| holders.get(name))
                 .copied()
-                && !names.unlike.contains_key(&parameter.position)
+                && !names.by_position.contains_key(&parameter.position)
                 && exclude_each_other(api, holder, parameter)
             {
-                let own = unused_name(&format!("{name}_2"), |own| {
-                    holders.contains_key(own) || wanted.contains(own) || is_taken(own)
+                let unique = unused_name(&format!("{name}_2"), |unique| {
+                    holders.contains_key(unique) || wanted.contains(unique) || is_taken(unique)
                 });
-                warn_collision(owner, (holder, parameter), (&name, &own), sink);
-                holders.insert(own.clone(), parameter);
-                names.unlike.insert(parameter.position.clone(), own);
+                warn_collision(owner, (holder, parameter), (&name, &unique), sink);
+                holders.insert(unique.clone(), parameter);
+                names.by_position.insert(parameter.position.clone(), unique);
             }
-            if names.by.contains_key(&key) || names.in_path.contains_key(&key) {
+            if names.by_key.contains_key(&key) || names.in_path.contains_key(&key) {
                 continue;
             }
             let Some(holder) = holders.get(&name).copied() else {
                 let other = attributes.get(&name);
-                let own = match other.filter(|other| !can_fill(api, other, parameter)) {
+                let unique = match other.filter(|other| !can_fill(api, other, parameter)) {
                     Some(_) => {
-                        let own = format!("{name}_in_{}", location_name(parameter.location));
-                        let own = unused_name(&own, |own| wanted.contains(own) || is_taken(own));
-                        warn_body_collision(parameter, (&name, &own), sink);
-                        own
+                        let unique = format!("{name}_in_{}", location_name(parameter.location));
+                        let unique =
+                            unused_name(&unique, |one| wanted.contains(one) || is_taken(one));
+                        warn_body_collision(parameter, (&name, &unique), sink);
+                        unique
                     }
                     None => name,
                 };
-                holders.insert(own.clone(), parameter);
-                names.by.insert(key, own);
+                holders.insert(unique.clone(), parameter);
+                names.by_key.insert(key, unique);
                 continue;
             };
             if holder.location == Location::Path && parameter.required {
@@ -122,12 +123,12 @@ impl Names {
                 true => format!("{name}_2"),
                 false => format!("{name}_in_{}", location_name(parameter.location)),
             };
-            let own = unused_name(&first, |own| {
-                holders.contains_key(own) || wanted.contains(own) || is_taken(own)
+            let unique = unused_name(&first, |unique| {
+                holders.contains_key(unique) || wanted.contains(unique) || is_taken(unique)
             });
-            warn_collision(owner, (holder, parameter), (&name, &own), sink);
-            holders.insert(own.clone(), parameter);
-            names.by.insert(key, own);
+            warn_collision(owner, (holder, parameter), (&name, &unique), sink);
+            holders.insert(unique.clone(), parameter);
+            names.by_key.insert(key, unique);
         }
         names
     }
@@ -142,9 +143,9 @@ impl Names {
         match self.in_path.get(&key) {
             Some((wire, name)) => Some(in_path(wire).unwrap_or_else(|| name.clone())),
             None => self
-                .unlike
+                .by_position
                 .get(&parameter.position)
-                .or(self.by.get(&key))
+                .or(self.by_key.get(&key))
                 .cloned(),
         }
     }
@@ -153,21 +154,20 @@ impl Names {
 /// Whether the attribute can be sent as the parameter: it is a scalar or has the same type, and their enums agree.
 fn can_fill(api: &Api, attribute: &Attribute, parameter: &Parameter) -> bool {
     let single = address::is_scalar(&attribute.kind);
-    let own = parameter::attribute(api, parameter, "", attribute.presence, None);
-    let same = single || attribute.kind == own.kind;
-    let differ = enum_values(attribute).zip(enum_values(&own));
+    let wanted = parameter::attribute(api, parameter, "", attribute.presence, None);
+    let same = single || attribute.kind == wanted.kind;
+    let differ = enum_values(attribute).zip(enum_values(&wanted));
     (same || attribute.sent == Sent::Never) && differ.is_none_or(|(one, other)| one == other)
 }
 
 /// Whether both list their values, and no value is in both lists.
 fn exclude_each_other(api: &Api, one: &Parameter, other: &Parameter) -> bool {
     let [one, other] =
-        [one, other].map(|own| parameter::attribute(api, own, "", Presence::Required, None));
+        [one, other].map(|each| parameter::attribute(api, each, "", Presence::Required, None));
     let both = enum_values(&one).zip(enum_values(&other));
     both.is_some_and(|(one, other)| one.is_disjoint(&other))
 }
 
-/// The attribute's enum values, if it has any.
 fn enum_values(attribute: &Attribute) -> Option<BTreeSet<&String>> {
     let mut checks = attribute.validators.iter();
     checks.find_map(|check| match check {
@@ -187,7 +187,6 @@ fn unused_name(first: &str, is_taken: impl Fn(&str) -> bool) -> String {
     name
 }
 
-/// Notes that several parameters take the value of one path parameter.
 fn note_shared_path_value(
     (holder, parameter): (&Parameter, &Parameter),
     other: Location,
@@ -212,7 +211,7 @@ fn note_shared_path_value(
 }
 
 /// Warns of a parameter and a body property that have one name but different values.
-fn warn_body_collision(parameter: &Parameter, (name, own): (&str, &str), sink: &mut Sink) {
+fn warn_body_collision(parameter: &Parameter, (name, unique): (&str, &str), sink: &mut Sink) {
     let place = location_name(parameter.location);
     let message = format!(
         "`{}` is both a {place} parameter and a property with different values, and both would be \
@@ -221,9 +220,9 @@ fn warn_body_collision(parameter: &Parameter, (name, own): (&str, &str), sink: &
     );
     sink.push(
         Diagnostic::warning(Code::NameCollision, message)
-            .at(&parameter.position, format!("becomes `{own}`"))
+            .at(&parameter.position, format!("becomes `{unique}`"))
             .help(format!(
-                "nothing needs doing if the generated name suits you; otherwise `rename` `{own}` under \
+                "nothing needs doing if the generated name suits you; otherwise `rename` `{unique}` under \
                  `attributes` in the mapping"
             )),
     );
@@ -232,15 +231,15 @@ fn warn_body_collision(parameter: &Parameter, (name, own): (&str, &str), sink: &
 fn warn_collision(
     owner: Owner,
     (kept, other): (&Parameter, &Parameter),
-    (name, own): (&str, &str),
+    (name, unique): (&str, &str),
     sink: &mut Sink,
 ) {
     let help = match owner {
         Owner::Resource => format!(
-            "give `{own}` a descriptive name with `rename`, under the resource's `attributes` in the mapping"
+            "give `{unique}` a descriptive name with `rename`, under the resource's `attributes` in the mapping"
         ),
         Owner::DataSource => {
-            format!("nothing needs doing: configurations set this parameter as `{own}`")
+            format!("nothing needs doing: configurations set this parameter as `{unique}`")
         }
     };
     let message = match kept.name == other.name {
@@ -262,7 +261,7 @@ fn warn_collision(
     };
     sink.push(
         Diagnostic::warning(Code::NameCollision, message)
-            .at(&other.position, format!("becomes `{own}`"))
+            .at(&other.position, format!("becomes `{unique}`"))
             .at(&kept.position, format!("keeps the name `{name}`"))
             .help(help),
     );

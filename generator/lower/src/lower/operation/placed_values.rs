@@ -17,8 +17,8 @@ use std::rc::Rc;
 /// Where the update takes its values, unless the mapping or a path convention has chosen or described it.
 pub fn of_update(subject: Subject<'_>, crud: &Crud<'_>) -> Option<Values> {
     let is_described = subject
-        .step(|own| &own.update)
-        .is_some_and(|own| own.wrap.is_some() || own.body.is_some());
+        .step(|entry| &entry.update)
+        .is_some_and(|entry| entry.wrap.is_some() || entry.body.is_some());
     let update = crud
         .update
         .filter(|_| !is_described && keys::are_inferred(subject, keys::UPDATE))?;
@@ -35,7 +35,8 @@ pub fn creates_by_query(subject: Subject<'_>, crud: &Crud<'_>, update: Option<&V
         && (subject.proposal.is(Fact::Assembled) || update == Some(&Values::Query))
 }
 
-/// Gives `shapes` the values in the query, and takes the keys out of the update, which cannot change them.
+/// Builds the request schemas in `shapes` from query parameters where the values are sent there. Removes the keys from
+/// the update's schema, because it cannot change them.
 pub fn reshape(
     subject: Subject<'_>,
     crud: &Crud<'_>,

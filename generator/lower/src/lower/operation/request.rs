@@ -20,10 +20,10 @@ pub fn lower(
     servers: &Servers,
     operation: &openapi::Operation,
     bound: &BTreeMap<String, String>,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
 ) -> Operation {
     let method = operation_index::method(operation.method);
-    let patch = own.is_some_and(|own| own.body == Some(Body::JsonPatch));
+    let patch = entry.is_some_and(|entry| entry.body == Some(Body::JsonPatch));
     let stated = operation.request.as_ref().filter(|_| patch);
     let sent = stated
         .and_then(|request| openapi::commands(&request.content))
@@ -40,7 +40,7 @@ pub fn lower(
             .map(|(name, text)| (name.clone(), argument(text)))
             .collect()
     };
-    let stated_path = stated_path::bound(own, operation);
+    let stated_path = stated_path::bound(entry, operation);
     let mut call = Operation {
         method,
         path: operation_index::path(operation),
@@ -54,12 +54,12 @@ pub fn lower(
                 Some((parameter, attribute))
             })
             .collect(),
-        query: own.map(|own| arguments(&own.query)).unwrap_or_default(),
-        headers: headers(operation, own.map(|own| arguments(&own.headers))),
-        cookies: own.map(|own| arguments(&own.cookies)).unwrap_or_default(),
-        body: own.and_then(|own| own.body.clone()).unwrap_or_default(),
-        wraps: own.and_then(|own| own.wrap.clone()).unwrap_or_default(),
-        unwraps: own.and_then(|own| own.unwrap.as_deref()).map_or_else(
+        query: entry.map(|one| arguments(&one.query)).unwrap_or_default(),
+        headers: headers(operation, entry.map(|entry| arguments(&entry.headers))),
+        cookies: entry.map(|one| arguments(&one.cookies)).unwrap_or_default(),
+        body: entry.and_then(|one| one.body.clone()).unwrap_or_default(),
+        wraps: entry.and_then(|one| one.wrap.clone()).unwrap_or_default(),
+        unwraps: entry.and_then(|entry| entry.unwrap.as_deref()).map_or_else(
             || envelope::undocumented(api, operation, None),
             json_pointer::normalize,
         ),
@@ -73,15 +73,15 @@ pub fn lower(
         entries: None,
         told: None,
         server: servers.of(operation),
-        anonymous: servers.is_anonymous(operation),
-        signing: servers.signing(operation),
+        anonymous: servers.access.is_anonymous(operation),
+        signing: servers.access.of(operation),
         mask: None,
         always: Vec::new(),
-        gone: own.map(|own| own.gone.clone()).unwrap_or_default(),
+        gone: entry.map(|entry| entry.gone.clone()).unwrap_or_default(),
         if_match: None,
         idempotency_key: String::new(),
     };
-    conditional_headers::lower(operation, own, &mut call);
+    conditional_headers::lower(operation, entry, &mut call);
     call
 }
 
@@ -172,7 +172,6 @@ pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
     }
 }
 
-/// Whether the schema is binary, or an array of binaries.
 fn is_file(api: &Api, schema: &Schema) -> bool {
     match &schema.shape {
         Shape::String => schema.format == "binary",

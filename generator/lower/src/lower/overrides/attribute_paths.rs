@@ -5,13 +5,13 @@ use crate::mapping::{Etag, ResourceMapping};
 use crate::model::{AttributeMap, Sign};
 
 /// Replaces each path with an attribute address. Unknown ones are reported where they are used.
-pub fn resolve(own: &mut ResourceMapping, attributes: &AttributeMap) {
+pub fn resolve(entry: &mut ResourceMapping, attributes: &AttributeMap) {
     let resolve = |path: &mut String| {
         if let Some(address) = address::resolve(attributes, path) {
             *path = address;
         }
     };
-    for wait in own
+    for wait in entry
         .waiting
         .waits
         .iter_mut()
@@ -23,7 +23,7 @@ pub fn resolve(own: &mut ResourceMapping, attributes: &AttributeMap) {
             resolve(&mut wait.message);
         }
     }
-    if let Some(Etag::Field(field)) = own.etag.as_mut().map(|etag| &mut etag.value) {
+    if let Some(Etag::Field(field)) = entry.etag.as_mut().map(|etag| &mut etag.value) {
         resolve(field);
     }
 }

@@ -3,6 +3,7 @@
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::address;
+use crate::lower::attribute::presence;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::{pattern, relations};
 use crate::mapping::{AttributeMapping, Related, RelationMapping};
@@ -38,7 +39,7 @@ pub fn is_of_value(check: &Validator) -> bool {
         )
 }
 
-/// Puts the entry's checks in the place of the document's checks of the same kinds.
+/// Replaces the document's validators with the entry's validators of the same kinds.
 pub fn validate(attribute: &mut Attribute, entry: &AttributeMapping) {
     if entry.unchecked {
         attribute.validators.retain(|check| !is_of_value(check));
@@ -75,10 +76,7 @@ pub fn relate(
             );
             continue;
         };
-        if !matches!(
-            attribute.presence,
-            Presence::Optional | Presence::OptionalComputed
-        ) {
+        if !presence::is_optional(attribute.presence) {
             let message =
                 format!("`{address}` of `{resource}` is in a relation but is not optional");
             sink.push(

@@ -1,14 +1,14 @@
-//! Descriptions and additions to pages from the mapping.
+//! Applies the mapping's descriptions, deprecation messages and additions to the registry pages.
 
 use crate::mapping::ResourceMapping;
 use crate::model::{Fact, Page, Provider, Reason};
 use crate::naming;
 
-/// Applies the entry `own` to the resource and the data sources that are named after `name`.
-pub fn add(provider: &mut Provider, name: &str, own: &ResourceMapping) {
+/// Applies the `entry` to the resource and the data sources that are named after `name`.
+pub fn add(provider: &mut Provider, name: &str, entry: &ResourceMapping) {
     let type_name = format!("{}_{name}", provider.name);
     let describe = |text: &mut String, reasons: &mut Vec<Reason>| {
-        if let Some(given) = &own.page.description {
+        if let Some(given) = &entry.page.description {
             text.clone_from(given);
             reasons.push(Fact::MappedDescription.because("the mapping describes it"));
         }
@@ -16,17 +16,17 @@ pub fn add(provider: &mut Provider, name: &str, own: &ResourceMapping) {
     if let Some(resource) = provider
         .resources
         .get_mut(&type_name)
-        .filter(|_| !own.is_data_source)
+        .filter(|_| !entry.is_data_source)
     {
         describe(&mut resource.description, &mut resource.reasons);
-        if let Some(deprecated) = &own.deprecated {
+        if let Some(deprecated) = &entry.deprecated {
             resource.deprecated.clone_from(deprecated);
         }
     }
     if let Some(source) = provider.data_sources.get_mut(&type_name) {
         describe(&mut source.description, &mut source.reasons);
     }
-    let page = &own.page.content;
+    let page = &entry.page.content;
     if *page != Page::default() {
         provider.pages.insert(type_name, page.clone());
     }

@@ -7,7 +7,7 @@ use super::retype::{self, Around, retype};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::scope::TreeOverrides;
-use crate::lower::attribute::{address, equality, relocated, unordered};
+use crate::lower::attribute::{address, equality, presence, relocated, unordered};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
@@ -128,12 +128,13 @@ pub fn preview(attribute: &Attribute, entry: Option<&AttributeMapping>) -> Attri
     attribute
 }
 
+/// Applies the entry's validators, settings, type, wire forms and equality to one attribute.
 fn change(
     attribute: &mut Attribute,
     entry: &AttributeMapping,
     around: Around,
 ) -> Result<(), Refusal> {
-    // Before `const`, whose value has to pass the mapping's checks and not the replaced ones.
+    // Validators go first, because the value of `const` must pass the mapping's validators and not the replaced ones.
     constraints::validate(attribute, entry);
     super::settings::set(attribute, entry);
     change_type(attribute, entry, around)?;
@@ -196,22 +197,22 @@ fn change_type(
 }
 
 /// The settings of the entries that must be known before attributes exist.
-pub fn tree_overrides(own: Option<&ResourceMapping>) -> Rc<TreeOverrides> {
-    let mut tree_overrides = TreeOverrides::default();
-    let Some(own) = own else {
+pub fn tree_overrides(type_entry: Option<&ResourceMapping>) -> Rc<TreeOverrides> {
+    let mut overrides = TreeOverrides::default();
+    let Some(type_entry) = type_entry else {
         return Rc::default();
     };
-    if let Some(variants) = &own.variants {
-        tree_overrides
+    if let Some(variants) = &type_entry.variants {
+        overrides
             .variants
             .insert(String::new(), variants.value.clone());
     }
-    for (address, entry) in &own.attributes {
-        tree_overrides.add(address, entry);
-        tree_overrides.named.push(address.clone());
+    for (address, entry) in &type_entry.attributes {
+        overrides.add(address, entry);
+        overrides.named.push(address.clone());
     }
-    tree_overrides.is_element = own.element.is_some();
-    Rc::new(tree_overrides)
+    overrides.is_element = type_entry.element.is_some();
+    Rc::new(overrides)
 }
 
 /// Why an entry cannot be applied.
@@ -243,6 +244,7 @@ impl Refusal {
     }
 }
 
+/// Descends along `segments`, then changes, renames or removes that attribute and updates the relations that name it.
 fn apply_at(
     attributes: &mut AttributeMap,
     segments: &[&str],
@@ -281,25 +283,21 @@ fn apply_at(
         if let Some((key, _)) = keys.into_iter().find(|(_, is_set)| never_sent && *is_set) {
             return Err(Refusal::NeverSent(key));
         }
-        let optional = |attribute: &Attribute| {
-            let optional = [Presence::Optional, Presence::OptionalComputed];
-            optional.contains(&attribute.presence)
-        };
-        let was = optional(&attribute);
+        let was_optional = presence::is_optional(attribute.presence);
         if entry.ignore {
             relations::follow(attributes, name, None);
             relations::follow_value(attributes, name, None);
         } else {
             change(&mut attribute, entry, around)?;
             // Relations such as `ConflictsWith` apply only to optional attributes.
-            let still = was && optional(&attribute);
+            let stays_optional = was_optional && presence::is_optional(attribute.presence);
             let called = entry.rename.as_deref().unwrap_or(name);
-            if !still {
+            if !stays_optional {
                 attribute
                     .validators
                     .retain(|check| !relations::is_together(check));
             }
-            relations::follow(attributes, name, still.then_some(called));
+            relations::follow(attributes, name, stays_optional.then_some(called));
             relations::follow_value(attributes, name, Some(called));
             if let Some(other) = attributes.get(called) {
                 // Two path parameters then share one attribute.

@@ -1,33 +1,36 @@
-//! Applies the mapping keys that match another provider's schema: nested blocks, derived attributes and `takes_over`.
-//! `check` reports those that do not fit.
+//! Applies the mapping keys that let a resource replace one of another provider: block syntax (`rule { .. }` instead of
+//! `rule = { .. }`), attributes derived from others, and `takes_over`. The `check` module reports keys that do not fit.
 
 use super::renaming::followed;
 use crate::mapping::{AttributeMapping, LayoutMapping, ResourceMapping};
 use crate::model::{Attribute, Equality, Kind, Nesting, PlanRule, Presence, Resource};
 
-/// Must run after renames and timeouts are decided.
-pub fn decide(own: Option<&ResourceMapping>, defaults: &LayoutMapping, resource: &mut Resource) {
-    let layout = own.map(|own| &own.layout);
+/// Records those keys in `resource.state`, and converts the attributes that become blocks. The resource's entry wins
+/// over the provider's `defaults`. Must run after renames and timeouts are decided.
+pub fn decide(
+    mapping: Option<&ResourceMapping>,
+    defaults: &LayoutMapping,
+    resource: &mut Resource,
+) {
+    let layout = mapping.map(|mapping| &mapping.layout);
     let state = &mut resource.state;
     state.takes_over = layout
-        .and_then(|own| own.takes_over)
+        .and_then(|layout| layout.takes_over)
         .or(defaults.takes_over);
-    let is_block = match layout.and_then(|own| own.timeouts_block) {
-        Some(stated) => stated,
-        None => defaults.timeouts_block == Some(true) && !resource.waiting.timeouts.is_empty(),
-    };
-    if is_block {
+    let by_default = defaults.timeouts_block == Some(true) && !resource.waiting.timeouts.is_empty();
+    let timeouts_block = layout.and_then(|layout| layout.timeouts_block);
+    if timeouts_block.unwrap_or(by_default) {
         state.blocks.insert("timeouts".to_owned(), Nesting::Single);
     }
-    let Some(own) = own else {
+    let Some(mapping) = mapping else {
         return;
     };
-    state.derived.clone_from(&own.layout.derived);
-    for (address, entry) in &own.attributes {
+    state.derived.clone_from(&mapping.layout.derived);
+    for (address, entry) in &mapping.attributes {
         let Some(nesting) = entry.block else {
             continue;
         };
-        let address = followed(address, own);
+        let address = followed(address, mapping);
         // An ignored attribute has no block, and an unknown one has been reported.
         if let Some(attribute) = resource.attributes.find_mut(&address) {
             make_block(attribute, nesting, entry);
@@ -36,8 +39,9 @@ pub fn decide(own: Option<&ResourceMapping>, defaults: &LayoutMapping, resource:
     }
 }
 
+/// Adapts an attribute to block syntax: it loses its default, and becomes the list or set that `nesting` names.
 fn make_block(attribute: &mut Attribute, nesting: Nesting, entry: &AttributeMapping) {
-    // Terraform plans exactly the blocks that are configured.
+    // Terraform plans exactly the configured blocks, so a block is computed only if the mapping asks for it.
     let stays_computed = entry.server_default || entry.presence == Some(Presence::OptionalComputed);
     if attribute.presence == Presence::OptionalComputed && !stays_computed {
         attribute.presence = Presence::Optional;

@@ -6,17 +6,24 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ResourceMapping;
 use crate::model::{Attribute, AttributeMap, Equality, Kind, Operations, PlanRule, Presence};
 
-/// The final addresses of the partially managed attributes. Reports those that cannot be.
+/// Returns the addresses, after renames, of the attributes with that key, and makes those that are not required plain
+/// optional. Reports the ones that cannot be partially managed.
 pub fn listed(
     attributes: &mut AttributeMap,
     operations: &Operations,
-    own: Option<&ResourceMapping>,
+    mapping: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) -> Vec<String> {
     let mut listed = Vec::new();
-    let Some(own) = own else { return listed };
-    for (address, entry) in own.attributes.iter().filter(|(_, entry)| entry.own_listed) {
-        let name = followed(address, own);
+    let Some(mapping) = mapping else {
+        return listed;
+    };
+    for (address, entry) in mapping
+        .attributes
+        .iter()
+        .filter(|(_, entry)| entry.own_listed)
+    {
+        let name = followed(address, mapping);
         let found = match find(attributes, &name) {
             Found::Attribute(found) => Some(found),
             Found::InCollection => None,

@@ -32,7 +32,7 @@ pub fn in_order(entries: &Entries) -> Vec<(&String, &AttributeMapping)> {
     order
 }
 
-/// Whether `address` is at or below a name that an entry gives, and that no other attribute gives up.
+/// Whether `address` is at or below the target of a `rename`, and no ignored or renamed attribute had that name before.
 fn has_new_name(address: &str, entries: &Entries) -> bool {
     let gives_up =
         |name: &str| (entries.get(name)).is_some_and(|one| one.ignore || one.rename.is_some());
@@ -45,52 +45,52 @@ fn has_new_name(address: &str, entries: &Entries) -> bool {
 }
 
 /// The top-level attribute `name` after its `rename`, if any.
-pub fn renamed<'a>(own: Option<&'a ResourceMapping>, name: &'a str) -> &'a str {
-    own.and_then(|own| own.attributes.get(name)?.rename.as_deref())
+pub fn renamed<'a>(resource_entry: Option<&'a ResourceMapping>, name: &'a str) -> &'a str {
+    resource_entry
+        .and_then(|resource_entry| resource_entry.attributes.get(name)?.rename.as_deref())
         .unwrap_or(name)
 }
 
 /// Updates the attribute names in the resource's requests and import ID.
-pub fn follow(resource: &mut Resource, own: &ResourceMapping) {
-    let Resource {
-        operations,
-        find,
-        import,
-        ..
-    } = resource;
-    let renamed = |name: &mut String| *name = followed(name, own);
-    import.iter_mut().for_each(renamed);
+pub fn follow(resource: &mut Resource, resource_entry: &ResourceMapping) {
+    let operations = &mut resource.operations;
+    let renamed = |name: &mut String| *name = followed(name, resource_entry);
+    resource.import.iter_mut().for_each(renamed);
     let optional = [
         operations.read.as_mut(),
         operations.update.as_mut(),
         operations.delete.as_mut(),
-        find.as_mut(),
+        resource.find.as_mut(),
     ];
     for operation in [&mut operations.create]
         .into_iter()
         .chain(optional.into_iter().flatten())
         .chain(operations.then.iter_mut().map(|then| &mut then.call))
     {
-        follow_call(operation, own);
+        follow_call(operation, resource_entry);
     }
 }
 
 /// Updates the attribute names in one request.
-pub fn follow_call(operation: &mut Operation, own: &ResourceMapping) {
-    operation.rename_attributes(&|name| followed(name, own));
+pub fn follow_call(operation: &mut Operation, resource_entry: &ResourceMapping) {
+    operation.rename_attributes(&|name| followed(name, resource_entry));
 }
 
 /// The address before `rename` of the attribute `name`, which may be its old or its new address.
-pub fn original<'a>(own: &'a ResourceMapping, attributes: &AttributeMap, name: &'a str) -> &'a str {
-    let renamed = own
+pub fn original<'a>(
+    resource_entry: &'a ResourceMapping,
+    attributes: &AttributeMap,
+    name: &'a str,
+) -> &'a str {
+    let renamed = resource_entry
         .attributes
         .keys()
-        .find(|old| attributes.find(name).is_none() && followed(old, own) == name);
+        .find(|old| attributes.find(name).is_none() && followed(old, resource_entry) == name);
     renamed.map_or(name, String::as_str)
 }
 
 /// The address `name` after all renames, including those of enclosing objects.
-pub fn followed(name: &str, own: &ResourceMapping) -> String {
+pub fn followed(name: &str, resource_entry: &ResourceMapping) -> String {
     let (mut old, mut new) = (String::new(), String::new());
     for step in name.split('.') {
         if !old.is_empty() {
@@ -98,12 +98,8 @@ pub fn followed(name: &str, own: &ResourceMapping) -> String {
             new.push('.');
         }
         old.push_str(step);
-        let entry = own.attributes.get(&old);
-        new.push_str(
-            entry
-                .and_then(|entry| entry.rename.as_deref())
-                .unwrap_or(step),
-        );
+        let entry = resource_entry.attributes.get(&old);
+        new.push_str(entry.and_then(|one| one.rename.as_deref()).unwrap_or(step));
     }
     new
 }

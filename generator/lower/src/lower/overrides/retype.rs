@@ -1,6 +1,7 @@
 //! Applies the mapping's `type` to a finished attribute, by converting its Terraform type.
 
 use super::constraints;
+use crate::lower::attribute::presence;
 use crate::mapping::{AttributeMapping, Container, Primitive, StatedType, Typed};
 use crate::model::{
     Attribute, AttributeMap, Equality, Fact, Kind, Literal, Presence, Reset, Returned, Scalar,
@@ -60,8 +61,9 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
     Ok(())
 }
 
-/// Changes between strings and other scalars, also as elements; returns whether that applies. A string is sent as
-/// the document's number or boolean, and a number in place of the document's string as a number.
+/// Converts between strings and other scalars, also as collection elements, and returns whether it did. A string
+/// attribute is still sent as the document's number or boolean; a number attribute that replaces a string is sent as a
+/// number.
 pub fn convert(attribute: &mut Attribute, of: Typed) -> bool {
     let scalar = |from: &Kind, to| match (from, to) {
         (Kind::Integer | Kind::Number, Primitive::String) => {
@@ -97,7 +99,6 @@ pub fn convert(attribute: &mut Attribute, of: Typed) -> bool {
     true
 }
 
-/// Converts a default to JSON text.
 fn as_json(default: Literal) -> Literal {
     Literal::Json(match default {
         Literal::String(text) => serde_json::Value::from(text).to_string(),
@@ -121,7 +122,7 @@ fn scalars_to_strings(kind: &mut Kind) -> bool {
     }
 }
 
-/// Whether the attribute can have that type.
+/// Whether [`retype`] would succeed.
 pub fn fits(attribute: &Attribute, of: Typed) -> bool {
     retype(&mut attribute.clone(), of, Around::Object).is_ok()
 }
@@ -227,13 +228,7 @@ fn collection(
         }
         _ => return Err(OTHER),
     };
-    let unstable = |one: &Attribute| {
-        one.write_only
-            || matches!(
-                one.presence,
-                Presence::Computed | Presence::OptionalComputed
-            )
-    };
+    let unstable = |one: &Attribute| one.write_only || presence::may_be_computed(one.presence);
     if container == Container::Set
         && attribute.presence != Presence::Computed
         && contains(&element, unstable)
@@ -258,7 +253,6 @@ pub fn holds_secret(attribute: &Attribute) -> bool {
     attribute.sensitive || contains(&attribute.kind, |one| one.sensitive)
 }
 
-/// Whether a nested attribute passes `test`.
 fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
     kind.object().is_some_and(|all| {
         all.values()

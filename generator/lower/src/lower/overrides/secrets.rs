@@ -11,15 +11,15 @@ pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
         hide_at(attributes, &steps, moved);
     }
     for (name, attribute) in attributes {
-        let Some(own) = resource
+        let Some(source) = resource
             .get(name)
-            .filter(|own| shows_secret(attribute, own))
+            .filter(|source| shows_secret(attribute, source))
         else {
             continue;
         };
-        attribute.sensitive |= own.sensitive;
-        if let (Some(inner), Some(own)) = (attribute.kind.object_mut(), own.kind.object()) {
-            keep_secret(inner, own);
+        attribute.sensitive |= source.sensitive;
+        if let (Some(inner), Some(source)) = (attribute.kind.object_mut(), source.kind.object()) {
+            keep_secret(inner, source);
         }
     }
 }
@@ -43,12 +43,15 @@ fn hide_at(attributes: &mut AttributeMap, steps: &[String], moved: &Attribute) {
     }
 }
 
-/// Whether `read` exposes a secret of `own`. Checked first, because changing a shared nested object copies it.
-fn shows_secret(read: &Attribute, own: &Attribute) -> bool {
-    let nested = read.kind.object().zip(own.kind.object());
-    own.sensitive && !read.sensitive
-        || nested.is_some_and(|(read, own)| {
-            read.iter()
-                .any(|(name, read)| own.get(name).is_some_and(|own| shows_secret(read, own)))
+/// Whether `read` exposes a secret of `source`. Checked first, because changing a shared nested object copies it.
+fn shows_secret(read: &Attribute, source: &Attribute) -> bool {
+    let nested = read.kind.object().zip(source.kind.object());
+    source.sensitive && !read.sensitive
+        || nested.is_some_and(|(read, source)| {
+            read.iter().any(|(name, read)| {
+                source
+                    .get(name)
+                    .is_some_and(|source| shows_secret(read, source))
+            })
         })
 }

@@ -7,7 +7,6 @@ use crate::model::{
     Validator,
 };
 
-/// Applies `const`: the attribute has only this value.
 fn make_constant(attribute: &mut Attribute, value: &Literal, hide: bool) {
     attribute.default = Some(value.clone());
     attribute.example = None;
@@ -30,6 +29,7 @@ fn make_constant(attribute: &mut Attribute, value: &Literal, hide: bool) {
     }
 }
 
+/// Applies those keys of `entry` to the attribute. Where two keys affect one decision, the later one here wins.
 pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     let is_server_owned = entry.server_default
         || entry.stable.is_some()
@@ -93,12 +93,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
         attribute.presence = Presence::Optional;
         attribute.plan = PlanRule::AsConfigured;
     }
-    if resets
-        && matches!(
-            attribute.presence,
-            Presence::Optional | Presence::OptionalComputed
-        )
-    {
+    if resets && presence::is_optional(attribute.presence) {
         attribute.presence = Presence::OptionalComputed;
         attribute.plan = PlanRule::KeepsPriorValue;
         (attribute.default, attribute.reset) = (None, Some(Reset::Server));
@@ -167,9 +162,10 @@ pub fn make_computed(attribute: &mut Attribute) {
 
 /// Drops the documented default of a secret that requests require: the user must choose the value.
 fn forget_default(attribute: &mut Attribute, entry: &AttributeMapping) {
-    let sent = attribute.presence == Presence::OptionalComputed && attribute.default.is_some();
-    let stated = entry.default.is_some() || entry.constant.is_some() || entry.presence.is_some();
-    if sent && !stated {
+    let has_default =
+        attribute.presence == Presence::OptionalComputed && attribute.default.is_some();
+    let is_mapped = entry.default.is_some() || entry.constant.is_some() || entry.presence.is_some();
+    if has_default && !is_mapped {
         attribute.default = None;
         attribute.presence = Presence::Required;
         attribute.plan = PlanRule::AsConfigured;

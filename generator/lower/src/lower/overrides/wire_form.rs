@@ -26,15 +26,15 @@ pub fn convert(attribute: &mut Attribute, entry: &AttributeMapping) -> bool {
         Some(Typed::Single(Primitive::Number)) => Kind::Number,
         _ => return false,
     };
-    let is_stated = entry.wire_forms().iter().any(Option::is_some);
+    let has_wire_form = entry.wire_forms().iter().any(Option::is_some);
     let flags = || WireForm::Values(vec![(0.into(), false.into()), (1.into(), true.into())]);
     let forms = match (&attribute.kind, &to) {
-        _ if entry.typed_by_rule && !is_stated => return false,
+        _ if entry.typed_by_rule && !has_wire_form => return false,
         (Kind::Integer | Kind::Number, Kind::Boolean) => [None, Some(WireForm::Number)],
         (Kind::String, Kind::Boolean) => [None, Some(WireForm::String)],
         (Kind::Boolean, Kind::Integer | Kind::Number) => [Some(flags()), Some(flags())],
         (Kind::String | Kind::Integer | Kind::Number | Kind::Boolean, _)
-            if is_stated && attribute.kind != to =>
+            if has_wire_form && attribute.kind != to =>
         {
             [None, None]
         }
@@ -163,7 +163,8 @@ fn respell(attribute: &mut Attribute, form: &WireForm, entry: &AttributeMapping)
     }
 }
 
-/// Responses that omit zero values also omit the first member of an enum, which a `default` then names.
+/// Reads an omitted value as the entry's `default`, if that is the first enum value. APIs that omit zero values (such
+/// as protobuf's) omit that one too.
 fn omitted_default(attribute: &Attribute, entry: &AttributeMapping) -> Option<WireForm> {
     let Some(Literal::String(default)) = &entry.default else {
         return None;

@@ -11,16 +11,18 @@ use std::collections::BTreeMap;
 /// Adds the version attributes. Returns their addresses, by the address of each write-only attribute.
 pub fn add(
     attributes: &mut AttributeMap,
-    own: Option<&ResourceMapping>,
+    mapping: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) -> BTreeMap<String, String> {
     let mut versions = BTreeMap::new();
-    let Some(own) = own else { return versions };
-    for (address, entry) in &own.attributes {
+    let Some(mapping) = mapping else {
+        return versions;
+    };
+    for (address, entry) in &mapping.attributes {
         let Some(version) = &entry.version else {
             continue;
         };
-        let steps: Vec<String> = renaming::followed(address, own)
+        let steps: Vec<String> = renaming::followed(address, mapping)
             .split('.')
             .map(str::to_owned)
             .collect();
@@ -60,7 +62,6 @@ enum Refusal {
     Unsupported(&'static str, &'static str),
 }
 
-/// Adds the version attribute beside the attribute at `steps`.
 fn add_beside(
     attributes: &mut AttributeMap,
     steps: &[String],

@@ -15,6 +15,7 @@ const CONNECTIVES: &str = "about across against and are as at based belonging by
     over per that to under using via when where which who with within without you";
 const MOST_WORDS: usize = 5;
 
+/// Records the noun of each resource and data source as a reason, where it differs from the type's name.
 pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
     let phrase = |call: &Operation| object_of(index.operation(api, call)?);
     let prefix = format!("{}_", provider.name);

@@ -13,6 +13,7 @@ use tfsdk_conventions::is_listed;
 const REPRESENTATIONS: &str = "abridged base basic brief compact detail details dto full info link mini minimal nested \
     nullable read ref reference request response schema short simple summary writable";
 
+/// Records a `Fact::RefersTo` reason for each attribute whose object has the schema of exactly one resource.
 pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
     if provider
         .resources

@@ -58,6 +58,7 @@ struct Entry<'a> {
     locked: &'a [String],
 }
 
+/// Records in `provider.extensions` which resources receive each entry's defaults, and reports those that cannot.
 pub fn add(
     provider: &mut Provider,
     mapping: &ProviderMapping,
@@ -95,7 +96,6 @@ pub fn add(
 }
 
 impl<'a> Entry<'a> {
-    /// The resources with an argument at the address.
     fn resources_with_attribute(
         &self,
     ) -> impl Iterator<Item = (&'a String, &'a Resource, &'a Attribute)> {
@@ -106,7 +106,8 @@ impl<'a> Entry<'a> {
         })
     }
 
-    /// Released mappings reach only maps and sets of strings, so lists beside those must be asked for.
+    /// Whether list attributes receive the defaults too. Earlier mappings reached only maps and sets, so where a
+    /// provider has both, the entry must ask for it with `lists`.
     fn takes_lists(&self) -> bool {
         let stated = self
             .mapping

@@ -24,7 +24,8 @@ const TOPICS: &str = "account accounts cloud cluster control core data endpoints
 /// The titles that frameworks give a document by default.
 const DEFAULT_TITLES: [&str; 3] = ["fastapi", "ninjaapi", "myapi"];
 
-/// Empty when neither the title nor the host has a name.
+/// A word of the title that a host or an extension confirms, else the title without generic words, else a host label.
+/// Empty if there is none.
 pub fn conventional(api: &Api) -> String {
     let title = api.title.replace('\u{2019}', "'").replace("'s ", " ");
     let mut words = naming::words(&title).unwrap_or_default();

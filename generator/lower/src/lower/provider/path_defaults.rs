@@ -9,7 +9,7 @@ use crate::model::{
     Attribute, AttributeMap, Operation, PathParameter, PlanRule, Presence, Provider, Resource,
 };
 use crate::openapi::Api;
-use crate::source::Position;
+
 use crate::{infer, naming};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,19 +57,13 @@ pub fn lower(
             description: description::clean(&description),
         };
         if parameters.insert(name.clone(), decided).is_some() {
-            report_duplicate(&name, &stated.position, sink);
+            let message =
+                format!("two entries of `parameters` would both be the attribute `{name}`");
+            let error = Diagnostic::error(Code::MappingContradiction, message);
+            sink.push(error.at(&stated.position, "").help("remove one of them"));
         }
     }
     parameters
-}
-
-fn report_duplicate(name: &str, position: &Position, sink: &mut Sink) {
-    let message = format!("two entries of `parameters` would both be the attribute `{name}`");
-    sink.push(
-        Diagnostic::error(Code::MappingContradiction, message)
-            .at(position, "")
-            .help("remove one of them"),
-    );
 }
 
 /// The parameters of a path, except one at its end, which identifies the object itself.

@@ -16,7 +16,7 @@ pub struct Servers<'a> {
     provider: String,
     mapping: &'a ProviderMapping,
     main: openapi::Server,
-    access: &'a Access,
+    pub access: &'a Access,
     taken: BTreeSet<String>,
     variables: RefCell<BTreeMap<String, Variable>>,
     /// The document's variable name, by attribute.
@@ -25,7 +25,7 @@ pub struct Servers<'a> {
 }
 
 impl<'a> Servers<'a> {
-    /// The first server of the document that names a host, or the one of the mapping.
+    /// Chooses the main server: the mapping's, or else the document's first with a host.
     pub fn new(
         api: &Api,
         mapping: &'a ProviderMapping,
@@ -105,17 +105,7 @@ impl<'a> Servers<'a> {
         (self.variables.into_inner(), self.others.into_inner())
     }
 
-    /// The credential combinations that the operation accepts; empty if they are the usual ones.
-    pub fn signing(&self, operation: &openapi::Operation) -> Vec<Vec<String>> {
-        self.access.of(operation)
-    }
-
-    /// Whether a call is sent without credentials.
-    pub fn is_anonymous(&self, operation: &openapi::Operation) -> bool {
-        self.access.is_anonymous(operation)
-    }
-
-    /// The provider attribute with the operation's base URL; empty for `endpoint`.
+    /// The name of the provider attribute with the operation's base URL, which is added if new. Empty for `endpoint`.
     pub fn of(&self, operation: &openapi::Operation) -> String {
         let absolute = operation.servers.iter().find(|server| server.is_absolute());
         let Some(own) = absolute.or(operation.servers.first()) else {
@@ -160,7 +150,8 @@ impl<'a> Servers<'a> {
         naming::environment_variable(&format!("{}_{attribute}", self.provider))
     }
 
-    /// The URL with each variable renamed to its attribute. A variable with only one allowed value is substituted.
+    /// Returns the URL with each variable renamed to its attribute, and records those attributes. A variable with only
+    /// one allowed value is substituted.
     fn template(&self, server: &openapi::Server) -> String {
         let mut texts = BTreeMap::new();
         for variable in &server.variables {

@@ -9,9 +9,9 @@ use crate::source::{Position, glob};
 use tfsdk_conventions::suggestion::Value;
 
 /// The index of the operation that an entry's `call` names. Reports an unknown one.
-pub fn find(api: &Api, own: &OperationMapping, sink: &mut Sink) -> Option<usize> {
-    let call = own.call.as_ref()?;
-    named(api, call, &own.position, sink)
+pub fn find(api: &Api, entry: &OperationMapping, sink: &mut Sink) -> Option<usize> {
+    let call = entry.call.as_ref()?;
+    named(api, call, &entry.position, sink)
 }
 
 /// Like [`find`], for the text `call` at `position`.
@@ -110,7 +110,6 @@ pub fn unmatched(
 }
 
 fn suggestion(value: &str, mut known: Vec<String>) -> String {
-    /// More names than this are not listed.
     const MAX_LISTED: usize = 10;
     known.retain(|name| name != value);
     known.sort();

@@ -50,16 +50,17 @@ pub fn attributes(call: &str, operation: &Operation) -> Option<BTreeMap<String, 
 }
 
 /// Like [`attributes`], for an operation entry of the mapping.
-pub fn bound(own: Option<&OperationMapping>, operation: &Operation) -> BTreeMap<String, String> {
-    own.and_then(|own| attributes(own.named()?, operation))
+pub fn bound(entry: Option<&OperationMapping>, operation: &Operation) -> BTreeMap<String, String> {
+    entry
+        .and_then(|entry| attributes(entry.named()?, operation))
         .unwrap_or_default()
 }
 
 /// Adds the operations that the mapping calls with a constant in the path, or marks as `undocumented`. The former come
 /// last, and are withheld from inference.
 pub fn add_operations(api: &mut Api, mapping: &Mapping) {
-    for own in mapping.calls() {
-        let Some(call) = own
+    for entry in mapping.calls() {
+        let Some(call) = entry
             .named()
             .filter(|call| super::lookup::index(api, call).is_none())
         else {
@@ -70,8 +71,8 @@ pub fn add_operations(api: &mut Api, mapping: &Mapping) {
             all.find_map(|one| Some((with_constants(call, one, is_confirmed)?, one.path.clone())))
         };
         let confirmed = || {
-            let (operation, origin) = narrowed(own.undocumented)?;
-            let position = own.position.child("undocumented");
+            let (operation, origin) = narrowed(entry.undocumented)?;
+            let position = entry.position.child("undocumented");
             Some((
                 Operation {
                     position,
@@ -82,7 +83,7 @@ pub fn add_operations(api: &mut Api, mapping: &Mapping) {
         };
         if let Some((operation, origin)) = narrowed(false).or_else(confirmed) {
             withhold(api, operation, &origin);
-        } else if let Some(operation) = undocumented(api, call, own) {
+        } else if let Some(operation) = undocumented(api, call, entry) {
             (api.operations).insert(infer::proposable(api).len(), operation);
         }
     }
@@ -105,7 +106,8 @@ fn withhold(api: &mut Api, operation: Operation, origin: &str) {
     api.withheld += 1;
 }
 
-/// `path` with the document's parameters in place of the mapping's constants. It may have grown by a resource's keys.
+/// `path` with the document's parameters in place of the mapping's constants. `operation::keys` may have appended
+/// `/-/{key}` to it.
 pub fn documented(api: &Api, path: &str) -> String {
     let found = api.narrowed.get(path).cloned().or_else(|| {
         let (own, keys) = path.split_once("/-/{")?;
@@ -167,10 +169,10 @@ fn with_constants(call: &str, operation: &Operation, is_confirmed: bool) -> Opti
 }
 
 /// An operation that takes any object, with the server and security of the nearest path.
-fn undocumented(api: &Api, call: &str, own: &OperationMapping) -> Option<Operation> {
+fn undocumented(api: &Api, call: &str, entry: &OperationMapping) -> Option<Operation> {
     let (method, path) = call
         .split_once(' ')
-        .filter(|(_, path)| own.undocumented && path.starts_with('/'))?;
+        .filter(|(_, path)| entry.undocumented && path.starts_with('/'))?;
     let methods = [
         Method::Get,
         Method::Post,
@@ -188,7 +190,7 @@ fn undocumented(api: &Api, call: &str, own: &OperationMapping) -> Option<Operati
             .count()
     };
     let nearest = api.operations.iter().max_by_key(shared)?;
-    let position = own.position.child("undocumented");
+    let position = entry.position.child("undocumented");
     let parameter = |name| Parameter {
         name,
         location: Location::Path,

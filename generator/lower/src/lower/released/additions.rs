@@ -10,6 +10,8 @@ use crate::openapi::{Api, Method};
 use crate::source::{Position, Tree};
 use std::collections::{HashMap, HashSet};
 
+/// In mapping version 2, adds those resources and updates to `proposals` if nothing else uses their operations or
+/// names. In later versions inference already has them, and they only yield to the mapping's entries.
 pub fn apply(api: &Api, mapping: &Mapping, proposals: &mut Vec<Proposal>) {
     if mapping.follows(Rule::OperationsByEvidence) {
         return yield_to_entries(api, mapping, proposals);
@@ -82,9 +84,9 @@ struct Used<'a> {
 
 impl<'a> Used<'a> {
     fn of(api: &'a Api, mapping: &'a Mapping, proposals: &[Proposal]) -> Self {
-        let resources = mapping.resources.values().map(|own| &own.position);
-        let actions = mapping.actions.values().map(|own| &own.position);
-        let ephemeral = mapping.ephemeral.values().map(|own| &own.position);
+        let resources = mapping.resources.values().map(|entry| &entry.position);
+        let actions = mapping.actions.values().map(|entry| &entry.position);
+        let ephemeral = mapping.ephemeral.values().map(|entry| &entry.position);
         let mut mentioned = HashSet::new();
         for Position { file, pointer } in resources.chain(actions).chain(ephemeral) {
             if let Some(entry) = api.sources.file(*file).at(pointer) {

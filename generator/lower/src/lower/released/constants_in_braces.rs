@@ -16,8 +16,8 @@ pub fn report(mapping: &Mapping, provider: &Provider, sink: &mut Sink) {
         let mut resources = provider.resources.values();
         resources.any(|one| one.attributes.contains_key(name))
     };
-    for own in mapping.calls() {
-        for (key, text) in constants(own) {
+    for entry in mapping.calls() {
+        for (key, text) in constants(entry) {
             let diagnostic = if is_misspelled(&text) {
                 let severity = match mapping.follows(Rule::StatedRequests) {
                     true => Diagnostic::error,
@@ -35,22 +35,22 @@ pub fn report(mapping: &Mapping, provider: &Provider, sink: &mut Sink) {
             } else {
                 continue;
             };
-            sink.push(diagnostic.at(&own.position.child(key), ""));
+            sink.push(diagnostic.at(&entry.position.child(key), ""));
         }
     }
 }
 
 /// The strings of a request that are not placeholders, each with its mapping key.
-fn constants(own: &OperationMapping) -> Vec<(&'static str, String)> {
+fn constants(entry: &OperationMapping) -> Vec<(&'static str, String)> {
     let parameters = [
-        ("query", &own.query),
-        ("headers", &own.headers),
-        ("cookies", &own.cookies),
+        ("query", &entry.query),
+        ("headers", &entry.headers),
+        ("cookies", &entry.cookies),
     ];
     let parameters = parameters
         .into_iter()
         .flat_map(|(key, all)| all.values().map(move |text| (key, text.as_str())));
-    let body = template::parse(own).unwrap_or_default();
+    let body = template::parse(entry).unwrap_or_default();
     let in_body = template::strings(&body)
         .into_iter()
         .map(|(_, text)| ("body", text));
@@ -128,7 +128,6 @@ pub fn restore(provider: &mut Provider, mapping: &Mapping) {
     each_call(provider, restore);
 }
 
-/// Visits each request with the attributes that fill it.
 fn each_call(provider: &mut Provider, visit: impl Fn(&mut Operation, &AttributeMap)) {
     for resource in provider.resources.values_mut() {
         let own = &mut resource.operations;

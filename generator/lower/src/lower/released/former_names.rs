@@ -15,6 +15,7 @@ struct Mention<'a> {
     matches: Box<dyn Fn(&str) -> bool + 'a>,
 }
 
+/// Infers the proposals, and gives back to each its name from an earlier version if the mapping refers to that name.
 pub fn propose(api: &Api, mapping: &Mapping, provider: &str) -> Vec<Proposal> {
     let version = mapping.version.unwrap_or_default();
     let mut proposals = propose_in(version, api, provider);

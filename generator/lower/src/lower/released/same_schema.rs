@@ -2,9 +2,10 @@
 
 use crate::diagnostic::Sink;
 use crate::infer::Proposal;
+use crate::lower::attribute::presence;
 use crate::lower::context::Subject;
 use crate::mapping::version::Rule;
-use crate::model::{Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Resource, Topic};
+use crate::model::{Attribute, AttributeMap, Attributes, Fact, Kind, Resource, Topic};
 
 /// The fate of an update operation that `infer::evidence` has added.
 pub enum Update {
@@ -14,7 +15,7 @@ pub enum Update {
     Dropped(Proposal),
 }
 
-/// `None` if no update was added to a released resource. `lower` lowers a resource on trial.
+/// Lowers the resource with and without its added update, and compares the schemas. `None` if no update was added.
 pub fn check(
     subject: Subject<'_>,
     lower: fn(Subject<'_>, &mut Sink) -> Option<Resource>,
@@ -26,23 +27,16 @@ pub fn check(
     let mut released = is_added.then(|| proposal.clone())?;
     Topic::retract(&[Topic::UPDATE], &mut released.reasons);
     if subject
-        .step(|own| &own.update)
-        .is_some_and(|own| own.call.is_some())
+        .step(|entry| &entry.update)
+        .is_some_and(|entry| entry.call.is_some())
     {
         return Some(Update::Dropped(released));
     }
     released.update = None;
-    let is_split = subject.own.is_some_and(|own| own.variants.is_some());
+    let is_split = subject.entry.is_some_and(|entry| entry.variants.is_some());
     let try_lower = |proposal| {
         let mut sink = Sink::default();
-        lower(
-            Subject {
-                proposal,
-                ..subject
-            },
-            &mut sink,
-        )
-        .filter(|_| !sink.has_errors())
+        lower(subject.with_proposal(proposal), &mut sink).filter(|_| !sink.has_errors())
     };
     let both = try_lower(proposal)
         .filter(|_| !is_split)
@@ -64,14 +58,8 @@ pub fn conform(new: &mut AttributeMap, old: &AttributeMap) -> bool {
 }
 
 fn conform_one(new: &mut Attribute, old: &Attribute) -> bool {
-    let is_optional = |one: &Attribute| {
-        matches!(
-            one.presence,
-            Presence::Optional | Presence::OptionalComputed
-        )
-    };
-    if is_optional(new)
-        && is_optional(old)
+    if presence::is_optional(new.presence)
+        && presence::is_optional(old.presence)
         && (new.presence, &new.reset) != (old.presence, &old.reset)
     {
         (new.presence, new.plan, new.reset) = (old.presence, old.plan, old.reset.clone());

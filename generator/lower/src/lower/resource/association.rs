@@ -30,22 +30,25 @@ pub fn lower(
     create: &openapi::Operation,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
     let delete = context
         .operation(proposal.delete)
         .ok_or("no operation deletes it")?;
     let mut resource = bind(subject, create, delete, sink)?;
     let is_read = resource.operations.read.is_some();
-    let settings = context
-        .rules
-        .of(Owner::Resource, &[&proposal.name], &Shapes::default(), own);
+    let settings = context.rules.of(
+        Owner::Resource,
+        &[&proposal.name],
+        &Shapes::default(),
+        entry,
+    );
     super::apply_overrides(subject, &settings, &mut resource, sink);
-    if let Some(own) = own {
-        inapplicable::of_association(own, is_read, sink);
-        resource.on_destroy = own.on_destroy.clone().unwrap_or_default();
+    if let Some(entry) = entry {
+        inapplicable::of_association(entry, is_read, sink);
+        resource.on_destroy = entry.on_destroy.clone().unwrap_or_default();
     }
     destroy::settle(subject, None, &mut resource);
-    lifecycle::add_safeguards(own, &mut resource, sink);
+    lifecycle::add_safeguards(entry, &mut resource, sink);
     resource.hooks = hooks::decide(subject, &resource, sink);
     let writes = (create, None, Some(delete));
     lifecycle::add_waits(subject, writes, &Schema::default(), &mut resource, sink);
@@ -57,14 +60,14 @@ pub fn lower(
     Ok(resource)
 }
 
-/// The operations, with an attribute for each parameter.
+/// Builds the resource with its operations, and with an attribute for each parameter.
 fn bind(
     subject: Subject<'_>,
     create: &openapi::Operation,
     delete: &openapi::Operation,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
     let [get, list] = [proposal.read, proposal.list].map(|index| context.operation(index));
     let mut attributes = AttributeMap::default();
     let paths = Paths {
@@ -80,11 +83,11 @@ fn bind(
         return Err("its path has no parameters, so there is nothing to configure".to_owned());
     }
     let bound = &identity.bound;
-    let lowered = |call, own| request::lower(context.api, context.servers, call, bound, own);
+    let lowered = |call, entry| request::lower(context.api, context.servers, call, bound, entry);
     let read = match get {
-        Some(get) => Some(lowered(get, subject.step(|own| &own.read))),
+        Some(get) => Some(lowered(get, subject.step(|entry| &entry.read))),
         None => {
-            list.and_then(|list| in_list(context, (list, delete), own, &attributes, bound, sink))
+            list.and_then(|list| in_list(context, (list, delete), entry, &attributes, bound, sink))
         }
     };
     let mut reasons = proposal.reasons.clone();
@@ -99,14 +102,14 @@ fn bind(
                 "read.nothing",
                 "no operation reads or lists it",
             ));
-            warn_unread(proposal, create, own, sink);
+            warn_unread(proposal, create, entry, sink);
         }
     }
     let operations = Operations {
-        create: lowered(create, subject.step(|own| &own.create)),
+        create: lowered(create, subject.step(|entry| &entry.create)),
         read,
         update: None,
-        delete: Some(lowered(delete, subject.step(|own| &own.delete))),
+        delete: Some(lowered(delete, subject.step(|entry| &entry.delete))),
         list: None,
         then: Vec::new(),
     };
@@ -123,20 +126,20 @@ fn bind(
 fn in_list(
     context: Context<'_>,
     (list, delete): (&openapi::Operation, &openapi::Operation),
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     attributes: &AttributeMap,
     bound: &BTreeMap<String, String>,
     sink: &mut Sink,
 ) -> Option<crate::model::Operation> {
     let Context { api, servers, .. } = context;
-    let resource = own;
-    let own = own.and_then(|own| own.read.as_ref());
-    let own_list = resource.and_then(|own| own.list.as_ref());
-    let unwrapped = own.filter(|own| own.unwrap.is_some()).or(own_list);
+    let resource = entry;
+    let entry = entry.and_then(|entry| entry.read.as_ref());
+    let own_list = resource.and_then(|entry| entry.list.as_ref());
+    let unwrapped = entry.filter(|entry| entry.unwrap.is_some()).or(own_list);
     let (pointer, element) = list_response::elements(api, list, unwrapped)?;
     let element = infer::flat(api, &element);
-    let same = match own.filter(|own| !own.same.is_empty()) {
-        Some(own) => list_match::mapped_pairs((own, false), &element, attributes, sink),
+    let same = match entry.filter(|entry| !entry.same.is_empty()) {
+        Some(entry) => list_match::mapped_pairs((entry, false), &element, attributes, sink),
         None => {
             let parameters = infer::parameters(&delete.path);
             let last = parameters.last()?;
@@ -153,7 +156,7 @@ fn in_list(
                 .collect()
         }
     };
-    let mut call = request::lower(api, servers, list, bound, own);
+    let mut call = request::lower(api, servers, list, bound, entry);
     let mut parameters = infer::parameters(&list.path).into_iter();
     if !parameters.all(|parameter| call.path_parameters.contains_key(&parameter)) {
         return None;
@@ -164,17 +167,16 @@ fn in_list(
     Some(call)
 }
 
-/// Warns that drift is not detected.
 fn warn_unread(
     proposal: &Proposal,
     create: &openapi::Operation,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
     let name = &proposal.name;
     let message =
         format!("no operation reads `{name}`, so its removal outside Terraform is not detected");
-    let position = own.map_or(&create.position, |own| &own.position);
+    let position = entry.map_or(&create.position, |entry| &entry.position);
     sink.push(
         Diagnostic::warning(Code::NoRead, message)
             .at(position, "the association created here cannot be read")

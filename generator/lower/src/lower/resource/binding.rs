@@ -21,28 +21,14 @@ use crate::openapi::{Method, Operation};
 
 /// The results of the earlier passes.
 pub struct Binder<'a> {
-    subject: Subject<'a>,
-    crud: &'a Crud<'a>,
-    bodies: &'a Bodies<'a>,
-    identity: &'a Identity,
+    pub subject: Subject<'a>,
+    pub crud: &'a Crud<'a>,
+    pub bodies: &'a Bodies<'a>,
+    pub identity: &'a Identity,
 }
 
 impl<'a> Binder<'a> {
-    pub fn new(
-        subject: Subject<'a>,
-        crud: &'a Crud<'a>,
-        bodies: &'a Bodies<'a>,
-        identity: &'a Identity,
-    ) -> Self {
-        Self {
-            subject,
-            crud,
-            bodies,
-            identity,
-        }
-    }
-
-    /// The resource with its operations, and with the attributes that their parameters need.
+    /// Builds the resource with its requests, and adds the attributes that their parameters need.
     pub fn resource(
         &self,
         mut attributes: AttributeMap,
@@ -63,7 +49,7 @@ impl<'a> Binder<'a> {
             create: self.create(),
             read: Some(self.read()),
             update: crud.update.map(|update| self.update(update)),
-            delete: delete.map(|delete| self.request(delete, subject.step(|own| &own.delete))),
+            delete: delete.map(|delete| self.request(delete, subject.step(|entry| &entry.delete))),
             list: None,
             then: Vec::new(),
         };
@@ -91,39 +77,33 @@ impl<'a> Binder<'a> {
     }
 
     pub fn addressing(&self) -> Addressing<'a> {
-        let Self {
-            subject,
-            crud,
-            bodies,
-            identity,
-        } = *self;
         Addressing {
-            subject,
-            crud,
-            bodies,
-            identity,
+            subject: self.subject,
+            crud: self.crud,
+            bodies: self.bodies,
+            identity: self.identity,
         }
     }
 
-    fn request(&self, operation: &Operation, own: Option<&OperationMapping>) -> model::Operation {
+    fn request(&self, operation: &Operation, entry: Option<&OperationMapping>) -> model::Operation {
         let Context { api, servers, .. } = self.subject.context;
         let bound = aliases::of_call(
             api,
             (operation, self.crud.reading.named),
             &self.identity.bound,
         );
-        request::lower(api, servers, operation, &bound, own)
+        request::lower(api, servers, operation, &bound, entry)
     }
 
     fn write(
         &self,
         operation: &Operation,
         body: &RequestBody,
-        own: Option<&OperationMapping>,
+        entry: Option<&OperationMapping>,
     ) -> model::Operation {
-        let mut call = self.request(operation, own);
+        let mut call = self.request(operation, entry);
         request::wrap(&mut call, body.wrap.clone());
-        if own.is_none_or(|own| own.unwrap.is_none())
+        if entry.is_none_or(|entry| entry.unwrap.is_none())
             && let Some(response) = operation.success()
         {
             let (api, read) = (self.subject.context.api, self.crud.reading.call);
@@ -134,12 +114,12 @@ impl<'a> Binder<'a> {
 
     fn create(&self) -> model::Operation {
         let (api, create) = (self.subject.context.api, self.crud.create);
-        let own = self.subject.step(|own| &own.create);
-        let mut call = self.write(create, &self.bodies.create, own);
+        let entry = self.subject.step(|entry| &entry.create);
+        let mut call = self.write(create, &self.bodies.create, entry);
         if let Some(first) = &self.bodies.batch_pointer {
             call.unwraps = envelope::undocumented(api, create, None) + first;
         } else if call.unwraps.is_empty()
-            && own.is_none_or(|own| own.unwrap.is_none())
+            && entry.is_none_or(|entry| entry.unwrap.is_none())
             && let Some(response) = create.success()
         {
             call.unwraps = responses::page(api, response, &self.bodies.object).unwrap_or_default();
@@ -148,7 +128,7 @@ impl<'a> Binder<'a> {
     }
 
     fn read(&self) -> model::Operation {
-        let mut call = self.request(self.crud.reading.call, self.subject.step(|own| &own.read));
+        let mut call = self.request(self.crud.reading.call, self.subject.step(|one| &one.read));
         request::wrap(&mut call, String::new());
         call.unwraps.clone_from(&self.bodies.read_pointer);
         call.answers = self.crud.raw_response.and_then(request::whole);
@@ -156,8 +136,8 @@ impl<'a> Binder<'a> {
     }
 
     fn update(&self, update: &Operation) -> model::Operation {
-        let own = self.subject.step(|own| &own.update);
-        let mut call = self.write(update, &self.bodies.update, own);
+        let entry = self.subject.step(|entry| &entry.update);
+        let mut call = self.write(update, &self.bodies.update, entry);
         if let Some(response) = update.success().filter(|_| call.unwraps.is_empty())
             && self.bodies.values.as_ref().is_some_and(Values::is_bulk)
         {
@@ -177,7 +157,6 @@ impl<'a> Binder<'a> {
         call
     }
 
-    /// Decides which element of the list is the object.
     fn match_in_list(
         &self,
         read: &mut model::Operation,
@@ -185,15 +164,15 @@ impl<'a> Binder<'a> {
         sink: &mut Sink,
     ) -> Result<(), String> {
         let (subject, reading) = (self.subject, &self.crud.reading);
-        pagination::of_lookup(subject.context.api, reading.call, subject.own, read);
-        let own = subject.step(|own| &own.read);
+        pagination::of_lookup(subject.context.api, reading.call, subject.entry, read);
+        let entry = subject.step(|entry| &entry.read);
         let (element, bound) = (&self.bodies.object, &self.identity.bound);
         read.among = list_match::among(
             reading,
             element,
             attributes,
             bound,
-            (own, self.bodies.is_assumed, sink),
+            (entry, self.bodies.is_assumed, sink),
         )?;
         list_match::keys(reading, &read.among, attributes);
         Ok(())
@@ -209,7 +188,7 @@ impl<'a> Binder<'a> {
         let Self { subject, crud, .. } = *self;
         let (context, read) = (subject.context, crud.reading.call);
         let parameters = Parameters::of(subject);
-        let following = then::used(context.api, subject.own)
+        let following = then::used(context.api, subject.entry)
             .into_iter()
             .map(|index| &context.api.operations[index]);
         let steps = [Some(crud.create), crud.update, crud.delete, Some(read)];
@@ -223,7 +202,7 @@ impl<'a> Binder<'a> {
             parameters.bind(read, call, attributes, &names);
         }
         if let (Some(update), Some(call)) = (crud.update, &mut operations.update) {
-            let update = (update, subject.step(|own| &own.update));
+            let update = (update, subject.step(|entry| &entry.update));
             let patch = self.bodies.json_patch.as_ref();
             update::settle(&parameters, update, patch, call, attributes, &names, sink);
         }

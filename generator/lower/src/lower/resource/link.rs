@@ -45,11 +45,11 @@ pub fn make_id_writable(
 
 /// Whether the mapping leaves it to inference what the create sends and which attribute is the id.
 fn is_inferred(subject: Subject<'_>) -> bool {
-    subject.stated().is_none_or(|own| {
-        let has_body = own.create.as_ref().is_some_and(|one| one.body.is_some());
-        let mut attributes = own.attributes.iter();
+    subject.user_entry().is_none_or(|entry| {
+        let has_body = entry.create.as_ref().is_some_and(|one| one.body.is_some());
+        let mut attributes = entry.attributes.iter();
         !has_body
-            && own.identity.id.is_none()
+            && entry.identity.id.is_none()
             && !attributes.any(|(name, one)| name == "id" || one.to.is_some())
     })
 }
@@ -70,7 +70,7 @@ fn is_only_required(object: &Schema, key: &Property) -> bool {
     key.required && others.all(|one| !one.required || one.name == "type")
 }
 
-/// Whether objects of its noun are created without its last parent, from another schema.
+/// Whether another POST with fewer parents creates these objects, as `POST /users` does for `POST /teams/{id}/users`.
 fn has_own_create(subject: Subject<'_>, create: &Operation) -> bool {
     let api = subject.context.api;
     let noun = infer::fixed_segments(&create.path).pop();
@@ -133,10 +133,11 @@ fn make_nested_ids_writable(api: &Api, request: &mut Rc<Schema>) {
     }
 }
 
-/// Gives the id in the request an argument of its own, where the response has the id of the new object.
+/// Splits the id in two where the create sends the linked object's id and returns the link's own: `user_id` becomes the
+/// argument, and `id` is computed. `writable_key` is the result of [`make_id_writable`].
 pub fn separate_id(
     subject: Subject<'_>,
-    (shapes, unlocked): (&Shapes, Option<&str>),
+    (shapes, writable_key): (&Shapes, Option<&str>),
     identity: &Identity,
     attributes: &mut AttributeMap,
 ) -> Option<()> {
@@ -149,7 +150,7 @@ pub fn separate_id(
         .as_ref()?
         .property(&own.wire)
         .filter(|_| is_inferred(subject))?;
-    let (target, wire) = match unlocked {
+    let (target, wire) = match writable_key {
         Some(key) if key == own.wire => (subject.proposal.noun.clone(), own.wire.clone()),
         _ => {
             let target =
@@ -179,7 +180,8 @@ pub fn separate_id(
     Some(())
 }
 
-/// The only member of the read that has all properties of the request, of which the read itself has only `key`.
+/// The one property of the read response that holds the linked object: it has all properties of the request, while the
+/// response itself has only `key`.
 fn target(api: &Api, shapes: &Shapes, key: &str) -> Option<String> {
     let (request, read) = (shapes.create.as_ref()?, shapes.read.as_ref()?);
     let sent = Vec::from_iter(
@@ -204,11 +206,11 @@ pub fn check(subject: Subject<'_>, create: &Operation, resource: &Resource) -> R
     let is_sent = |(name, one): (&String, &Attribute)| {
         matches!(one.sent, Sent::Always | Sent::OnCreate)
             && is_settable(one)
-            && !call.path_parameters.values().any(|own| own == name)
+            && !call.path_parameters.values().any(|other| other == name)
     };
     let has_argument = resource.attributes.iter().any(is_sent)
         || call.arguments().any(|one| one.attribute().is_some());
-    if has_argument || subject.stated().is_some() || !is_on_collection(subject, create) {
+    if has_argument || subject.user_entry().is_some() || !is_on_collection(subject, create) {
         return Ok(());
     }
     let api = subject.context.api;

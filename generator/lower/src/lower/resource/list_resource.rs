@@ -29,10 +29,10 @@ pub struct Listing {
 pub fn find(
     context: Context<'_>,
     proposal: &Proposal,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     resource: &Resource,
 ) -> Option<Listing> {
-    is_at_root(resource).then(|| find_anywhere(context, proposal, own, resource))?
+    is_at_root(resource).then(|| find_anywhere(context, proposal, entry, resource))?
 }
 
 /// Whether no nested attribute, such as `metadata.name`, names the object.
@@ -46,14 +46,14 @@ fn is_at_root(resource: &Resource) -> bool {
 fn find_anywhere(
     context: Context<'_>,
     proposal: &Proposal,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     resource: &Resource,
 ) -> Option<Listing> {
     let binder = Binder {
         api: context.api,
         servers: context.servers,
         version: context.mapping.version.unwrap_or_default(),
-        own,
+        entry,
         keys: &BTreeMap::new(),
     };
     bind(
@@ -70,12 +70,13 @@ pub struct Binder<'a> {
     pub api: &'a Api,
     pub servers: &'a Servers<'a>,
     pub version: Version,
-    pub own: Option<&'a ResourceMapping>,
+    pub entry: Option<&'a ResourceMapping>,
     /// Required query parameters that name a parent, with their attributes. They count as further path parameters.
     pub keys: &'a BTreeMap<String, String>,
 }
 
-/// `list` as the resource's list, if its elements have their ids.
+/// Builds the request for `list`, filling its parameters from the resource's attributes. `None` if a required parameter
+/// has no attribute, or the elements lack the resource's id.
 pub fn bind(
     binder: Binder<'_>,
     list: &openapi::Operation,
@@ -86,10 +87,10 @@ pub fn bind(
         api,
         servers,
         version,
-        own,
+        entry,
         keys,
     } = binder;
-    let own_list = own.and_then(|own| own.list.as_ref());
+    let own_list = entry.and_then(|entry| entry.list.as_ref());
     let (pointer, element) = list_response::elements(api, list, own_list)?;
     let bound = parents(api, &list.path, resource)?;
     let mut call = request::lower(api, servers, list, &bound, own_list);
@@ -111,7 +112,7 @@ pub fn bind(
             continue;
         }
         let name = naming::root_property(&wanted.name, noun).ok()?.name;
-        let name = renaming::renamed(own, &name);
+        let name = renaming::renamed(entry, &name);
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
         let constant = parameter::constant(api, wanted).filter(|_| wanted.required);
@@ -131,7 +132,7 @@ pub fn bind(
     let identity = resource
         .import
         .iter()
-        .filter(|name| !bound.values().chain(keys.values()).any(|own| own == *name));
+        .filter(|name| !bound.values().chain(keys.values()).any(|one| one == *name));
     let is_listed = |name: &String| {
         let (mut attributes, mut holder) = (&resource.attributes, element.clone());
         let mut names = name.split('.');
@@ -152,15 +153,15 @@ pub fn bind(
 pub fn add(
     context: Context<'_>,
     proposal: &Proposal,
-    own: Option<&ResourceMapping>,
+    entry: Option<&ResourceMapping>,
     resource: &mut Resource,
 ) {
     let plain = |name: &String| resource.attributes.find(name).is_some_and(is_scalar);
-    let is_wanted = is_at_root(resource) || super::refresh::is_wanted(context.mapping, own);
+    let is_wanted = is_at_root(resource) || super::refresh::is_wanted(context.mapping, entry);
     if resource.import.is_empty() || !resource.import.iter().all(plain) || !is_wanted {
         return;
     }
-    let Some(listing) = find_anywhere(context, proposal, own, resource) else {
+    let Some(listing) = find_anywhere(context, proposal, entry, resource) else {
         return;
     };
     resource.reasons.push(Fact::ListResource.because(format!(
@@ -174,10 +175,10 @@ pub fn add(
 /// Gives a list that is a POST an empty body, unless the mapping sets one.
 pub fn set_search_body(
     list: &openapi::Operation,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
     call: &mut model::Operation,
 ) {
-    if call.method == model::Method::Post && own.is_none_or(|own| own.body.is_none()) {
+    if call.method == model::Method::Post && entry.is_none_or(|entry| entry.body.is_none()) {
         call.body = match list.body() {
             Some(_) => model::Body::Fixed("{}".to_owned()),
             None => model::Body::None,

@@ -5,7 +5,7 @@ use crate::lower::body::unsupported;
 use crate::lower::context::Context;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
 
-/// The explanation.
+/// Says why: the conventional create takes no object, cannot be sent, or does not exist.
 pub fn create(context: Context<'_>, proposal: &Proposal) -> String {
     match non_object_create(context, proposal) {
         Some((operation, schema)) => {
@@ -30,8 +30,8 @@ pub fn is_absent(context: Context<'_>, proposal: &Proposal) -> bool {
 /// Why the request of the conventional create cannot be built, if it cannot.
 fn unsendable_create(context: Context<'_>, proposal: &Proposal) -> Option<String> {
     let Context { api, calls, .. } = context;
-    let mut create_routes = create_routes(api, proposal).into_iter();
-    create_routes
+    let mut routes = create_routes(api, proposal).into_iter();
+    routes
         .find_map(|(method, key)| unsupported::unsendable(&api.operations[calls.at(method, &key)?]))
 }
 

@@ -55,11 +55,11 @@ pub fn lower(
     variant: Option<&str>,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
-    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (context, proposal, type_entry) = (subject.context, subject.proposal, subject.entry);
     let create = context
         .operation(proposal.create)
         .ok_or_else(|| missing_create::create(context, proposal))?;
-    let mut resource = match own.and_then(|own| Some((own, own.element.as_ref()?))) {
+    let mut resource = match type_entry.and_then(|one| Some((one, one.element.as_ref()?))) {
         Some(entry) => element::lower(subject, create, entry, sink)?,
         None if roles::is_association(context.api, proposal) => {
             association::lower(subject, create, sink)?
@@ -70,7 +70,7 @@ pub fn lower(
         None => from_crud(subject, &Crud::of(subject, create)?, variant, sink)?,
     };
     link::check(subject, create, &resource)?;
-    if let Some(harm) = harm::changes_others(&resource).filter(|_| subject.stated().is_none())
+    if let Some(harm) = harm::changes_others(&resource).filter(|_| subject.user_entry().is_none())
         && !proposal.doubts.iter().any(|one| one.is(Fact::Harmful))
     {
         return Err(format!("`{}` {harm}", create.call()));
@@ -90,24 +90,26 @@ fn from_crud<'a>(
     let item = keys::item(subject, create);
     let crud = &crud.addressed_by(item.as_ref());
     let mut bodies = Bodies::of(subject, crud, sink)?;
-    let unlocked = link::make_id_writable(subject, create, &mut bodies.shapes);
+    let writable_key = link::make_id_writable(subject, create, &mut bodies.shapes);
     let shapes = &bodies.shapes;
     let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
     let envelopes = [bodies.create.wrap.as_str(), &bodies.read_pointer];
     let resolved = stated_keys::with_resolved_id(subject, crud, envelopes, &root.attributes);
-    let subject = Subject {
-        own: resolved.as_ref().or(subject.own),
-        ..subject
-    };
+    let subject = subject.with_entry(resolved.as_ref().or(subject.entry));
     let identity = Identity::of(subject, crud, shapes, &mut root.attributes, sink);
     link::separate_id(
         subject,
-        (shapes, unlocked.as_deref()),
+        (shapes, writable_key.as_deref()),
         &identity,
         &mut root.attributes,
     );
     root.reasons.extend(identity.candidates.clone());
-    let binder = Binder::new(subject, crud, &bodies, &identity);
+    let binder = Binder {
+        subject,
+        crud,
+        bodies: &bodies,
+        identity: &identity,
+    };
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
     if let Some(ids) = &bodies.whole_set {
         whole_set::settle(subject, crud, ids, &mut resource, sink);
@@ -125,19 +127,14 @@ fn from_crud<'a>(
     shown_once::add(subject, crud, shapes, &mut resource);
     secrets::mark_in_context(subject, create, &mut resource);
     let completed = root.settings.completed(&resource.attributes);
-    let subject = Subject {
-        own: completed.as_ref().or(subject.own),
-        ..subject
-    };
+    let subject = subject.with_entry(completed.as_ref().or(subject.entry));
     apply_overrides(subject, &root.settings, &mut resource, sink);
     secrets::mark_copies(subject, &mut resource);
-    let mut own = subject.own.cloned();
-    own.iter_mut()
-        .for_each(|own| attribute_paths::resolve(own, &resource.attributes));
-    let subject = Subject {
-        own: own.as_ref(),
-        ..subject
-    };
+    let mut entry = subject.entry.cloned();
+    entry
+        .iter_mut()
+        .for_each(|entry| attribute_paths::resolve(entry, &resource.attributes));
+    let subject = subject.with_entry(entry.as_ref());
     lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
     binder.addressing().complete(&mut resource);
     stated_keys::settle_envelopes(&mut resource);
@@ -156,8 +153,8 @@ fn draft(
     reasons: Vec<Reason>,
 ) -> Resource {
     let on_conflict = subject
-        .own
-        .and_then(|own| own.identity.on_conflict.as_ref());
+        .entry
+        .and_then(|entry| entry.identity.on_conflict.as_ref());
     Resource {
         at: subject.proposal.at.clone(),
         attributes: attributes.into(),
@@ -193,8 +190,8 @@ fn apply_overrides(
     resource
         .reasons
         .extend(settings.apply(&mut resource.attributes, sink));
-    if let Some(own) = subject.own {
-        renaming::follow(resource, own);
+    if let Some(entry) = subject.entry {
+        renaming::follow(resource, entry);
     }
 }
 

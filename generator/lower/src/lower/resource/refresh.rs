@@ -10,20 +10,20 @@ use crate::openapi::Api;
 use crate::source::Position;
 use tfsdk_conventions::suggestion::Suggestion;
 
-pub fn is_wanted(mapping: &Mapping, own: Option<&ResourceMapping>) -> bool {
-    let own = own.and_then(|own| own.parts.refresh.as_ref());
-    own.map_or(mapping.default_refresh(), |own| own.value) == Refresh::List
+pub fn is_wanted(mapping: &Mapping, entry: Option<&ResourceMapping>) -> bool {
+    let key = entry.and_then(|entry| entry.parts.refresh.as_ref());
+    key.map_or(mapping.default_refresh(), |key| key.value) == Refresh::List
 }
 
-/// Enables it if possible; the resource's list must be decided. Where it is impossible, only the resource's own key
-/// warns, not the default. A list that would hide drift always warns.
+/// Marks the resource as refreshed from its list, if that is wanted and possible. Runs after the list is decided. Warns
+/// if it is impossible and the resource's own entry asks for it, or if the list lacks an argument and would hide drift.
 pub fn decide(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
-    let (context, own) = (subject.context, subject.own);
+    let (context, entry) = (subject.context, subject.entry);
     let mapping = context.mapping;
-    if !is_wanted(mapping, own) {
+    if !is_wanted(mapping, entry) {
         return;
     }
-    let key = own.and_then(|own| own.parts.refresh.as_ref());
+    let key = entry.and_then(|entry| entry.parts.refresh.as_ref());
     let is_off = (mapping.generate.list == Extent::None).then_some("`generate.list` is `none`");
     if let Some(why) = resource.why_read_singly().or(is_off) {
         if let Some(key) = key {
@@ -42,7 +42,7 @@ pub fn decide(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
             key.map_or(&element, |key| &key.position),
             "each object gets its own read",
         );
-        let line = Suggestion::resource(subject.entry()).set("refresh", "read");
+        let line = Suggestion::resource(subject.entry_name()).set("refresh", "read");
         sink.push(warning.help(format!(
             "write {line}, or add the property to the list with an overlay"
         )));
@@ -75,7 +75,8 @@ fn unlisted_argument(api: &Api, resource: &Resource) -> Option<(String, Position
     Some((address, element))
 }
 
-/// The address of `attribute` or of a member, if only the first of two objects has it. One without properties may have any.
+/// The address of `attribute`, or of a member, that the `read` schema has and the `listed` one lacks. A schema without
+/// properties may have any.
 fn unlisted(
     api: &Api,
     name: &str,

@@ -26,6 +26,8 @@ pub struct Root<'a> {
 }
 
 impl<'a> Root<'a> {
+    /// Lowers the object's fields to attributes, drops the unusable and noisy ones, and reports likely secrets. Fails
+    /// if none remain. `variant` selects one variant of a split resource.
     pub fn of(
         subject: Subject<'a>,
         crud: &Crud<'_>,
@@ -33,7 +35,7 @@ impl<'a> Root<'a> {
         variant: Option<&str>,
         sink: &mut Sink,
     ) -> Result<Self, String> {
-        let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+        let (context, proposal, type_entry) = (subject.context, subject.proposal, subject.entry);
         let name = &proposal.name;
         let updatable = crud.update.map_or(Updatable::No, |_| Updatable::Yes);
         let mut scope = subject.scope(&bodies.object.position, updatable);
@@ -45,17 +47,18 @@ impl<'a> Root<'a> {
         parameters.item.splice(..0, parents);
         scope.parameters = parameters.into();
         // Rules also match a split variant by the name of its entry.
-        let entry = subject.entry();
-        let mut settings = context
-            .rules
-            .of(Owner::Resource, &[name, entry], &bodies.shapes, own);
+        let entry = subject.entry_name();
+        let mut settings =
+            context
+                .rules
+                .of(Owner::Resource, &[name, entry], &bodies.shapes, type_entry);
         settings.is_followed = true;
         let mut scope = settings.reshape(&bodies.shapes, scope);
         if bodies.is_assumed {
             Rc::make_mut(&mut scope.overrides).is_open = true;
         }
-        if let Some(own) = own {
-            let is_spelled_out = [&own.create, &own.update].map(|step| {
+        if let Some(type_entry) = type_entry {
+            let is_spelled_out = [&type_entry.create, &type_entry.update].map(|step| {
                 let template = step.as_ref().and_then(OperationMapping::template);
                 template.is_some_and(|text| !placeholder::has_others(text))
             });
@@ -66,14 +69,11 @@ impl<'a> Root<'a> {
         let scope = settings.correct(&bodies.shapes, scope, None);
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
-        reasons.extend(tree.prune_resource(entry, own, sink)?);
+        reasons.extend(tree.prune_resource(entry, type_entry, sink)?);
         reasons.extend_from_slice(&bodies.reasons);
         reasons.extend(tree.take_dropped());
-        let AttributeTree {
-            mut attributes,
-            scope,
-        } = tree;
-        max_depth::report(&scope, &attributes, name, own, sink);
+        let (mut attributes, scope) = (tree.attributes, tree.scope);
+        max_depth::report(&scope, &attributes, name, type_entry, sink);
         let named = settings.named(&attributes);
         let supplied = bodies.named_parts(&attributes);
         reasons.extend(noise::leave_out(&mut attributes, &scope, &|address| {
@@ -88,7 +88,7 @@ impl<'a> Root<'a> {
         }
         bodies.adjust(&mut attributes);
         settings.settle_secrets(&attributes, &scope);
-        likely_secrets::report(&scope, (name, entry), own, sink);
+        likely_secrets::report(&scope, (name, entry), type_entry, sink);
         if attributes.is_empty() {
             return Err("its schemas declare no properties".to_owned());
         }

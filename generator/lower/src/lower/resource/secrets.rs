@@ -90,7 +90,7 @@ pub fn mark_copies(subject: Subject<'_>, resource: &mut Resource) {
         return;
     }
     let is_decided = |address: &str| {
-        let entry = subject.own.and_then(|own| own.attributes.get(address));
+        let entry = subject.entry.and_then(|one| one.attributes.get(address));
         let mut rules = mapping
             .rules
             .iter()

@@ -35,6 +35,7 @@ struct Found {
     is_secret: bool,
 }
 
+/// Adds an attribute for each such value, or makes an existing optional argument keep the generated value.
 pub fn add(subject: Subject<'_>, crud: &Crud<'_>, shapes: &Shapes, resource: &mut Resource) {
     let noun = &subject.proposal.noun;
     for found in find(subject, crud, shapes, resource) {
@@ -69,8 +70,8 @@ pub fn add(subject: Subject<'_>, crud: &Crud<'_>, shapes: &Shapes, resource: &mu
 /// The secrets, and the other values of the object that neither a read nor an update returns.
 fn find(subject: Subject<'_>, crud: &Crud<'_>, shapes: &Shapes, resource: &Resource) -> Vec<Found> {
     let (api, noun) = (subject.context.api, &subject.proposal.noun);
-    let (operations, own) = (&resource.operations, subject.step(|own| &own.create));
-    let created = levels(api, crud.create, &operations.create.unwraps, own);
+    let (operations, entry) = (&resource.operations, subject.step(|entry| &entry.create));
+    let created = levels(api, crud.create, &operations.create.unwraps, entry);
     let (mut all, response) = (Vec::new(), infer::flat(api, &crud.response));
     for (depth, level) in created.iter().enumerate() {
         let read = shapes
@@ -91,7 +92,7 @@ fn find(subject: Subject<'_>, crud: &Crud<'_>, shapes: &Shapes, resource: &Resou
     all.retain(|one| !contains(api, &crud.response, &one.schema, DEEPEST + 1));
     let updated = crud.update.zip(operations.update.as_ref());
     let updated = updated
-        .map(|(update, call)| levels(api, update, &call.unwraps, subject.step(|own| &own.update)));
+        .map(|(update, call)| levels(api, update, &call.unwraps, subject.step(|one| &one.update)));
     let is_task = wording::has_status(crud.create, "202")
         || created
             .first()
@@ -117,7 +118,7 @@ fn find(subject: Subject<'_>, crud: &Crud<'_>, shapes: &Shapes, resource: &Resou
     all
 }
 
-/// Whether `schema` has the property at `wanted`, at any place.
+/// Whether the schema at `wanted` is that of a property of `schema`, at most `depth` levels down.
 fn contains(api: &Api, schema: &Position, wanted: &Position, depth: usize) -> bool {
     let schema = api.schema(schema);
     let below = |inner| depth > 0 && contains(api, inner, wanted, depth - 1);
@@ -132,10 +133,10 @@ fn levels(
     api: &Api,
     write: &Operation,
     unwraps: &str,
-    own: Option<&OperationMapping>,
+    entry: Option<&OperationMapping>,
 ) -> Vec<Rc<Schema>> {
     let pointer = json_pointer::normalize(unwraps);
-    let undocumented = envelope::undocumented(api, write, own);
+    let undocumented = envelope::undocumented(api, write, entry);
     let pointer = pointer.strip_prefix(&undocumented).unwrap_or(&pointer);
     let schema = |at: &str| {
         Some(infer::flat(
@@ -154,7 +155,7 @@ fn levels(
         .collect()
 }
 
-/// As in the receipt `{"task_id": 7}`.
+/// Whether the response's only ids are those of a task, as in `{"task_id": 7}`.
 fn has_only_other_id(response: &Schema, noun: &str) -> bool {
     let names = response
         .properties()

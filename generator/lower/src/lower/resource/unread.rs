@@ -22,10 +22,12 @@ pub fn applies<'a>(subject: Subject<'a>, create: &'a Operation, variant: Option<
     let (api, mapping) = (subject.context.api, subject.context.mapping);
     (subject.proposal.is(Fact::Unread) || extensions::is_speakeasy_entity(api, mapping, create))
         && subject.proposal.read.is_none()
-        && subject.own.is_none_or(|own| own.read.is_none())
+        && subject.entry.is_none_or(|entry| entry.read.is_none())
         && !is_read_in_list()
 }
 
+/// Builds the resource from the create's response, or else its request, and warns that drift is not detected. Without
+/// either body, builds an association.
 pub fn lower<'a>(
     subject: Subject<'a>,
     create: &'a Operation,
@@ -72,7 +74,7 @@ fn report(subject: Subject<'_>, create: &Operation, sink: &mut Sink) {
     let name = &subject.proposal.name;
     let message =
         format!("no operation reads `{name}`, so changes outside Terraform are not detected");
-    let position = subject.own.map_or(&create.position, |own| &own.position);
+    let position = subject.entry.map_or(&create.position, |one| &one.position);
     sink.push(
         Diagnostic::warning(Code::NoRead, message)
             .at(position, "the object created here cannot be read")

@@ -39,20 +39,20 @@ pub fn settle(
     call.unwraps.clone_from(&ids.list);
     call.wraps = format!("{}/*", ids.list);
     call.always = vec![name.clone()];
-    let (api, own) = (subject.context.api, subject.step(|own| &own.list));
+    let (api, entry) = (subject.context.api, subject.step(|entry| &entry.list));
     pagination::decide(
         api,
         Default::default(),
         crud.reading.call,
-        own,
+        entry,
         &mut call,
         sink,
     );
     let when = When::Either;
     resource.operations.then.push(Then { when, call });
 
-    if subject.own.is_none_or(|own| own.on_destroy.is_none()) && crud.delete.is_none() {
-        let name = crate::lower::overrides::renaming::renamed(subject.own, name);
+    if subject.entry.is_none_or(|entry| entry.on_destroy.is_none()) && crud.delete.is_none() {
+        let name = crate::lower::overrides::renaming::renamed(subject.entry, name);
         let empty = (name.to_owned(), Literal::Json("[]".to_owned()));
         resource.on_destroy = OnDestroy::Reset([empty].into());
         resource.reasons.retain(|one| !one.is(Fact::NoDelete));

@@ -28,7 +28,8 @@ pub fn deprecation(deprecated: bool) -> String {
     }
 }
 
-/// What the summary of an operation is about: `Retrieve a task by ID` describes a call, `A task` a resource.
+/// Strips the verb from an operation's summary, so that it describes the resource: `Retrieve a task by ID` gives `A
+/// task`.
 pub fn subject(summary: &str) -> String {
     const VERBS: [&str; 12] = [
         "add", "create", "describe", "fetch", "fetches", "find", "get", "read", "retrieve",
@@ -91,7 +92,6 @@ pub fn of_objects(api: &Api) -> BTreeSet<String> {
     all
 }
 
-/// The Markdown for an HTML tag; `None` for an unknown tag.
 fn tag_markdown(name: &str, closes: bool) -> Option<&'static str> {
     Some(match name {
         "br" | "hr" | "tr" => "\n",
@@ -109,7 +109,7 @@ fn tag_markdown(name: &str, closes: bool) -> Option<&'static str> {
     })
 }
 
-/// Code between backticks, and what only looks like a tag (`<name>`), stays.
+/// Converts HTML to Markdown. Code between backticks and unknown tags such as `<name>` stay unchanged.
 fn markdown(text: &str) -> String {
     let mut cleaned = String::with_capacity(text.len());
     let mut rest = text;
@@ -191,7 +191,7 @@ fn entity(text: &str) -> Option<(&'static str, usize)> {
     Some((letter, entity.len()))
 }
 
-/// At most one empty line between two others.
+/// Collapses runs of empty lines into one.
 fn paragraphs(text: &str) -> String {
     let mut lines: Vec<&str> = Vec::new();
     for line in text.lines().map(str::trim_end) {

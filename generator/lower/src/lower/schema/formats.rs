@@ -112,7 +112,6 @@ const TEXTS: &[(&[&str], Form, Check, &str)] = &[
     ),
 ];
 
-/// Formats of numbers.
 const NUMBERS: &[(&str, Form, Check, &str)] = &[
     (
         "int32",
@@ -152,7 +151,6 @@ const NUMBERS: &[(&str, Form, Check, &str)] = &[
     ),
 ];
 
-/// The case-insensitive string formats.
 const CASELESS: [&str; 4] = ["email", "hostname", "idn-email", "idn-hostname"];
 
 /// The equality rule and the validator that a format implies.

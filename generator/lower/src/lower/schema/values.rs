@@ -116,32 +116,27 @@ fn of_text(text: &str, schema: &Schema) -> Option<String> {
 
 fn of_number(digits: &str, schema: &Schema) -> Option<String> {
     let number: f64 = digits.parse().ok()?;
-    let of = |bound: &Option<String>| bound.as_ref()?.parse::<f64>().ok();
-    if let (Some(least), Some(stated)) = (of(&schema.minimum), &schema.minimum)
-        && number < least
-    {
-        return Some(format!("it is less than {stated}"));
+
+    let is = |limit: &String, test: fn(&f64, &f64) -> bool| {
+        limit.parse().is_ok_and(|limit| test(&number, &limit))
+    };
+    if let Some(limit) = schema.minimum.as_ref().filter(|one| is(one, f64::lt)) {
+        return Some(format!("it is less than {limit}"));
     }
-    if let (Some(most), Some(stated)) = (of(&schema.maximum), &schema.maximum)
-        && number > most
-    {
-        return Some(format!("it is greater than {stated}"));
+    if let Some(limit) = schema.maximum.as_ref().filter(|one| is(one, f64::gt)) {
+        return Some(format!("it is greater than {limit}"));
     }
-    if let (Some(bound), Some(stated)) = (of(&schema.above), &schema.above)
-        && number <= bound
-    {
-        return Some(format!("it is not greater than {stated}"));
+    if let Some(limit) = schema.above.as_ref().filter(|one| is(one, f64::le)) {
+        return Some(format!("it is not greater than {limit}"));
     }
-    if let (Some(bound), Some(stated)) = (of(&schema.below), &schema.below)
-        && number >= bound
-    {
-        return Some(format!("it is not less than {stated}"));
+    if let Some(limit) = schema.below.as_ref().filter(|one| is(one, f64::ge)) {
+        return Some(format!("it is not less than {limit}"));
     }
-    if let (Some(divisor), Some(stated)) = (of(&schema.multiple_of), &schema.multiple_of) {
-        let times = number / divisor;
+    if let Some(limit) = &schema.multiple_of {
+        let times = number / limit.parse::<f64>().ok()?;
         // Allow for floating-point rounding.
         if (times - times.round()).abs() > 1e-6 * times.abs().max(1.0) {
-            return Some(format!("it is not a multiple of {stated}"));
+            return Some(format!("it is not a multiple of {limit}"));
         }
     }
     None

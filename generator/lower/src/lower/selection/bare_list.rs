@@ -6,8 +6,8 @@ use crate::model::Topic;
 use crate::openapi::{Api, Method, Shape};
 
 /// Turns a proposal that only lists into a singleton, unless the entry names its operations.
-pub fn make_singleton(api: &Api, proposal: &mut Proposal, own: &ResourceMapping) {
-    let is_open = own.create.is_none() && own.read.is_none() && own.list.is_none();
+pub fn make_singleton(api: &Api, proposal: &mut Proposal, entry: &ResourceMapping) {
+    let is_open = entry.create.is_none() && entry.read.is_none() && entry.list.is_none();
     let Some(index) = proposal
         .list
         .filter(|_| is_open && proposal.operations().count() == 1)

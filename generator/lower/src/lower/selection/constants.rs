@@ -10,7 +10,8 @@ use crate::model::Topic;
 use crate::openapi::Api;
 use crate::source::glob;
 
-/// Finds the proposal of each entry with constants, and adds copies of its other operations with those constants.
+/// For each entry with constants, adds to `api` copies of its other operations with those constants, and rewrites the
+/// entry in `mapping` to name the copies.
 pub fn settle(api: &mut Api, mapping: &mut Mapping, provider: &str) {
     if api.withheld == 0 {
         return;
@@ -18,16 +19,18 @@ pub fn settle(api: &mut Api, mapping: &mut Mapping, provider: &str) {
     let documented = former_names::propose(api, mapping, provider);
     select_documented(api, mapping, &documented);
     let mut inherited = Vec::new();
-    for (name, own) in &mapping.resources {
-        let Some(proposal) = selected(api, &documented, name, own) else {
+    for (name, entry) in &mapping.resources {
+        let Some(found) = selected(api, &documented, name, entry) else {
             continue;
         };
-        let open = unnamed(own).into_iter().zip(steps(proposal));
+        let steps = [found.read, found.update, found.delete, found.list];
+        let open = unnamed(entry).into_iter().zip(steps);
         let open = open.filter_map(|(is_open, index)| index.filter(|_| is_open));
-        inherited.extend(open.filter_map(|index| Some((index, with_inherited(api, own, index)?))));
+        inherited
+            .extend(open.filter_map(|index| Some((index, with_inherited(api, entry, index)?))));
     }
-    for own in mapping.resources.values_mut() {
-        inherited.extend(restate_named(api, own));
+    for entry in mapping.resources.values_mut() {
+        inherited.extend(restate_named(api, entry));
     }
     release_mentioned(api, mapping, provider, &documented);
     for (index, call) in inherited {
@@ -37,11 +40,11 @@ pub fn settle(api: &mut Api, mapping: &mut Mapping, provider: &str) {
 
 /// Puts the constants of the create and the read into the other requests that the entry names, since no attribute has
 /// those values. Returns their operations, each with its new path.
-fn restate_named(api: &Api, own: &mut ResourceMapping) -> Vec<(usize, String)> {
-    let (stated, mut restated) = (own.clone(), Vec::new());
+fn restate_named(api: &Api, entry: &mut ResourceMapping) -> Vec<(usize, String)> {
+    let (stated, mut restated) = (entry.clone(), Vec::new());
     let is_list =
         |call: &OperationMapping| stated.list.iter().any(|one| one.position == call.position);
-    for call in own.calls_mut().filter(|call| !is_list(call)) {
+    for call in entry.calls_mut().filter(|call| !is_list(call)) {
         let list = call.list.as_mut().map(|one| &mut one.value);
         if let Some(text) = call.call.as_mut().or(list)
             && let Some(index) = lookup::index(api, text)
@@ -58,7 +61,7 @@ fn restate_named(api: &Api, own: &mut ResourceMapping) -> Vec<(usize, String)> {
                 .split('/')
                 .zip(documented.split('/'))
                 .zip(narrowed.split('/'));
-            let segments = segments.map(|((own, old), new)| if old == new { own } else { new });
+            let segments = segments.map(|((entry, old), new)| if old == new { entry } else { new });
             *text = Vec::from_iter(segments).join("/");
             restated.push((index, narrowed));
         }
@@ -70,7 +73,7 @@ fn restate_named(api: &Api, own: &mut ResourceMapping) -> Vec<(usize, String)> {
 pub fn inherit(
     api: &Api,
     proposal: &mut Proposal,
-    own: &ResourceMapping,
+    entry: &ResourceMapping,
     decided: &mut [Option<&'static str>],
 ) {
     let list = match proposal.read {
@@ -83,9 +86,9 @@ pub fn inherit(
         (Topic::DELETE, &mut proposal.delete),
         (list, &mut proposal.list),
     ];
-    for ((topic, slot), is_open) in slots.into_iter().zip(unnamed(own)) {
+    for ((topic, slot), is_open) in slots.into_iter().zip(unnamed(entry)) {
         if let Some(before) = slot.filter(|_| is_open)
-            && let Some(call) = with_inherited(api, own, before)
+            && let Some(call) = with_inherited(api, entry, before)
             && let Some(index) = lookup::index(api, &call)
         {
             *slot = Some(index);
@@ -96,24 +99,15 @@ pub fn inherit(
     }
 }
 
-fn steps(proposal: &Proposal) -> [Option<usize>; 4] {
-    [
-        proposal.read,
-        proposal.update,
-        proposal.delete,
-        proposal.list,
-    ]
-}
-
-/// Which of the [`steps`] the entry leaves to inference.
-fn unnamed(own: &ResourceMapping) -> [bool; 4] {
+/// Which of read, update, delete and list the entry leaves to inference.
+fn unnamed(entry: &ResourceMapping) -> [bool; 4] {
     let is_open = |step: &Option<OperationMapping>| step.iter().all(|one| one.named().is_none());
-    let is_read_in_list = own.read.iter().any(|one| one.list.is_some());
+    let is_read_in_list = entry.read.iter().any(|one| one.list.is_some());
     [
-        is_open(&own.read),
-        is_open(&own.update),
-        is_open(&own.delete),
-        is_open(&own.list) && !is_read_in_list,
+        is_open(&entry.read),
+        is_open(&entry.update),
+        is_open(&entry.delete),
+        is_open(&entry.list) && !is_read_in_list,
     ]
 }
 
@@ -123,14 +117,14 @@ fn named(api: &Api, step: &Option<OperationMapping>) -> Option<usize> {
 
 /// The method and path of the operation at `index` with the constants of the entry's create, except where its read
 /// keeps the parameter. A read that the entry does not name follows the update and the delete.
-fn with_inherited(api: &Api, own: &ResourceMapping, index: usize) -> Option<String> {
-    let create = &api.operations[named(api, &own.create)?].path;
+fn with_inherited(api: &Api, entry: &ResourceMapping, index: usize) -> Option<String> {
+    let create = &api.operations[named(api, &entry.create)?].path;
     let (origin, operation) = (api.narrowed.get(create)?, &api.operations[index]);
     let [origin, own_key] = [origin, &operation.path].map(|path| infer::key(path));
     let shared = origin.split('/').zip(own_key.split('/'));
     let shared = shared.take_while(|(one, other)| one == other).count();
-    let others = match named(api, &own.read) {
-        None => [&own.update, &own.delete].map(|step| named(api, step)),
+    let others = match named(api, &entry.read) {
+        None => [&entry.update, &entry.delete].map(|step| named(api, step)),
         read => [read, None],
     };
     let is_kept = |position: usize| {
@@ -159,27 +153,27 @@ fn selected<'p>(
     api: &Api,
     proposals: &'p [Proposal],
     name: &str,
-    own: &ResourceMapping,
+    entry: &ResourceMapping,
 ) -> Option<&'p Proposal> {
-    match &own.at {
+    match &entry.at {
         Some(at) => Some(&proposals[at_path(api, proposals, &at.value)?]),
         None => proposals.iter().find(|one| one.name == name),
     }
 }
 
-/// An entry that has the name of a proposal and its create means that proposal, also with the constants in its `at`.
+/// Points an entry's `at` that has constants at the documented proposal with the same name and create.
 fn select_documented(api: &Api, mapping: &mut Mapping, documented: &[Proposal]) {
     let entries = mapping.resources.iter();
-    let taken = entries.filter_map(|(name, own)| selected(api, documented, name, own)?.create);
+    let taken = entries.filter_map(|(name, entry)| selected(api, documented, name, entry)?.create);
     let taken = Vec::from_iter(taken);
-    for (name, own) in &mut mapping.resources {
-        let create = named(api, &own.create).and_then(|index| stated_path::origin(api, index));
+    for (name, entry) in &mut mapping.resources {
+        let create = named(api, &entry.create).and_then(|index| stated_path::origin(api, index));
         let is_free = |index: &usize| {
             let mut ignored = mapping.ignore.iter();
             !taken.contains(index)
                 && !ignored.any(|one| lookup::means(&one.value, &api.operations[*index]))
         };
-        if let Some(at) = &mut own.at
+        if let Some(at) = &mut entry.at
             && at_path(api, documented, &at.value).is_none()
             && let Some(create) = create.filter(is_free)
             && let Some(proposal) =
@@ -190,7 +184,8 @@ fn select_documented(api: &Api, mapping: &mut Mapping, documented: &[Proposal]) 
     }
 }
 
-/// Released mappings may select or ignore a type that was inferred from constants, so inference keeps its operations.
+/// Lets inference see the operations with constants again if the mapping selects or ignores a type that earlier
+/// releases inferred from them.
 fn release_mentioned(api: &mut Api, mapping: &Mapping, provider: &str, documented: &[Proposal]) {
     let (first, withheld) = (
         infer::proposable(api).len(),
@@ -206,7 +201,7 @@ fn release_mentioned(api: &mut Api, mapping: &Mapping, provider: &str, documente
     let ignored =
         patterns.flat_map(|text| all.iter().filter(move |one| glob::text(text, &one.name)));
     let mentioned = Vec::from_iter(entries.chain(ignored));
-    // A type of the document may have owed its name to a collision with one of them.
+    // A mentioned type without constants may owe its name to a collision with one of them, so then all are needed.
     let needs_all = (mentioned.iter()).any(|one| one.operations().all(|index| index < first));
     let is_needed = |index: usize| {
         needs_all || (mentioned.iter()).any(|one| one.operations().any(|own| own == index))

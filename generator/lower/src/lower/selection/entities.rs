@@ -1,5 +1,6 @@
-//! Applies the vendor extensions that name resources and assign operations to them, such as
-//! `x-speakeasy-entity-operation: Pet#create`. They override inference from paths, and the mapping overrides them.
+//! Applies the vendor extensions that name resources and assign operations to them. `x-speakeasy-entity-operation:
+//! Pet#create` makes its operation the create of the *entity* `Pet`, which becomes the resource `pet`. Extensions
+//! override the proposals (groups of operations) inferred from paths, and the mapping overrides both.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
@@ -46,10 +47,11 @@ impl Step {
     }
 }
 
-/// The operations of each entity, by its name in Terraform's spelling.
+/// For each entity, by its snake_case name: the index of the operation for each step.
 type Entities = BTreeMap<String, BTreeMap<Step, usize>>;
 
-/// The proposals as extensions name and complete them.
+/// Gives each entity a proposal with its name and operations, and takes those operations from all other proposals. Then
+/// applies the two extensions that only rename. The result is sorted by name.
 pub fn apply(
     api: &Api,
     mapping: &Mapping,
@@ -62,10 +64,10 @@ pub fn apply(
     let entities = entities(api, sink);
     let mut named = BTreeSet::new();
     for (name, steps) in &entities {
-        let Some(index) = find(api, &mut proposals, steps, &named) else {
+        let Some(index) = find_or_add(api, &mut proposals, steps, &named) else {
             continue;
         };
-        fill(api, &mut proposals[index], steps);
+        assign_operations(api, &mut proposals[index], steps);
         let path = infer::without_format(infer::path(api, &proposals[index]));
         if mapping.follows(Rule::ConventionalOperations) && path.ends_with('}') {
             proposals[index].form = Form::Item;
@@ -74,24 +76,25 @@ pub fn apply(
         named.insert(name.clone());
     }
     remove_claimed(&mut proposals, &entities);
-    by_operation(api, &mut proposals, &mut named);
-    by_schema(api, &mut proposals, &named);
+    rename_by_create(api, &mut proposals, &mut named);
+    rename_by_schema(api, &mut proposals, &named);
     proposals.sort_by(|a, b| a.name.cmp(&b.name));
     proposals
 }
 
+/// Collects the entities from the extensions of all operations, and reports the values that have no effect.
 fn entities(api: &Api, sink: &mut Sink) -> Entities {
     let mut entities = Entities::new();
     for (index, operation) in crate::infer::proposable(api).iter().enumerate() {
-        let Some(stated) = api.stated(&operation.position, OPERATION) else {
+        let Some(extension) = api.stated(&operation.position, OPERATION) else {
             continue;
         };
         let mut place = operation.position.child(OPERATION);
-        let mut stated = &stated;
-        if let Some(resource) = stated.get("terraform-resource") {
-            (stated, place) = (resource, place.child("terraform-resource"));
+        let mut extension = &extension;
+        if let Some(resource) = extension.get("terraform-resource") {
+            (extension, place) = (resource, place.child("terraform-resource"));
         }
-        let texts: Vec<_> = match stated {
+        let texts: Vec<_> = match extension {
             // The operation belongs to no resource.
             Tree::Null => continue,
             Tree::Array(list) => (list.iter().enumerate())
@@ -112,18 +115,18 @@ fn entities(api: &Api, sink: &mut Sink) -> Entities {
                         }
                     }
                 }
-                Some(Err(Unread::Unsupported(word))) => {
+                Some(Err(Unusable::Unsupported(word))) => {
                     let because = format!("a resource has no operation `{word}`");
                     note_unused(&place, &because, sink);
                 }
-                Some(Err(Unread::Further)) => {
+                Some(Err(Unusable::NotFirst)) => {
                     note_unused(
                         &place,
                         "a resource uses one operation for each lifecycle step",
                         sink,
                     );
                 }
-                Some(Err(Unread::Malformed)) | None => sink.push(
+                Some(Err(Unusable::Malformed)) | None => sink.push(
                     Diagnostic::warning(
                         Code::Malformed,
                         format!("`{OPERATION}` must name an entity and a lifecycle operation"),
@@ -152,39 +155,42 @@ fn note_unused(place: &Position, because: &str, sink: &mut Sink) {
 }
 
 /// Why an extension value yields no step.
-enum Unread {
+enum Unusable {
     /// It names an operation kind that resources do not have.
     Unsupported(String),
-    /// It is a second or later operation of one step.
-    Further,
+    /// It is a second or later operation of one step, as in `Pet#create#2`.
+    NotFirst,
     Malformed,
 }
 
-/// `Pet#create,update`: the name in Terraform's spelling and the steps.
-fn parsed(text: &str) -> Result<(String, Vec<Step>), Unread> {
-    let (name, words) = text.split_once('#').ok_or(Unread::Malformed)?;
-    let name = naming::attribute(name.trim()).map_err(|_| Unread::Malformed)?;
+/// Parses `Pet#create,update` into the snake_case name and the steps.
+fn parsed(text: &str) -> Result<(String, Vec<Step>), Unusable> {
+    let (name, words) = text.split_once('#').ok_or(Unusable::Malformed)?;
+    let name = naming::attribute(name.trim()).map_err(|_| Unusable::Malformed)?;
     let (words, order) = match words.split_once('#') {
         Some((words, order)) => (words, Some(order.trim())),
         None => (words, None),
     };
     if let Some(order) = order.filter(|order| *order != "1") {
         return Err(match order.parse::<u32>() {
-            Ok(_) => Unread::Further,
-            Err(_) => Unread::Malformed,
+            Ok(_) => Unusable::NotFirst,
+            Err(_) => Unusable::Malformed,
         });
     }
     let steps = words.split(',').map(str::trim).map(|word| {
         Step::of(word).ok_or_else(|| match word {
-            "invoke" | "open" | "close" | "renew" | "list" => Unread::Unsupported(word.to_owned()),
-            _ => Unread::Malformed,
+            "invoke" | "open" | "close" | "renew" | "list" => {
+                Unusable::Unsupported(word.to_owned())
+            }
+            _ => Unusable::Malformed,
         })
     });
     Ok((name, steps.collect::<Result<_, _>>()?))
 }
 
-/// The proposal that has the operations of an entity; a new one where none has any.
-fn find(
+/// The index of a proposal that shares an operation with the entity and is not yet `named` after another entity.
+/// Otherwise adds a proposal, if the entity has a create or a read.
+fn find_or_add(
     api: &Api,
     proposals: &mut Vec<Proposal>,
     steps: &BTreeMap<Step, usize>,
@@ -195,13 +201,13 @@ fn find(
             continue;
         };
         let found = proposals.iter().position(|proposal| {
-            let own = [
+            let operations = [
                 proposal.create,
                 proposal.read,
                 proposal.update,
                 proposal.delete,
             ];
-            own.contains(&Some(*wanted)) && !named.contains(&proposal.name)
+            operations.contains(&Some(*wanted)) && !named.contains(&proposal.name)
         });
         if found.is_some() {
             return found;
@@ -216,14 +222,16 @@ fn find(
         return None;
     }
     let mut proposal = Proposal::default();
-    fill(api, &mut proposal, steps);
+    assign_operations(api, &mut proposal, steps);
     proposal.noun = infer::noun(api, &proposal);
     proposal.at = infer::path(api, &proposal).to_owned();
     proposals.push(proposal);
     Some(proposals.len() - 1)
 }
 
-fn fill(api: &Api, proposal: &mut Proposal, steps: &BTreeMap<Step, usize>) {
+/// Puts the entity's operations into `proposal`, and replaces the reasons for the inferred ones. An explicit create
+/// also clears its doubts (the reasons not to generate it).
+fn assign_operations(api: &Api, proposal: &mut Proposal, steps: &BTreeMap<Step, usize>) {
     if steps.contains_key(&Step::Create) {
         proposal.doubts.clear();
     }
@@ -273,8 +281,8 @@ fn remove_claimed(proposals: &mut Vec<Proposal>, entities: &Entities) {
         .flat_map(|steps| steps.values().copied())
         .collect();
     for proposal in proposals.iter_mut() {
-        let own = entities.get(&proposal.name);
-        let is_own = |index: usize| own.is_some_and(|own| own.values().any(|one| *one == index));
+        let steps = entities.get(&proposal.name);
+        let is_own = |index: usize| steps.is_some_and(|all| all.values().any(|one| *one == index));
         for step in [Step::Create, Step::Read, Step::Update, Step::Delete] {
             let slot = step.slot(proposal);
             *slot = slot.filter(|index| is_own(*index) || !claimed.contains(index));
@@ -284,11 +292,12 @@ fn remove_claimed(proposals: &mut Vec<Proposal>, entities: &Entities) {
 }
 
 /// Names proposals by `x-terraform-resource-name` on their create.
-fn by_operation(api: &Api, proposals: &mut [Proposal], named: &mut BTreeSet<String>) {
+fn rename_by_create(api: &Api, proposals: &mut [Proposal], named: &mut BTreeSet<String>) {
     for index in 0..proposals.len() {
         let create = proposals[index].create;
-        let stated = create.and_then(|create| api.stated(&api.operations[create].position, NAME));
-        let name = stated.as_ref().and_then(Tree::as_str);
+        let extension =
+            create.and_then(|create| api.stated(&api.operations[create].position, NAME));
+        let name = extension.as_ref().and_then(Tree::as_str);
         let Some(name) = name.and_then(|name| naming::attribute(name).ok()) else {
             continue;
         };
@@ -299,7 +308,7 @@ fn by_operation(api: &Api, proposals: &mut [Proposal], named: &mut BTreeSet<Stri
 }
 
 /// Names proposals by `x-speakeasy-entity` on their schema, if that name is unique and free.
-fn by_schema(api: &Api, proposals: &mut [Proposal], named: &BTreeSet<String>) {
+fn rename_by_schema(api: &Api, proposals: &mut [Proposal], named: &BTreeSet<String>) {
     let mut wanted: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, proposal) in proposals.iter().enumerate() {
         let Some(read) = proposal.read.filter(|_| proposal.create.is_some()) else {

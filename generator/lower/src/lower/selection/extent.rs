@@ -55,7 +55,8 @@ fn of_resources(
         .collect()
 }
 
-/// An inferred data source that is not generated gives up its name to an entry of `data_sources`.
+/// With `data_sources: listed`, removes each inferred data source that will not be generated and has the name of an
+/// entry of `data_sources`, so that the entry can use the name.
 pub fn free_names(provider: &mut Provider, mapping: &Mapping, split_names: &BTreeSet<String>) {
     if mapping.generate.data_sources != Extent::Listed {
         return;

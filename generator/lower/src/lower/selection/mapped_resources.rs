@@ -10,20 +10,20 @@ use crate::source::Position;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// An empty proposal for an entry that has no `at`, and names its create and read.
-pub fn propose(name: &str, own: &ResourceMapping) -> Option<Proposal> {
-    (own.at.is_none() && names_operations(own)).then(|| empty(name))
+pub fn propose(name: &str, entry: &ResourceMapping) -> Option<Proposal> {
+    (entry.at.is_none() && names_operations(entry)).then(|| empty(name))
 }
 
 /// Like [`propose`], for an entry whose `at` has a POST but belongs to no proposal.
-pub fn propose_at(api: &Api, name: &str, own: &ResourceMapping, at: &str) -> Option<Proposal> {
-    (names_operations(own) && create_at(api, at).is_some()).then(|| Proposal {
+pub fn propose_at(api: &Api, name: &str, entry: &ResourceMapping, at: &str) -> Option<Proposal> {
+    (names_operations(entry) && create_at(api, at).is_some()).then(|| Proposal {
         at: at.to_owned(),
         ..empty(name)
     })
 }
 
-fn names_operations(own: &ResourceMapping) -> bool {
-    let mut both = own.create.iter().zip(&own.read);
+fn names_operations(entry: &ResourceMapping) -> bool {
+    let mut both = entry.create.iter().zip(&entry.read);
     both.any(|(create, read)| create.call.is_some() && (read.call.is_some() || read.list.is_some()))
 }
 
@@ -65,26 +65,15 @@ pub fn empty(name: &str) -> Proposal {
     }
 }
 
-/// Adds the proposal of an `element` entry, replacing any of the same name.
-pub fn select_element(
-    api: &Api,
-    proposals: &mut Vec<Proposal>,
-    (name, own): (&str, &ElementMapping),
-    sink: &mut Sink,
-) {
-    proposals.retain(|proposal| proposal.name != name);
-    proposals.extend(propose_element(api, name, own, sink));
-}
-
 /// The proposal of an `element` entry: the parent's read and write.
 pub fn propose_element(
     api: &Api,
     name: &str,
-    own: &ElementMapping,
+    entry: &ElementMapping,
     sink: &mut Sink,
 ) -> Option<Proposal> {
-    let of = lookup::called(api, &own.of, sink);
-    let write = lookup::called(api, &own.write, sink);
+    let of = lookup::called(api, &entry.of, sink);
+    let write = lookup::called(api, &entry.write, sink);
     Some(Proposal {
         name: name.to_owned(),
         noun: name.to_owned(),

@@ -19,7 +19,8 @@ use crate::openapi::{self, Api};
 use crate::source::glob;
 use std::collections::BTreeMap;
 
-/// The proposals as the mapping renames, ignores and completes them. `decided` gets the reasons for unused operations.
+/// Returns the proposals as the mapping renames, ignores and completes them. `decided` gets, by operation index, why
+/// the mapping leaves an operation unused.
 pub fn select(
     api: &Api,
     mut proposals: Vec<Proposal>,
@@ -32,8 +33,9 @@ pub fn select(
     }
     let mut described: BTreeMap<String, &String> = BTreeMap::new();
     for (name, resource) in &mapping.resources {
-        if let Some(own) = &resource.element {
-            mapped_resources::select_element(api, &mut proposals, (name, own), sink);
+        if let Some(element) = &resource.element {
+            proposals.retain(|proposal| proposal.name != *name);
+            proposals.extend(mapped_resources::propose_element(api, name, element, sink));
             continue;
         }
         if proposals.iter().all(|proposal| proposal.name != *name) {
@@ -88,33 +90,21 @@ fn ignore(
     decided: &mut [Option<&'static str>],
     sink: &mut Sink,
 ) {
+    let mut report = |what: &str, value: &str, known: Vec<String>| {
+        let message = lookup::lacks(what, value);
+        lookup::unmatched(sink, &ignored.position, message, value, known);
+    };
     if let Some(tag) = ignored.value.strip_prefix("tag:") {
         if !ignore_paths(api, proposals, &ignored.value) {
             let known = api.operations.iter().flat_map(|one| one.tags.clone());
-            lookup::unmatched(
-                sink,
-                &ignored.position,
-                lookup::lacks("tag", tag),
-                tag,
-                known.collect(),
-            );
+            report("tag", tag, known.collect());
         }
         return;
     }
     if ignored.value.contains('/') {
         if !ignore_paths(api, proposals, &ignored.value) {
-            let known = api
-                .operations
-                .iter()
-                .map(openapi::Operation::call)
-                .collect();
-            lookup::unmatched(
-                sink,
-                &ignored.position,
-                lookup::lacks("path or operation", &ignored.value),
-                &ignored.value,
-                known,
-            );
+            let known = api.operations.iter().map(openapi::Operation::call);
+            report("path or operation", &ignored.value, known.collect());
         }
         return;
     }
@@ -127,13 +117,7 @@ fn ignore(
         kept
     });
     if proposals.len() == before {
-        lookup::unmatched(
-            sink,
-            &ignored.position,
-            lookup::lacks("resource", &ignored.value),
-            &ignored.value,
-            names(proposals),
-        );
+        report("resource", &ignored.value, names(proposals));
     }
 }
 
@@ -271,7 +255,6 @@ fn refuse_deleting_then(
     }
 }
 
-/// Removes an operation that the mapping lists under `skip`.
 fn skip(slot: &mut Option<usize>, decided: &mut [Option<&'static str>]) {
     if let Some(index) = slot.take() {
         decided[index] = Some("the mapping lists it under `skip`");
@@ -356,16 +339,16 @@ pub fn without_claimed(
     proposals: Vec<Proposal>,
     mapping: &Mapping,
 ) -> Vec<Proposal> {
-    let actions = mapping.actions.values().map(|own| &own.operation);
-    let ephemeral = mapping.ephemeral.values().map(|own| &own.open);
-    let mut unread = Sink::default();
+    let actions = mapping.actions.values().map(|entry| &entry.operation);
+    let ephemeral = mapping.ephemeral.values().map(|entry| &entry.open);
+    let mut discarded = Sink::default();
     let claimed: Vec<usize> = actions
         .chain(ephemeral)
-        .filter_map(|own| lookup::find(api, own, &mut unread))
+        .filter_map(|entry| lookup::find(api, entry, &mut discarded))
         .collect();
     let open = proposals.into_iter().filter_map(|mut proposal| {
-        let own = mapping.resources.contains_key(&proposal.name);
-        if own
+        let has_entry = mapping.resources.contains_key(&proposal.name);
+        if has_entry
             || !proposal
                 .create
                 .is_some_and(|index| claimed.contains(&index))

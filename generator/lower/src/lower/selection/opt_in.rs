@@ -12,7 +12,8 @@ use crate::naming;
 use crate::openapi::{Api, Shape};
 use std::collections::BTreeSet;
 
-/// Lets wrapped collections be lists, unless they were released as objects.
+/// Turns reads that return a wrapped collection into list operations, unless the mapping lists them or the previous
+/// model has them as singular data sources.
 pub fn find_lists(api: &Api, mapping: &Mapping, pinned: &Pinned, proposals: &mut [Proposal]) {
     for proposal in proposals
         .iter_mut()

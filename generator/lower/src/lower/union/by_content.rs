@@ -5,25 +5,25 @@ use crate::naming;
 use crate::openapi::{Api, Property, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A name has at most so many properties.
 const MAX_PROPERTIES: usize = 3;
 
-/// The new names of the numbered ones among `variants`.
+/// Maps the name of each variant that has only a number to a descriptive one, such as `host_and_port`.
 pub fn names(api: &Api, variants: &[Variant]) -> BTreeMap<String, String> {
     let mut renamed = BTreeMap::new();
     let count = variants.iter().filter(|one| is_numbered(&one.name)).count();
     if count == 0 {
         return renamed;
     }
-    let mut had_by: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut variant_counts: BTreeMap<&str, usize> = BTreeMap::new();
     for property in variants.iter().flat_map(|one| one.schema.properties()) {
-        *had_by.entry(&property.name).or_default() += 1;
+        *variant_counts.entry(&property.name).or_default() += 1;
     }
     let mut taken: BTreeSet<String> = variants.iter().map(|one| one.name.clone()).collect();
     for variant in variants.iter().filter(|one| is_numbered(&one.name)) {
         let mut properties = Vec::from_iter(variant.schema.properties());
-        properties.sort_by_key(|one| (had_by[one.name.as_str()], !one.required));
-        let is_shared = |one: &Property| count > 1 && had_by[one.name.as_str()] == variants.len();
+        properties.sort_by_key(|one| (variant_counts[one.name.as_str()], !one.required));
+        let is_shared =
+            |one: &Property| count > 1 && variant_counts[one.name.as_str()] == variants.len();
         let mut candidates = candidates(api, &properties, is_shared);
         let stem = candidates.first().cloned().unwrap_or("empty".to_owned());
         candidates.push(stem.clone());

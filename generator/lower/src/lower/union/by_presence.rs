@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 /// For each variant: the required property that identifies it, and its other unique properties.
 #[derive(Clone, Debug, Default)]
 pub struct ByPresence {
-    variants: Vec<(String, Vec<Own>)>,
+    variants: Vec<(String, Vec<UniqueProperty>)>,
 }
 
 #[derive(Clone, Debug)]
-struct Own {
+struct UniqueProperty {
     property: String,
     required: bool,
 }
@@ -22,19 +22,20 @@ struct Own {
 impl ByPresence {
     /// `None` if some variant has no required property of its own.
     pub fn of(variants: &[Variant]) -> Option<Self> {
-        let mut had_by: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut variant_counts: BTreeMap<&str, usize> = BTreeMap::new();
         for property in variants
             .iter()
             .flat_map(|variant| variant.schema.properties())
         {
-            *had_by.entry(property.name.as_str()).or_default() += 1;
+            *variant_counts.entry(property.name.as_str()).or_default() += 1;
         }
         let identified = variants.iter().map(|variant| {
-            let own = variant.schema.properties().iter();
-            let own = own.filter(|property| had_by.get(property.name.as_str()) == Some(&1));
-            let first = own.clone().find(|property| property.required)?;
-            let others = own.filter(|property| property.name != first.name);
-            let others = others.map(|property| Own {
+            let unique = variant.schema.properties().iter();
+            let unique =
+                unique.filter(|property| variant_counts.get(property.name.as_str()) == Some(&1));
+            let first = unique.clone().find(|property| property.required)?;
+            let others = unique.filter(|property| property.name != first.name);
+            let others = others.map(|property| UniqueProperty {
                 property: property.name.clone(),
                 required: property.required,
             });
@@ -49,14 +50,14 @@ impl ByPresence {
         let names = self.variants.iter().map(|(name, _)| name.clone());
         let mut all = vec![Relation::ExactlyOne(names.collect())];
         for (first, others) in &self.variants {
-            let required = others.iter().filter(|own| own.required);
-            let required: Vec<String> = required.map(|own| own.property.clone()).collect();
+            let required = others.iter().filter(|unique| unique.required);
+            let required: Vec<String> = required.map(|unique| unique.property.clone()).collect();
             if !required.is_empty() {
                 all.push(Relation::Requires(first.clone(), required));
             }
-            for own in others {
+            for unique in others {
                 all.push(Relation::Requires(
-                    own.property.clone(),
+                    unique.property.clone(),
                     vec![first.clone()],
                 ));
             }

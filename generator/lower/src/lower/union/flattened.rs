@@ -72,7 +72,7 @@ impl ByValue {
         Some(flat)
     }
 
-    /// Adds the checks to the attributes of the object.
+    /// Restricts the discriminator to its values, and allows or requires each property only with those of its variants.
     fn check(&self, attributes: &mut AttributeMap) {
         let found = attributes.iter().find(|(_, one)| one.wire == self.property);
         let Some((name, _)) = found else { return };
@@ -93,23 +93,21 @@ impl ByValue {
                 continue;
             }
             let property = crate::lower::field::property_of(attribute);
-            let rule = |values: &Vec<String>| (name.clone(), values.clone());
+
             if let Some(values) = self.allowed.get(&property)
                 && values.iter().collect::<BTreeSet<_>>() != all
             {
-                let (attribute_name, values) = rule(values);
                 attribute.validators.push(Validator::OnlyWith {
-                    attribute: attribute_name,
-                    values,
+                    attribute: name.clone(),
+                    values: values.clone(),
                 });
             }
             if attribute.presence != Presence::Required
                 && let Some(values) = self.needed.get(&property)
             {
-                let (attribute_name, values) = rule(values);
                 attribute.validators.push(Validator::NeededWith {
-                    attribute: attribute_name,
-                    values,
+                    attribute: name.clone(),
+                    values: values.clone(),
                 });
             }
         }

@@ -200,7 +200,6 @@ impl PairedVariants {
         }
     }
 
-    /// The object as if it had no other variant than `only`.
     fn only_variant(&self, shapes: &Shapes, only: &str) -> Parts {
         let found = |variants: &Option<Vec<Variant>>| {
             let mut variants = variants.iter().flatten();

@@ -63,7 +63,8 @@ fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeM
     pairs.filter(|(old, new)| old != new).collect()
 }
 
-/// A leading verb is the request's only beside a word for the message, as in `create_disk_request`.
+/// The words of `name` without the `MESSAGES` words. A leading verb goes too if there is one, as in
+/// `create_disk_request`.
 fn without_message(name: &str) -> Vec<&str> {
     let all = Vec::from_iter(name.split('_'));
     let is_message = |word: &str| is_listed(word, MESSAGES);

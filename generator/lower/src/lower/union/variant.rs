@@ -48,7 +48,8 @@ pub struct Variant {
     pub is_titled: bool,
 }
 
-/// The variants of one body, each without the shared properties.
+/// Lists the variants of one body, each without the shared properties. A variant is named after its discriminator
+/// value, its schema's name or a unique property, whichever is usable first.
 pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
     let schemas: Vec<Rc<Schema>> = choice
         .branches
@@ -59,15 +60,15 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
         true => implicit_discriminator(api, &schemas).unwrap_or_default(),
         false => choice.discriminator.clone(),
     };
-    let own: BTreeSet<&str> = side
+    let shared: BTreeSet<&str> = side
         .properties()
         .iter()
         .map(|property| property.name.as_str())
         .collect();
     // How many variants have each property. Comparing variants pairwise would be too slow for hundreds.
-    let mut had_by: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut variant_counts: BTreeMap<&str, usize> = BTreeMap::new();
     for property in schemas.iter().flat_map(|schema| schema.properties()) {
-        *had_by.entry(property.name.as_str()).or_default() += 1;
+        *variant_counts.entry(property.name.as_str()).or_default() += 1;
     }
     let mut taken = BTreeSet::new();
     let mut variants = Vec::new();
@@ -78,7 +79,7 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
         };
         let tag = (!property.is_empty()).then(|| {
             let described = schema.property(property);
-            let described = described.map(|own| api.schema(&own.schema));
+            let described = described.map(|one| api.schema(&one.schema));
             let stated = match described.as_deref().map(|schema| schema.values.as_slice()) {
                 Some([only]) if !branch.mapped => values::scalar_literal(only),
                 _ => None,
@@ -93,7 +94,7 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
             _ => String::new(),
         });
         let mut distinct: Vec<&Property> = schema.properties().iter().collect();
-        distinct.retain(|property| had_by.get(property.name.as_str()) == Some(&1));
+        distinct.retain(|property| variant_counts.get(property.name.as_str()) == Some(&1));
         // A required property identifies the variant best.
         let distinct = distinct
             .into_iter()
@@ -124,7 +125,7 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
             .unwrap_or_else(|| numbered(index));
         taken.insert(name.clone());
         let mut schema = without(schema, |name| {
-            name == property.as_str() || own.contains(name)
+            name == property.as_str() || shared.contains(name)
         });
         if let Shape::Object(object) = &mut Rc::make_mut(&mut schema).shape {
             for property in &mut object.properties {
@@ -158,7 +159,6 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
 /// Gives the variants of another body the names of the same variants in `first`, where their schema names differ
 /// (`Disk`, `DiskUpdate`). Two are the same if each is clearly the most similar to the other.
 pub fn pair(first: &[Variant], others: &mut [Variant]) {
-    /// The most variants to compare pairwise.
     const MAX_COMPARED: usize = 200;
     let unpaired = |variants: &[Variant], with: &[Variant]| -> Vec<Variant> {
         let names: BTreeSet<&String> = with.iter().map(|variant| &variant.name).collect();
@@ -167,10 +167,10 @@ pub fn pair(first: &[Variant], others: &mut [Variant]) {
             .filter(|variant| !variant.whole && !names.contains(&variant.name));
         left.take(MAX_COMPARED).cloned().collect()
     };
-    let (own, foreign) = (unpaired(first, others), unpaired(others, first));
-    for variant in &own {
-        if let Some(same) = most_similar(variant, &foreign)
-            && most_similar(same, &own).is_some_and(|back| back.name == variant.name)
+    let (in_first, in_other) = (unpaired(first, others), unpaired(others, first));
+    for variant in &in_first {
+        if let Some(same) = most_similar(variant, &in_other)
+            && most_similar(same, &in_first).is_some_and(|back| back.name == variant.name)
             && let Some(other) = others.iter_mut().find(|other| other.name == same.name)
         {
             other.name.clone_from(&variant.name);

@@ -7,11 +7,11 @@ use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
 use crate::model::Fact;
 use crate::source::Sources;
 
-/// The user's entry `own`, completed with the keys that the search found. `None` if the search found none.
+/// The user's entry, completed with the keys that the search found. `None` if the search found none.
 pub fn with_paired(
     context: Context<'_>,
     proposal: &Proposal,
-    own: Option<&ResourceMapping>,
+    user_entry: Option<&ResourceMapping>,
 ) -> Option<ResourceMapping> {
     let mut paired = read(context, proposal)?;
     let has_call = |step: &OperationMapping, index| {
@@ -23,7 +23,7 @@ pub fn with_paired(
         .create
         .as_ref()
         .filter(|step| has_call(step, proposal.create))?;
-    let mut entry = own
+    let mut entry = user_entry
         .cloned()
         .unwrap_or_else(|| ResourceMapping::at(&paired.position));
     let steps = [
@@ -37,10 +37,10 @@ pub fn with_paired(
         (&mut entry.delete, paired.delete, proposal.delete),
         (&mut entry.list, paired.list, proposal.list),
     ];
-    for (own, paired, index) in steps {
+    for (step, paired, index) in steps {
         if let Some(mut paired) = paired.filter(|step| has_call(step, index)) {
             paired.unwrap.take_if(|_| entry.envelope.is_some());
-            *own = Some(merged(own.take(), paired));
+            *step = Some(merged(step.take(), paired));
         }
     }
     if entry.identity.id.is_none() && entry.identity.find.is_none() {
@@ -74,7 +74,7 @@ fn read(context: Context<'_>, proposal: &Proposal) -> Option<ResourceMapping> {
     mapping.resources.remove(&name)
 }
 
-/// The user's keys win.
+/// Completes the user's keys for one operation with those that the search found.
 fn merged(own: Option<OperationMapping>, paired: OperationMapping) -> OperationMapping {
     let Some(mut own) = own else {
         return paired;

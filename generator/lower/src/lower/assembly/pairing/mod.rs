@@ -26,7 +26,7 @@ use gen_search::{Entries, Family, Step, Structure};
 use score::Score;
 use std::rc::Rc;
 
-/// The search result for one family of operations.
+/// The search result for one family: a create, and the operations that may read, update and delete its object.
 struct SearchResult {
     structure: Structure,
     noun: String,
@@ -57,8 +57,8 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     };
     let context = Context {
         mapping: &mapping,
-        undeleted: &Default::default(),
-        uncalled: &Default::default(),
+        without_delete: &Default::default(),
+        skip_reasons: &Default::default(),
         rules: &Rules::new(api, &mapping),
         objects: &Rc::new(Objects::new(Default::default())),
         ..context
@@ -102,7 +102,8 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     infer::admit(api, proposals, &added, provider);
 }
 
-/// The search's proposal for `family`, if it beats the `known` one and uses no write operation of the `others`.
+/// The search's proposal for `family`, if it beats `known` (the proposal that conventions found for the same create)
+/// and uses no write operation of the `others`.
 fn improved_proposal(
     context: Context<'_>,
     mut family: Family,
@@ -166,7 +167,7 @@ fn improved_proposal(
         .filter(|known| infer::is_resource(known))
         .and_then(|known| try_lower(context, known));
     let resource = try_lower(context, &paired)?;
-    // An element with a guessed key may be only a part of the object.
+    // A read that returns the first element of a nested list, by a guessed key, may return only a part of the object.
     let is_guessed = resource
         .doubts
         .iter()
@@ -262,13 +263,14 @@ fn is_doubtful_create(api: &Api, found: &SearchResult) -> bool {
 /// Lowers `proposal` on trial. `None` if it gives no resource, or one with an error.
 fn try_lower(context: Context<'_>, proposal: &Proposal) -> Option<Resource> {
     let sink = &mut Sink::default();
-    let own = entry::with_paired(context, proposal, None);
-    (own.is_some() == proposal.is(Fact::Paired)).then_some(())?;
-    let own = own.map(|own| restated::resource(context.api, context.mapping, proposal, &own, sink));
+    let entry = entry::with_paired(context, proposal, None);
+    (entry.is_some() == proposal.is(Fact::Paired)).then_some(())?;
+    let entry =
+        entry.map(|entry| restated::resource(context.api, context.mapping, proposal, &entry, sink));
     let subject = Subject {
         context,
         proposal,
-        own: own.as_ref(),
+        entry: entry.as_ref(),
     };
     let resource = resource::lower(subject, None, sink).ok()?;
     (!sink.has_errors() && check::is_sound(&resource)).then_some(resource)

@@ -38,8 +38,8 @@ pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
     writes.into_iter().filter_map(pair).collect()
 }
 
-/// The singleton `known` with an envelope, if both its read and its write return the request schema inside a list. Not
-/// for a plural path, where the list would contain all objects.
+/// Returns the singleton `known` with `unwrap` set to the first list element, if both its read and its write return the
+/// request schema inside a list. Not for a plural path, where the list would contain all objects.
 pub fn in_list_of_one(api: &Api, known: &Proposal) -> Option<Proposal> {
     let is_plain = known.form == Form::Singleton && known.create == known.update;
     let (write, read) = known.create.zip(known.read).filter(|_| is_plain)?;

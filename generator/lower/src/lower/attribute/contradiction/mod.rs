@@ -12,19 +12,19 @@ use crate::mapping::ResourceMapping;
 use crate::model::{AttributeMap, Presence};
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// Reports the contradictions and notes that `scope` has collected. Returns the addresses of the attributes to drop.
-/// Only a resource has an `entry`.
+/// Reports and clears the contradictions and notes that `scope` has collected. Returns the addresses of the attributes
+/// to drop. `entry_name` is the resource's name in the mapping, for suggestions; other types have none.
 pub fn report(
     scope: &Scope,
-    entry: Option<&str>,
-    own: Option<&ResourceMapping>,
+    entry_name: Option<&str>,
+    type_entry: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) -> Vec<String> {
     let mut left_out = Vec::new();
     for note in scope.notes.take() {
         sink.push(note);
     }
-    let entries = own.map(|own| &own.attributes);
+    let entries = type_entry.map(|entry| &entry.attributes);
     for (address, by, found) in scope.contradictions.take() {
         // The mapping ignores the attribute, or an object that contains it.
         let ignored = entries.is_some_and(|entries| {
@@ -35,14 +35,14 @@ pub fn report(
         if ignored {
             continue;
         }
-        let line = entry.map(|entry| Suggestion::attribute(entry, &address).set("ignore", true));
+        let line = entry_name.map(|name| Suggestion::attribute(name, &address).set("ignore", true));
         let (diagnostic, help) = match by {
             _ if found.is_meant() => {
                 left_out.push(address.clone());
                 let help = format!("{}; until then `{address}` is left out", found.help);
                 (Diagnostic::warning(Code::Conflict, found.message), help)
             }
-            Contradicted::Request if own.is_none() => {
+            Contradicted::Request if type_entry.is_none() => {
                 left_out.push(address.clone());
                 let accepted = line.map(|line| format!(", which {line} in the mapping accepts"));
                 let help = format!(
@@ -66,12 +66,10 @@ pub fn report(
                 ),
             ),
         };
-        let diagnostic = match found.is_meant() {
-            true => diagnostic.at(&found.first, "this schema"),
-            false => diagnostic
-                .at(&found.first, "this schema")
-                .at(&found.second, "conflicts with this one"),
-        };
+        let mut diagnostic = diagnostic.at(&found.first, "this schema");
+        if !found.is_meant() {
+            diagnostic = diagnostic.at(&found.second, "conflicts with this one");
+        }
         sink.push(diagnostic.help(help));
     }
     left_out

@@ -47,11 +47,12 @@ pub fn apply<'f>(
     scope: &Scope,
 ) -> Vec<Cow<'f, Field>> {
     let mut fields = Vec::from_iter(fields.map(Cow::Borrowed));
-    for (object, stated) in super::members(&scope.overrides.corrections.references, &scope.address)
+    for (object, reference) in
+        super::members(&scope.overrides.corrections.references, &scope.address)
     {
-        let found = fields.iter().position(|one| one.wire == stated.wire);
+        let found = fields.iter().position(|one| one.wire == reference.wire);
         let Some((at, key)) =
-            found.and_then(|at| Some((at, stated.field(api, &fields[at], object)?)))
+            found.and_then(|at| Some((at, reference.field(api, &fields[at], object)?)))
         else {
             continue;
         };
@@ -60,7 +61,7 @@ pub fn apply<'f>(
                 .name
                 .clone()
                 .or_else(|| naming::property(&one.wire).ok());
-            one.wire != stated.wire && name == key.name
+            one.wire != reference.wire && name == key.name
         };
         let is_argument = |one: &Field| {
             let request = one.bodies.request();
@@ -79,7 +80,8 @@ pub fn apply<'f>(
 }
 
 impl Reference {
-    /// The field of the key, if a response or a request has an object with one.
+    /// Builds the field that replaces `whole`: requests send only the key, and it is read from inside the returned
+    /// object. `None` if no body has an object with that key.
     fn field(&self, api: &Api, whole: &Field, object: &str) -> Option<Field> {
         let is_list = matches!(
             api.schema(&whole.bodies.request()?.schema).shape,
@@ -149,7 +151,6 @@ impl Reference {
     }
 }
 
-/// Whether it is a scalar, or a list of scalars.
 fn is_key(api: &Api, found: &Occurrence) -> bool {
     match &api.schema(&found.schema).shape {
         Shape::Array(Some(element)) => infer::is_single(&api.schema(element).shape),

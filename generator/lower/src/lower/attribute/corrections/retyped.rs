@@ -26,12 +26,13 @@ pub fn of<'a>(scope: &'a Scope, name: &str) -> Option<&'a Retyped> {
 impl Retyped {
     /// `field` with the new type in each body. Flags such as `readOnly`, and the description, stay as documented.
     pub fn apply(&self, api: &Api, field: &Field) -> Field {
-        // Schemas and objects are cached by position, and an entry is also lowered without some of its keys.
+        // Schemas are cached by position, and one entry may be lowered with different types, so each gets its own
+        // position.
         let label = format!(
             "{:08x}",
             crc32fast::hash(format!("{:?}", self.of).as_bytes())
         );
-        let stated = schema(api, &self.of, &self.position.child(&label));
+        let replacement = schema(api, &self.of, &self.position.child(&label));
         let retyped = |one: &Occurrence| {
             Some(one.changed(api, &label, |documented| {
                 *documented = Schema {
@@ -41,7 +42,7 @@ impl Retyped {
                     create_only: documented.create_only,
                     deprecated: documented.deprecated,
                     description: std::mem::take(&mut documented.description),
-                    ..stated.clone()
+                    ..replacement.clone()
                 }
             }))
         };
@@ -53,7 +54,6 @@ impl Retyped {
     }
 }
 
-/// Builds the OpenAPI schema of a mapping type.
 fn schema(api: &Api, of: &StatedType, position: &Position) -> Schema {
     let inner = |of: &StatedType, step: &str, nullable| {
         let schema = schema(api, of, &position.child(step));

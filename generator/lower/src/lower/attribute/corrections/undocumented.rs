@@ -156,7 +156,7 @@ impl Undocumented {
         let has_update = shapes.update.is_some() || is_root && scope.updatable == Updatable::Yes;
         let has_create = shapes.create.is_some() || is_root && shapes.update.is_some();
         let bodies = &mut field.bodies;
-        for (occurrence, is_there) in [
+        for (occurrence, belongs_in_body) in [
             (
                 &mut bodies.create,
                 self.in_create && has_create && !create_is_closed,
@@ -175,7 +175,7 @@ impl Undocumented {
                 let schema = api.schema(&one.schema);
                 schema.read_only && self.in_create || schema.write_only && self.in_read
             };
-            if is_there && occurrence.as_ref().is_none_or(is_withheld) {
+            if belongs_in_body && occurrence.as_ref().is_none_or(is_withheld) {
                 *occurrence = Some(supplied.clone());
             }
         }

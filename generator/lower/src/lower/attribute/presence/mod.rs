@@ -37,7 +37,6 @@ const fn rule<T>(
     }
 }
 
-/// Whether the attribute is required, optional, computed or constant.
 const PRESENCE: &[Rule<Presence>] = &[
     rule(
         "presence.shown_once",
@@ -182,7 +181,6 @@ const PLAN: &[Rule<PlanRule>] = &[
     ),
 ];
 
-/// Whether a change forces replacement.
 const REPLACES: &[Rule<bool>] = &[
     rule("replace.nobody_sets_it", "", |_, presence| {
         let unset = [Presence::Computed, Presence::Constant];
@@ -247,7 +245,6 @@ const RETURNED: &[Rule<Returned>] = &[
     }),
 ];
 
-/// Whether the attribute is sensitive.
 const SENSITIVE: &[Rule<bool>] = &[
     rule("sensitive.no_secret", "", |facts, _| {
         // A boolean is not worth hiding.
@@ -387,7 +384,14 @@ fn first_match<T: Copy>(
     decision
 }
 
-/// Whether the schema allows only one value.
+pub fn is_optional(presence: Presence) -> bool {
+    matches!(presence, Presence::Optional | Presence::OptionalComputed)
+}
+
+pub fn may_be_computed(presence: Presence) -> bool {
+    matches!(presence, Presence::Computed | Presence::OptionalComputed)
+}
+
 fn is_constant(schema: &Schema) -> bool {
     let one = schema.values.len() == 1 && !schema.nullable;
     (one || schema.only_null) && !schema.extensions.contains_key("x-extensible-enum")
@@ -407,11 +411,7 @@ pub fn keep_prior(attribute: &mut Attribute) {
 /// Applies the mapping's `volatile: false`.
 pub fn keep_as_mapped(attribute: &mut Attribute) {
     keep_prior(attribute);
-    let is_computed = matches!(
-        attribute.presence,
-        Presence::Computed | Presence::OptionalComputed
-    );
-    if is_computed && attribute.kind == Kind::String {
+    if may_be_computed(attribute.presence) && attribute.kind == Kind::String {
         let because = "it stays even if it resembles a name that changes";
         attribute
             .reasons

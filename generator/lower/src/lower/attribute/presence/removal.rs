@@ -73,12 +73,9 @@ const REMOVAL: &[Rule<Removal>] = &[
     ),
 ];
 
-/// Adjusts the decisions for an optional argument.
+/// Sets `decided.reset` for an optional argument, and makes the argument non-computed if removing it clears the value.
 pub fn decide(facts: &Facts, decided: &mut Decided) {
-    let is_optional = matches!(
-        decided.presence,
-        Presence::Optional | Presence::OptionalComputed
-    );
+    let is_optional = super::is_optional(decided.presence);
     // A generated secret must reach the state, and an empty password is not the absence of one.
     let is_server_owned = decided.sensitive
         || decided.plan == PlanRule::ChangesOnUpdate
@@ -107,7 +104,7 @@ pub fn decide(facts: &Facts, decided: &mut Decided) {
     decided.reset = match removal {
         Removal::Keeps => return,
         Removal::Default => default(facts).map(|value| Reset::To(Box::new(value))),
-        // A null that is never stored may well mean "unchanged".
+        // A server that never returns null may take it to mean "unchanged", so the empty string is sent.
         Removal::Clears if facts.schema.nullable && facts.is_empty_unless_set => {
             Some(Reset::To(Box::new(Literal::String(String::new()))))
         }
@@ -146,7 +143,7 @@ fn grants_creator(facts: &Facts) -> bool {
     }
 }
 
-/// Free text and collections.
+/// Whether the type has a natural empty value: free text and collections.
 fn has_empty_value(facts: &Facts) -> bool {
     match facts.kind {
         Kind::List(_) | Kind::Set(_) | Kind::Map(_) => true,
@@ -155,7 +152,7 @@ fn has_empty_value(facts: &Facts) -> bool {
     }
 }
 
-/// Other strings and objects, where nothing suggests that the server fills them in.
+/// Whether it is a string or object that nothing suggests the server fills in.
 fn is_plain_value(facts: &Facts) -> bool {
     let schema = facts.schema;
     let is_plain = match facts.kind {

@@ -63,7 +63,7 @@ pub struct Wanted<'a> {
     description: &'a str,
 }
 
-/// Points each sent field that responses do not return as it is at its value inside an expanded object.
+/// Makes each request field that responses do not return directly read its value from inside an expanded object.
 pub fn project(table: &mut Table<'_>) {
     let api = table.api;
     for at in table.select(|row| is_unread(api, row)) {
@@ -112,7 +112,8 @@ fn name_as_reference(table: &mut Table<'_>, at: usize) {
     }
 }
 
-/// A list of ids that responses describe as one object with an id: generators confuse to-many with to-one.
+/// Corrects the response schema to a list where requests send a list of ids and responses describe a single object.
+/// Schema generators often confuse to-many with to-one.
 fn read_as_many(api: &Api, row: &mut Row) {
     let (Some(sent), Some(object)) = (&row.sent, &row.read) else {
         return;
@@ -198,9 +199,9 @@ impl<'a> Wanted<'a> {
         })
     }
 
-    /// The row that only responses have and that holds the value, with the steps to it.
+    /// Finds a response-only row with a related name that holds the value. Returns its position and the path inside it.
     pub fn in_sibling(&self, table: &Table<'_>) -> Option<(usize, Vec<String>)> {
-        let siblings = table.select(|row| row.is_response_only() && self.is_about(row));
+        let siblings = table.select(|row| row.is_response_only() && self.has_related_name(row));
         let located = siblings
             .into_iter()
             .filter_map(|at| Some((at, self.locate(table.api, &table.rows[at])?)))
@@ -210,22 +211,24 @@ impl<'a> Wanted<'a> {
 
     /// The steps to the value in `row`, a member of a section.
     pub fn in_member(&self, table: &Table<'_>, row: &Row) -> Option<Vec<String>> {
-        let steps = self.is_about(row).then(|| self.locate(table.api, row))??;
+        let steps = self
+            .has_related_name(row)
+            .then(|| self.locate(table.api, row))??;
         // Where ids are integers or UUIDs, a plain string is not an id.
         let is_typed = |id: &Schema| id.shape == Shape::Integer || id.format == "uuid";
         let is_no_id = self.keys.is_empty()
             && self.scalar.shape == Shape::String
             && self.scalar.format.is_empty()
             && table.own_id().is_some_and(is_typed);
-        let is_it = match (is_no_id, steps.last()) {
+        let is_match = match (is_no_id, steps.last()) {
             (true, None) => is_name(split_key(&row.name).1),
             (true, Some(key)) => key != "id",
             (false, last) => last.is_some() || self.may_be_same(row),
         };
-        is_it.then_some(steps)
+        is_match.then_some(steps)
     }
 
-    fn is_about(&self, row: &Row) -> bool {
+    fn has_related_name(&self, row: &Row) -> bool {
         let stem = twin_of(&row.name).unwrap_or(split_key(&row.name).0);
         is_same_noun(self.stem, stem)
     }
@@ -284,7 +287,7 @@ impl<'a> Wanted<'a> {
             }
             Shape::Object(_) => {
                 // In a schema `Channel` with its own id, a property `channel` is a value and not a wrapper.
-                let is_it = schema
+                let is_match = schema
                     .property("id")
                     .is_some_and(|id| api.schema(&id.schema).read_only)
                     && schema.name().is_some_and(|name| {
@@ -295,7 +298,7 @@ impl<'a> Wanted<'a> {
                     });
                 let wraps = |name: &str| {
                     ["data", "node"].contains(&name)
-                        || !is_it && is_same_noun(self.stem, &snake(name))
+                        || !is_match && is_same_noun(self.stem, &snake(name))
                 };
                 let inner = properties.find(|one| wraps(&one.name));
                 let wrapped = inner.and_then(|one| below(&one.name, &one.schema, false));
@@ -311,7 +314,7 @@ impl<'a> Wanted<'a> {
         let scalars: Vec<_> = properties
             .map(|one| (snake(&one.name), &one.name, api.schema(&one.schema)))
             .filter(|(_, _, schema)| row::is_key(schema) && !schema.write_only)
-            // With "ID or name", the value may be one that this key lacks.
+            // If the request accepts an "ID or name", a nullable key may lack the value that was sent.
             .filter(|(_, _, schema)| !schema.nullable || !self.description.contains(" or "))
             .collect();
         let own = naming::singular(self.stem);

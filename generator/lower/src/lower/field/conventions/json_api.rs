@@ -27,6 +27,8 @@ pub fn is_resource_object(shapes: &Shapes) -> bool {
         && properties.all(|one| MEMBERS.contains(&one.name.as_str()))
 }
 
+/// Replaces the `attributes` and `relationships` rows with their members. A relationship becomes the ids of its
+/// targets.
 pub fn flatten(table: &mut Table<'_>) {
     let attributes = take_members(table, "attributes");
     let relationships = take_members(table, "relationships");
@@ -47,7 +49,6 @@ pub fn flatten(table: &mut Table<'_>) {
     }
 }
 
-/// Removes the row `name` and returns those of its members.
 fn take_members(table: &mut Table<'_>, name: &str) -> Vec<Row> {
     let api = table.api;
     let is_flat = |at: &usize| {

@@ -11,6 +11,7 @@ use std::rc::Rc;
 /// Levels of lists and maps around a reference.
 const DEEPEST: usize = 3;
 
+/// Applies one of the three corrections to each request field that the mapping does not name.
 pub fn correct_references(table: &mut Table<'_>) {
     let (api, may_reshape) = (table.api, table.site.may_reshape);
     let has_text_ids = table.own_id().is_some_and(|id| id.shape == Shape::String);
@@ -62,7 +63,7 @@ fn narrow_to_key(api: &Api, row: &mut Row, sent: &Schema, may_reshape: bool) {
     let [only] = &choice.wholes[..] else { return };
     let key = api.schema(&only.position);
     let update = row.field.bodies.update.as_ref();
-    let is_all_of_update =
+    let update_takes_only_key =
         update.is_some_and(|one| leaf(api, &api.schema(&one.schema)).shape == key.shape);
     let is_expanded = row.read.as_ref().is_some_and(|read| {
         let read = leaf(api, read);
@@ -75,7 +76,7 @@ fn narrow_to_key(api: &Api, row: &mut Row, sent: &Schema, may_reshape: bool) {
         .sent
         .as_ref()
         .is_some_and(|one| inner(api, one).is_some());
-    let applies = match is_all_of_update {
+    let applies = match update_takes_only_key {
         true => {
             is_expanded
                 || is_in_collection && row.read.is_none() && (may_reshape || key.format == "uuid")
@@ -141,7 +142,6 @@ fn leaf(api: &Api, schema: &Rc<Schema>) -> Rc<Schema> {
     levels.take(DEEPEST + 1).last().unwrap_or_default()
 }
 
-/// Changes the [`leaf`] in each request.
 fn change_leaves(api: &Api, row: &mut Row, label: &str, change: &dyn Fn(&mut Schema)) {
     row.change_requests(api, |one| {
         Some(with_leaf(api, one, (label, change), DEEPEST))

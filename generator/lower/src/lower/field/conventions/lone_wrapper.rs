@@ -5,6 +5,7 @@ use super::{Table, is_same_noun, references};
 use crate::model::Fact;
 use crate::openapi::{Additional, Shape};
 
+/// Replaces the wrapper's row with the rows of its members, if it is the only top-level field that requests have.
 pub fn flatten(table: &mut Table<'_>) {
     let api = table.api;
     let [at] = table.select(|row| row.sent.is_some())[..] else {
@@ -18,18 +19,18 @@ pub fn flatten(table: &mut Table<'_>) {
     let only_groups = outer.required
         || SECTIONS.contains(&wrapper.name.as_str())
         || is_same_noun(&wrapper.name, table.site.noun);
-    let is_whole = sent.relations.is_empty() && !sent.create_only && !sent.write_only;
+    let has_no_own_rules = sent.relations.is_empty() && !sent.create_only && !sent.write_only;
     let site = table.site;
     let applies = site.is_root && site.flattens_wrapper && wrapper.read.is_some();
     let is_mapped = table.is_named(&wrapper) || !table.chosen.is_empty();
-    // An operation of its own updates it as a whole.
+    // A wrapper with its own `PUT` operation is updated as a whole.
     let has_operation = site.parameters.subpaths.contains(&wrapper.name);
     let is_plain = wrapper.is_plain_object(api) && references::id_steps(api, sent).is_none();
     // Flattening would leave no place for the members that the document does not name.
     let is_open = wrapper.field.schemas(api).iter().any(
         |one| matches!(&one.shape, Shape::Object(object) if object.additional == Additional::Any),
     );
-    let is_wrapper = only_groups && is_whole && is_plain && !is_open;
+    let is_wrapper = only_groups && has_no_own_rules && is_plain && !is_open;
     if !applies || !is_wrapper || is_mapped || has_operation {
         return;
     }

@@ -126,7 +126,6 @@ impl Table<'_> {
         row.is_response_only() && !self.is_named(row)
     }
 
-    /// The positions of the rows that pass `test`.
     fn select(&self, test: impl Fn(&Row) -> bool) -> Vec<usize> {
         let all = 0..self.rows.len();
         all.filter(|at| test(&self.rows[*at])).collect()

@@ -52,6 +52,7 @@ pub fn names_other_object(collections: &BTreeSet<String>, name: &str) -> bool {
     ends.any(|end| collections.contains(end) || ROLES.contains(&end))
 }
 
+/// Marks the response-only rows that are noise, and adds rows for their useful parts.
 pub(super) fn mark(table: &mut Table<'_>) {
     let api = table.api;
     let links = table.select(|row| row.is_response_only() && row.name.ends_with("_url"));

@@ -46,6 +46,7 @@ impl PathParameters {
     }
 }
 
+/// Reads the parents that only the create's path has from responses, and renames the objects that have a parent's name.
 pub fn bind(table: &mut Table<'_>) {
     let site = table.site;
     if !site.is_root {

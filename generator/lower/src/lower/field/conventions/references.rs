@@ -31,6 +31,8 @@ struct Reference {
     constant: String,
 }
 
+/// Rewrites each such row to send and read only ids. A response-only row that already has the name `rack_id` is merged
+/// in.
 pub fn collapse(table: &mut Table<'_>) {
     let api = table.api;
     for at in table.select(|row| row.sent.is_some() && !table.is_named(row)) {
@@ -48,23 +50,23 @@ pub fn collapse(table: &mut Table<'_>) {
             continue;
         };
         let name = id_name(&table.rows[at].name, reference.is_list);
-        let twin = table.position(&name).filter(|twin| *twin != at);
-        let twin = twin.filter(|twin| table.is_spare(&table.rows[*twin]));
-        if name != table.rows[at].name && table.is_taken(&name) && twin.is_none() {
+        let duplicate = table.position(&name).filter(|duplicate| *duplicate != at);
+        let duplicate = duplicate.filter(|duplicate| table.is_spare(&table.rows[*duplicate]));
+        if name != table.rows[at].name && table.is_taken(&name) && duplicate.is_none() {
             continue;
         }
         to_ids(api, &mut table.rows[at], style);
-        if let Some(twin) = twin {
-            let source = table.rows[twin].clone();
+        if let Some(duplicate) = duplicate {
+            let source = table.rows[duplicate].clone();
             table.rows[at].read_from(api, &source, &[]);
-            table.rows[twin].is_merged = true;
+            table.rows[duplicate].is_merged = true;
         }
     }
     table.remove_merged();
 }
 
-/// Whether the property `wire` of a reference only describes the target, so that the server fills it in. The
-/// object is a reference if both directions share it, and it is named so or has only links beside its keys.
+/// Whether the property `wire` of a reference only describes the target, so that the server fills it in. An object
+/// counts as a reference if requests and responses share its schema, and it is named `…Ref` or has only keys and links.
 pub fn describes_target(object: &Shapes, wire: &str) -> bool {
     let (Some(sent), Some(read)) = (object.request(), &object.read) else {
         return false;
@@ -200,7 +202,7 @@ fn of_request(api: &Api, request: &Occurrence, style: Style) -> Option<Reference
     })
 }
 
-/// A name may be a second way to refer to the target, unless the id is required.
+/// Whether the property is a link, or a name beside a required id. Beside an optional id, a name may select the target.
 fn only_describes(property: &str, object: &Schema, key: &str) -> bool {
     let name = naming::attribute(property).unwrap_or_default();
     let is_link = id::is_self_link(&naming::fold(&name)) || name.ends_with("_url");

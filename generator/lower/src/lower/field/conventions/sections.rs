@@ -45,7 +45,7 @@ struct Member {
     row: Row,
 }
 
-/// HAL: the members of `_embedded` are fields like those beside it.
+/// Replaces the HAL property `_embedded` with its members, as top-level fields.
 pub fn lift_embedded(table: &mut Table<'_>) {
     let is_embedded = |row: &Row| {
         row.read_at == ["_embedded"] && table.is_spare(row) && row.is_plain_object(table.api)
@@ -137,7 +137,7 @@ pub fn read_from_sections(table: &mut Table<'_>) {
         .iter()
         .filter(|one| unread.iter().any(|at| has(one, *at)));
     let repeated: Vec<_> = repeated.collect();
-    // One equal name in an object of any name may be a coincidence, unless other sections have fields too.
+    // One matching name in an arbitrary object may be a coincidence, unless known sections have matches too.
     let is_section = |member: &Member| {
         let in_same = repeated.iter().filter(|one| one.section == member.section);
         let is_in_sections = || {

@@ -46,6 +46,7 @@ const OBJECT_META: [&str; 8] = [
     "uid",
 ];
 
+/// Removes each such optional property from the requests, and records why. Also fixes a Kubernetes object's `kind`.
 pub(super) fn withhold(table: &mut Table<'_>) {
     let (api, shapes) = (table.api, table.shapes);
     let has = |names: &[&str]| names.iter().all(|name| table.position(name).is_some());
@@ -98,10 +99,10 @@ pub(super) fn withhold(table: &mut Table<'_>) {
 
 /// The fact and the reason, if `name` only records when or by whom the object was created or changed.
 fn audit_field(name: &str) -> Option<(Fact, &'static str)> {
-    const CIRCUMSTANCES: &str = "at by date datetime id last name on time timestamp ts user utc";
+    const FILLER_WORDS: &str = "at by date datetime id last name on time timestamp ts user utc";
     let mut others = name
         .split('_')
-        .filter(|word| !is_listed(word, CIRCUMSTANCES));
+        .filter(|word| !is_listed(word, FILLER_WORDS));
     let word = others.next().filter(|_| others.next().is_none())?;
     match word {
         // Alone, a noun may be a section of settings.

@@ -12,6 +12,7 @@ const SYNONYMS: [[&str; 2]; 3] = [
     ["description", "desc"],
 ];
 
+/// Reads each request-only field back from the one response-only field with an equivalent name, and removes the latter.
 pub fn pair(table: &mut Table<'_>) {
     let api = table.api;
     // Equal names pair first, so that a looser rule cannot take their partner.

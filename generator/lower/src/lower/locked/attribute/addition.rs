@@ -6,7 +6,8 @@ use crate::model::{Attribute, AttributeMap, Kind, Presence, Sent};
 use std::collections::BTreeSet;
 
 impl Merge<'_> {
-    /// `None` if it cannot be added to the `merged` attributes without a break.
+    /// Adapts the new attribute so that it can join the `merged` ones. `None` if it would break existing
+    /// configurations.
     pub(super) fn addition(
         &self,
         name: &str,
@@ -29,10 +30,10 @@ impl Merge<'_> {
         let mut added = inferred.clone();
         if added.is_form() {
             let members = added.kind.object_mut().filter(|_| !inferred.whole);
-            let is_beside =
+            let is_sent_by_sibling =
                 |one: &Attribute| is_sent(one) && scope.outer.contains(&request_pointer(one));
-            if let Some(members) = members.filter(|all| all.values().any(is_beside)) {
-                members.retain(|_, one| !is_beside(one));
+            if let Some(members) = members.filter(|all| all.values().any(is_sent_by_sibling)) {
+                members.retain(|_, one| !is_sent_by_sibling(one));
                 limits::drop_dangling(members);
             }
             return Some(added);

@@ -55,11 +55,14 @@ pub fn is_other_attribute(
 /// The `inferred` argument as a computed attribute, if the `locked` one is computed and cannot simply become optional:
 /// it forces replacement, has required members, or is sent in no body.
 pub fn still_read_only(locked: &Attribute, inferred: &Attribute) -> Option<Attribute> {
-    fn is_demanding(members: &AttributeMap) -> bool {
+    fn constrains_config(members: &AttributeMap) -> bool {
         members.values().any(|one| {
             one.replaces
                 || matches!(one.presence, Presence::Required | Presence::Constant)
-                || one.kind.object().is_some_and(|inner| is_demanding(inner))
+                || one
+                    .kind
+                    .object()
+                    .is_some_and(|inner| constrains_config(inner))
         })
     }
     fn show_constants(locked: &Attribute, attribute: &mut Attribute) {
@@ -78,7 +81,10 @@ pub fn still_read_only(locked: &Attribute, inferred: &Attribute) -> Option<Attri
     let is_argument = !matches!(inferred.presence, Presence::Computed | Presence::Constant);
     let cannot_be_optional = inferred.replaces
         || inferred.sent == Sent::Never
-        || inferred.kind.object().is_some_and(|all| is_demanding(all));
+        || inferred
+            .kind
+            .object()
+            .is_some_and(|all| constrains_config(all));
     let applies = locked.presence == Presence::Computed
         && is_argument
         && (inferred.is_readable() || !locked.is_readable())
@@ -119,7 +125,6 @@ fn in_containers(locked: &Kind, inferred: &Kind) -> Kind {
     }
 }
 
-/// Whether the value of a `constant` is one that `attribute` can have.
 fn accepts_constant(attribute: &Attribute, constant: &Attribute) -> bool {
     use crate::model::Literal::{Boolean, Number, String};
     constant.default.as_ref().is_some_and(|value| {
@@ -140,8 +145,9 @@ pub struct Pair<'a> {
     pub locked: &'a Attribute,
     pub inferred: &'a Attribute,
     pub place: &'a Place<'a>,
+    /// The decisions that the mapping makes, which the lock does not keep.
     pub stated: Stated,
-    /// Whether no refresh has read the object around it.
+    /// Whether the locked provider never read the enclosing object back.
     pub is_newly_read: bool,
     pub had_update: bool,
     /// Whether any change of an attribute around it replaces the object.
@@ -153,12 +159,7 @@ pub struct Pair<'a> {
 impl Pair<'_> {
     /// The inferred attribute with the decisions that the lock keeps. Its members are still the inferred ones.
     pub fn merged(&self, usage: Usage) -> Attribute {
-        let Self {
-            locked,
-            inferred,
-            stated,
-            ..
-        } = *self;
+        let (locked, inferred, stated) = (self.locked, self.inferred, self.stated);
         let mut merged = inferred.clone();
         if !stated.kind && !stated.containers && has_shape(&locked.kind, &inferred.kind) {
             merged.kind = in_containers(&locked.kind, &inferred.kind);
@@ -171,7 +172,7 @@ impl Pair<'_> {
         {
             merged.equality = locked.equality.clone();
         }
-        // It is no property, and states know it by this.
+        // An inline attribute has no property, but existing states identify it by its `wire` name.
         if locked.inline && !stated.name {
             merged.wire.clone_from(&locked.wire);
         }
@@ -215,13 +216,13 @@ impl Pair<'_> {
             return;
         }
         let has = |sent: Sent, only: Sent| sent == Sent::Always || sent == only;
-        // A create may require members of an object that an update does not.
-        let waits = locked.sent == Sent::OnUpdate
+        // An object that only the update sent stays out of the create, which may require more of its members.
+        let stays_update_only = locked.sent == Sent::OnUpdate
             && locked.kind.object().is_some()
             && !locked.inline
             && place.is_updatable()
             && !place.is_required();
-        let in_create = has(merged.sent, Sent::OnCreate) && !waits
+        let in_create = has(merged.sent, Sent::OnCreate) && !stays_update_only
             || has(locked.sent, Sent::OnCreate) && place.create.exists();
         let in_update = has(merged.sent, Sent::OnUpdate)
             || has(locked.sent, Sent::OnUpdate) && self.had_update && place.is_updatable();
@@ -233,15 +234,12 @@ impl Pair<'_> {
         };
     }
 
+    /// Restores the locked presence, default and plan rule in `merged`, unless the API now requires the value or has
+    /// changed its default.
     fn keep_presence(&self, merged: &mut Attribute) {
-        let Self {
-            locked,
-            inferred,
-            place,
-            ..
-        } = *self;
+        let (locked, inferred, place) = (self.locked, self.inferred, self.place);
         let is_parameter = inferred.sent == Sent::Never && locked.sent == Sent::Never;
-        let is_demanded = inferred.presence == Presence::Required
+        let is_required_by_api = inferred.presence == Presence::Required
             && (self.is_needed
                 || place.is_required()
                 || !place.is_writable() && (is_parameter || is_sent(inferred)));
@@ -255,7 +253,7 @@ impl Pair<'_> {
             }
             (Presence::Constant, _) => {}
             // A default that was a constant, or that the document still has, is sent as before.
-            _ if is_demanded
+            _ if is_required_by_api
                 && !(locked.default.is_some()
                     && (place.has_default() || locked.is(Fact::Kept))) => {}
             (Presence::Computed, _) => {
@@ -306,7 +304,7 @@ impl Pair<'_> {
     }
 }
 
-/// Whether the document has changed a default, which the API then really has.
+/// Whether the document has changed the default. The new one then wins, because the API really applies it.
 fn has_other_default(locked: &Attribute, inferred: &Attribute) -> bool {
     let [old, new] = [locked, inferred].map(|one| match &one.reset {
         Some(Reset::To(value)) => Some(&**value),

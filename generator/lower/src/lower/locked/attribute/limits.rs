@@ -12,26 +12,27 @@ pub fn keep(locked: &[Validator], inferred: &mut Vec<Validator>) {
         locked
             .iter()
             .filter(|one| !inferred.contains(one))
-            .map(family),
+            .map(validator_kind),
     );
     inferred.retain(|check| {
         check.is_relation()
-            || changed.contains(&family(check))
+            || changed.contains(&validator_kind(check))
             || locked.iter().any(|one| implies(one, check))
     });
 }
 
 /// Equal for validators that may replace each other, such as `>` and `>=`.
-fn family(check: &Validator) -> (Discriminant<Validator>, bool) {
+fn validator_kind(check: &Validator) -> (Discriminant<Validator>, bool) {
     match check {
-        Validator::GreaterThan(_) => family(&Validator::AtLeast(String::new())),
-        Validator::LessThan(_) => family(&Validator::AtMost(String::new())),
-        Validator::Keys(inner) => (family(inner).0, true),
+        Validator::GreaterThan(_) => validator_kind(&Validator::AtLeast(String::new())),
+        Validator::LessThan(_) => validator_kind(&Validator::AtMost(String::new())),
+        Validator::Keys(inner) => (validator_kind(inner).0, true),
         _ => (discriminant(check), false),
     }
 }
 
-/// Drops new relations between existing attributes. `old` has the resulting names of the locked ones.
+/// Drops new relations (such as `ConflictsWith`) between attributes that existed before. `old` has the names of the
+/// locked attributes in `merged`.
 pub fn keep_relations(locked: &AttributeMap, old: &BTreeSet<String>, merged: &mut AttributeMap) {
     let all = locked.iter();
     let groups = all.flat_map(|(name, one)| {
@@ -100,7 +101,7 @@ fn related(check: &Validator) -> &[String] {
     }
 }
 
-/// Takes the names that the object lacks out of its relations.
+/// Removes the attributes that the object lacks from its relations.
 pub fn drop_dangling(object: &mut AttributeMap) {
     use crate::lower::schema::relations;
     let checks = object.values().flat_map(|one| &one.validators);

@@ -35,15 +35,16 @@ pub enum Usage {
     Read,
 }
 
-/// The merge of one type.
+/// The settings and results of merging the attributes of one resource or other type.
 #[derive(Default)]
 pub struct Merge<'a> {
     pub usage: Usage,
     /// The mapping keys that have changed. If they reshape the type, it keeps only names, validators and sensitivity.
     pub changed: Option<&'a Changed>,
-    /// The addresses that those keys decide, such as that of the id.
+    /// The addresses that the changed keys decide, such as that of the id. The lock does not keep those.
     pub opened: BTreeSet<String>,
-    /// The properties that `from` and `to` have begun or ceased to name, which they take from other attributes.
+    /// The properties that a `from` or `to` was added for or removed from. The attributes that had them are not
+    /// retained.
     pub moved: BTreeSet<String>,
     /// Whether the locked resource had an update.
     pub had_update: bool,
@@ -69,17 +70,18 @@ struct Scope<'a> {
     /// Its address with a final dot, in the result and in the inferred type.
     prefix: String,
     inferred_prefix: String,
-    /// The decisions that the object's mapping entry opens for all its members.
+    /// The decisions that the mapping makes for all members of this object.
     stated: Stated,
-    /// Whether a refresh has not read the object before.
+    /// Whether the locked provider never read this object back.
     is_newly_read: bool,
     /// Whether any change of it replaces the resource's object.
     replaces: bool,
-    /// For a variant, the request pointers of the attributes beside it.
+    /// For a variant, the request pointers of its sibling attributes in the enclosing object.
     outer: BTreeSet<String>,
 }
 
 impl Merge<'_> {
+    /// Returns the merged attributes, and records in `self.renames` those that end up under another name.
     pub fn attributes(
         &mut self,
         locked: &AttributeMap,
@@ -120,6 +122,7 @@ impl Merge<'_> {
         }
     }
 
+    /// Merges the members of one object: pairs them, retains those that only the lock has, and adds the new ones.
     fn object(
         &mut self,
         locked: &AttributeMap,
@@ -200,6 +203,7 @@ impl Merge<'_> {
         result
     }
 
+    /// The decisions about this attribute that the mapping makes, and that the lock therefore does not keep.
     fn stated(
         &self,
         name: &str,
@@ -241,9 +245,9 @@ impl Merge<'_> {
         let is_needed = self
             .needed
             .contains(&format!("{}{inferred_name}", scope.inferred_prefix));
-        let is_followed =
+        let follows_inference =
             is_needed || stated.presence || place.is_required() || self.usage == Usage::Read;
-        let read_only = decisions::still_read_only(locked, inferred).filter(|_| !is_followed);
+        let read_only = decisions::still_read_only(locked, inferred).filter(|_| !follows_inference);
         let (original, inferred) = (inferred, read_only.as_ref().unwrap_or(inferred));
         let is_fixed = self.fixed.contains(&address) && !stated.has_any();
         let is_other = decisions::is_other_attribute(locked, inferred, &place, stated, self.usage);

@@ -18,6 +18,7 @@ pub struct Pairs<'a> {
 }
 
 impl<'a> Pairs<'a> {
+    /// Matches plain attributes in rounds, from the strictest test to the loosest, and then variants by their likeness.
     pub fn of(
         locked: &'a AttributeMap,
         inferred: &'a AttributeMap,

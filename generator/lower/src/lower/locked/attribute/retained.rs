@@ -8,12 +8,12 @@ use crate::lower::locked::place::Place;
 use crate::model::{Attribute, AttributeMap, Fact, Presence, Sent};
 
 impl Merge<'_> {
-    /// What the mapping hides of the attribute at `address`.
+    /// Whether the mapping removes the attribute at `address`, or makes it sensitive.
     pub fn hidden(&self, address: &str) -> Hidden {
         self.hides.map_or(Hidden::Nothing, |hides| hides(address))
     }
 
-    /// An attribute that inference no longer gives.
+    /// Retains a locked attribute that inference no longer gives, unless the mapping or the API has removed it.
     pub(super) fn unpaired(
         &self,
         name: &str,
@@ -65,7 +65,7 @@ impl Merge<'_> {
         Some(as_locked(kept))
     }
 
-    /// `None` if the API has removed them all.
+    /// The locked members that still work; `None` if the API has removed them all.
     fn members(&self, address: &str, locked: &Attribute, place: &Place) -> Option<AttributeMap> {
         let members = locked.kind.object()?;
         let all = members.iter().filter_map(|(name, one)| {

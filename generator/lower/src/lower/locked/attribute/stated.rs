@@ -12,15 +12,17 @@ use std::collections::BTreeSet;
 pub struct Stated {
     pub name: bool,
     pub kind: bool,
-    /// Whether it has lists or sets.
+    /// The choice between list and set.
     pub containers: bool,
-    /// Which members it has, and all about them.
+    /// The set of nested attributes, and every decision about them.
     pub members: bool,
+    /// The property path in requests and responses.
     pub place: bool,
     pub presence: bool,
     pub replacement: bool,
     pub secrecy: bool,
     pub equality: bool,
+    /// The validators.
     pub limits: bool,
 }
 
@@ -47,7 +49,8 @@ impl Stated {
         limits: false,
     };
 
-    /// A mapping key opens the decisions that it names. Adding or removing it may change the presence too.
+    /// The decisions that the attribute's mapping keys make, now or when the lock was written. Adding or removing a key
+    /// may change the presence too.
     pub fn of(locked: &Attribute, inferred: &Attribute) -> Self {
         let [then, now] = [locked, inferred].map(keys);
         let mut stated = then
@@ -169,15 +172,15 @@ pub enum Hidden {
 /// What the mapping's entries and rules hide at `address` in the type `name`.
 pub fn hidden(
     mapping: &Mapping,
-    own: Option<&ResourceMapping>,
+    type_entry: Option<&ResourceMapping>,
     name: &str,
     address: &str,
 ) -> Hidden {
-    let entries = own.into_iter().flat_map(|own| {
-        let all = own.attributes.iter();
-        all.filter(move |(key, _)| renaming::followed(key, own) == address)
+    let entries = type_entry.into_iter().flat_map(|type_entry| {
+        let all = type_entry.attributes.iter();
+        all.filter(move |(key, _)| renaming::followed(key, type_entry) == address)
     });
-    let owner = own.map(|own| own.position.pointer.last());
+    let owner = type_entry.map(|entry| entry.position.pointer.last());
     let rules = mapping.rules.iter().filter(|rule| {
         let mut names = [Some(name), owner.as_deref()].into_iter().flatten();
         // Only the inferred attributes have schemas for `where`.

@@ -7,7 +7,8 @@ use crate::model::{Attribute, AttributeMap, Attributes, Literal, Presence, Valid
 use std::collections::BTreeSet;
 use std::mem::discriminant;
 
-/// The inferred object without variants; `None` unless the locked one has members of a variant, and no variants.
+/// Returns the `inferred` object with the members of its variants in place of the variants. `None` unless the `locked`
+/// object has such members and no variants.
 pub fn of(locked: &AttributeMap, inferred: &Attributes) -> Option<Attributes> {
     let variants = inferred.values().filter(|one| one.is_form() && !one.whole);
     let variants = Vec::from_iter(variants.filter_map(|one| one.kind.object()));
@@ -16,8 +17,9 @@ pub fn of(locked: &AttributeMap, inferred: &Attributes) -> Option<Attributes> {
     if !has_members || locked.values().any(Attribute::is_form) {
         return None;
     }
-    let beside = inferred.iter().filter(|(_, one)| !one.is_form());
-    let mut all = AttributeMap::from_iter(beside.map(|(name, one)| (name.clone(), one.clone())));
+    let non_variants = inferred.iter().filter(|(_, one)| !one.is_form());
+    let mut all =
+        AttributeMap::from_iter(non_variants.map(|(name, one)| (name.clone(), one.clone())));
     for name in BTreeSet::from_iter(variants.iter().flat_map(|one| one.keys())) {
         let occurrences = Vec::from_iter(variants.iter().filter_map(|one| one.get(name)));
         let former = locked.values().find(|one| one.wire == occurrences[0].wire);
@@ -37,7 +39,7 @@ fn has_any(variant: &AttributeMap, wanted: &BTreeSet<&str>) -> bool {
             .any(|one| has_any(one, wanted))
 }
 
-/// One attribute for a member that some of the `count` variants have, as `occurrences`.
+/// Combines the `occurrences` of one member in some of the `count` variants into one attribute.
 fn member(
     occurrences: &[&Attribute],
     count: usize,
@@ -57,9 +59,9 @@ fn member(
         && occurrences
             .iter()
             .all(|one| one.presence == member.presence);
-    let is_demanding =
+    let is_always_sent =
         member.presence == Presence::Required || member.default.is_some() || member.is_enforced();
-    if is_demanding && !is_shared {
+    if is_always_sent && !is_shared {
         leave_to_server(&mut member);
     }
     if occurrences
@@ -80,12 +82,12 @@ fn discriminator(occurrences: &[&Attribute], locked: &Attribute) -> Option<Attri
     let tags = tags
         .collect::<Option<BTreeSet<_>>>()
         .filter(|all| all.len() > 1)?;
-    let Some(Literal::String(own)) = &locked.default else {
+    let Some(Literal::String(locked_tag)) = &locked.default else {
         return None;
     };
-    // Examples have the first value.
+    // The locked value goes first, because examples use the first one.
     let mut values = Vec::from_iter(tags);
-    values.sort_by_key(|one| one != own);
+    values.sort_by_key(|one| one != locked_tag);
     Some(Attribute {
         presence: Presence::Required,
         default: None,

@@ -12,8 +12,9 @@ use crate::mapping::ResourceMapping;
 use crate::model::{Attribute, Fact, Operation, Presence, Resource, Sent, Sign};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// `deferred` has the entries that are applied afterwards. `None` if a new operation needs an argument that existing
-/// configurations lack.
+/// Returns the inferred `resource` with the decisions of the locked one, except those that a `changed` mapping key
+/// makes. `deferred` has the attribute entries that are applied afterwards. `None` if a new operation needs an argument
+/// that existing configurations lack.
 pub fn merged(
     attempt: Attempt<'_>,
     mut resource: Resource,
@@ -22,15 +23,15 @@ pub fn merged(
 ) -> Option<Resource> {
     let (old, subject) = (attempt.old, attempt.subject);
     let place = Place::of_resource(subject.context.api, &attempt.locked.index, &resource);
-    let is_key_stated = changed.reshapes()
+    let mapping_changes_key = changed.reshapes()
         || changed.has(&["id"])
         || changed.has(&["read"]) && has_other_match(old, &resource);
-    let keeps_key = !is_key_stated && keeps_key(old, &resource, &place);
+    let keeps_key = !mapping_changes_key && keeps_key(old, &resource, &place);
     let (mapping, name) = (subject.context.mapping, &subject.proposal.name);
-    let hides = |address: &str| hidden(mapping, subject.own, name, address);
+    let hides = |address: &str| hidden(mapping, subject.entry, name, address);
     let mut merge = Merge {
         changed: Some(changed),
-        opened: opened(old, &resource, changed, is_key_stated),
+        opened: opened(old, &resource, changed, mapping_changes_key),
         moved: moved_properties(&old.attributes, &resource.attributes),
         had_update: old.operations.update.is_some(),
         has_update: resource.operations.update.is_some(),
@@ -38,7 +39,8 @@ pub fn merged(
         hides: Some(&hides),
         ..Merge::default()
     };
-    // The operations decide which attributes must stay, and then take the names that those get.
+    // The requests are restored twice: on a copy, to learn which attributes must stay, and again after the attributes
+    // have their final names.
     let mut restored = resource.clone();
     restore_requests(attempt, &mut restored, changed, keeps_key);
     note_inputs(&resource, &restored, &mut merge);
@@ -66,7 +68,7 @@ pub fn merged(
         }
     }
     settle(&mut resource);
-    (is_key_stated || !needs_new_argument(old, &resource)).then_some(resource)
+    (mapping_changes_key || !needs_new_argument(old, &resource)).then_some(resource)
 }
 
 /// Whether the two find their object in a list by other properties.
@@ -80,11 +82,11 @@ fn opened(
     old: &Resource,
     new: &Resource,
     changed: &Changed,
-    is_key_stated: bool,
+    mapping_changes_key: bool,
 ) -> BTreeSet<String> {
     let mut opened = BTreeSet::new();
     for one in [old, new] {
-        if is_key_stated {
+        if mapping_changes_key {
             opened.extend(one.import.iter().cloned());
         }
         if changed.has(&["provider.parameters"]) {
@@ -146,7 +148,7 @@ fn keeps_key(old: &Resource, new: &Resource, place: &Place<'_>) -> bool {
     has_paths && old.import.iter().all(has_attribute)
 }
 
-/// Whether inference has no key of that name, or one that only a parameter had and that now has another type.
+/// Whether the locked key `name` is no key of `new`, or is a string path parameter whose type or presence has changed.
 fn is_other_key(old: &Resource, new: &Resource, name: &String) -> bool {
     let both = old.attributes.find(name).zip(new.attributes.find(name));
     !new.import.contains(name)

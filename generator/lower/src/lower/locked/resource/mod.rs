@@ -25,7 +25,8 @@ struct Lowered {
     sink: Sink,
 }
 
-/// Like [`resource::lower`], with the decisions that the lock keeps.
+/// Like [`resource::lower`], with the decisions that the lock keeps. If it keeps any, the resource as inferred is
+/// stored in `locked.inferred`.
 pub fn lower(
     subject: Subject<'_>,
     locked: &Locked<'_>,
@@ -33,17 +34,14 @@ pub fn lower(
     sink: &mut Sink,
 ) -> Result<Resource, String> {
     let name = &subject.proposal.name;
-    let mut own = Sink::default();
-    let inferred = with_defaults(subject, variant, &mut own);
+    let mut inferred_sink = Sink::default();
+    let inferred = with_defaults(subject, variant, &mut inferred_sink);
     let is_same = |old: &Resource| inferred.as_ref().is_ok_and(|new| is_same(old, new));
     let kept = locked
         .differing(name, |model| &model.resources, is_same)
         .and_then(|old| {
             let attempt = |proposal| {
-                let subject = Subject {
-                    proposal,
-                    ..subject
-                };
+                let subject = subject.with_proposal(proposal);
                 Attempt {
                     subject,
                     locked,
@@ -61,7 +59,7 @@ pub fn lower(
             all.extend(inferred.ok().map(|one| (name.clone(), one)));
             (Ok(resource), sink)
         }
-        None => (inferred, own),
+        None => (inferred, inferred_sink),
     };
     for message in messages.diagnostics() {
         sink.push(message.clone());
@@ -91,7 +89,6 @@ fn is_same(old: &Resource, new: &Resource) -> bool {
 /// The index of the update in [`steps`].
 const UPDATE: usize = 2;
 
-/// Create, read, update and delete.
 fn steps(all: &Operations) -> [Option<&Operation>; 4] {
     [
         Some(&all.create),
@@ -124,21 +121,21 @@ impl<'a> Attempt<'a> {
     fn kept(self) -> Option<Lowered> {
         let context = self.subject.context;
         let stated = entry::of_resource(context, &self.subject.proposal.name, self.old)
-            .or(self.subject.stated());
+            .or(self.subject.user_entry());
         let changed =
             Digests::of_resource(context, stated, self.old).changed_since(&self.old.reasons);
-        let mut own = (self.subject.own.cloned())
+        let mut entry = (self.subject.entry.cloned())
             .unwrap_or_else(|| ResourceMapping::at(&Position::default()));
-        let mut lowered = self.lowered(self.subject.own)?;
+        let mut lowered = self.lowered(self.subject.entry)?;
         let doubts = lowered.resource.doubts.clone();
-        if self.add_envelopes(&lowered.resource, &changed, &mut own) {
-            lowered = self.lowered(Some(&own))?;
+        if self.add_envelopes(&lowered.resource, &changed, &mut entry) {
+            lowered = self.lowered(Some(&entry))?;
             lowered.resource.doubts = doubts;
         }
-        let mut deferred = ResourceMapping::at(&own.position);
+        let mut deferred = ResourceMapping::at(&entry.position);
         if lowered.sink.has_errors() {
-            deferred.attributes = self.defer(&mut own)?;
-            lowered = self.lowered(Some(&own))?;
+            deferred.attributes = self.defer(&mut entry)?;
+            lowered = self.lowered(Some(&entry))?;
         }
         let Lowered { resource, mut sink } = lowered;
         let mut resource = merge::merged(self, resource, &changed, &deferred)?;
@@ -147,14 +144,8 @@ impl<'a> Attempt<'a> {
         check::is_sound(&resource).then_some(Lowered { resource, sink })
     }
 
-    fn lowered(self, own: Option<&ResourceMapping>) -> Option<Lowered> {
-        let (subject, mut sink) = (
-            Subject {
-                own,
-                ..self.subject
-            },
-            Sink::default(),
-        );
+    fn lowered(self, entry: Option<&ResourceMapping>) -> Option<Lowered> {
+        let (subject, mut sink) = (self.subject.with_entry(entry), Sink::default());
         let resource = with_defaults(subject, self.variant, &mut sink).ok()?;
         Some(Lowered { resource, sink })
     }
@@ -172,15 +163,19 @@ impl<'a> Attempt<'a> {
         })
     }
 
-    /// Adds the locked envelopes to the entry `own` where inference has chosen others. Returns whether it added any.
+    /// Adds the locked envelopes to the mapping entry where inference has chosen others. Returns whether it added any.
     fn add_envelopes(
         self,
         inferred: &Resource,
         changed: &Changed,
-        own: &mut ResourceMapping,
+        type_entry: &mut ResourceMapping,
     ) -> bool {
-        let (position, mut is_added) = (own.position.clone(), false);
-        let entries = [&mut own.create, &mut own.read, &mut own.update];
+        let (position, mut is_added) = (type_entry.position.clone(), false);
+        let entries = [
+            &mut type_entry.create,
+            &mut type_entry.read,
+            &mut type_entry.update,
+        ];
         for (step, (call, entry)) in steps(&inferred.operations)
             .into_iter()
             .zip(entries)
@@ -208,15 +203,15 @@ impl<'a> Attempt<'a> {
         is_added
     }
 
-    /// Removes from `own`, and returns, the entries of attributes that only the lock has under that name.
-    fn defer(self, own: &mut ResourceMapping) -> Option<overrides::Entries> {
+    /// Removes from the mapping entry, and returns, the entries of attributes that only the lock has under that name.
+    fn defer(self, type_entry: &mut ResourceMapping) -> Option<overrides::Entries> {
         let plain = ResourceMapping {
             attributes: Default::default(),
-            ..own.clone()
+            ..type_entry.clone()
         };
         let inferred = self.lowered(Some(&plain))?.resource.attributes;
-        let all = own.attributes.iter().filter_map(|(address, entry)| {
-            let renamed = renaming::followed(address, own);
+        let all = type_entry.attributes.iter().filter_map(|(address, entry)| {
+            let renamed = renaming::followed(address, type_entry);
             let locked = [&renamed, address]
                 .into_iter()
                 .find(|one| self.old.attributes.find(one).is_some())?;
@@ -229,13 +224,14 @@ impl<'a> Attempt<'a> {
             is_unknown.then(|| (address.clone(), (locked.clone(), entry)))
         });
         let (addresses, deferred): (Vec<_>, _) = all.unzip();
-        own.attributes
+        type_entry
+            .attributes
             .retain(|address, _| !addresses.contains(address));
         (!addresses.is_empty()).then_some(deferred)
     }
 }
 
-/// Applies entries to the merged attributes, which may have their reasons from an earlier run.
+/// Applies the entries that `defer` set aside to the merged attributes, without repeating reasons from an earlier run.
 fn apply_deferred(
     deferred: &ResourceMapping,
     name: &str,
@@ -256,7 +252,7 @@ fn apply_deferred(
         overrides::entry::apply(&mut resource.attributes, name, &entries, sink);
         renaming::follow(resource, deferred);
     }
-    // Whether the lock has decided their names depends on whether an earlier run has renamed them.
+    // Drop `Fact::Kept`, which would otherwise depend on whether an earlier run has already renamed the attribute.
     for address in entries
         .keys()
         .map(|address| renaming::followed(address, deferred))

@@ -7,6 +7,7 @@ use crate::lower::locked::index::is_same_call;
 use crate::model::{Resource, Then, When};
 use std::collections::BTreeSet;
 
+/// Which follow-up requests the merged resource gets.
 pub struct Decided {
     /// Whether each inferred request is adopted.
     adopted: Vec<bool>,

@@ -19,13 +19,13 @@ fn may_correct(entry: &AttributeMapping) -> bool {
     entry.is_undocumented() || entry.reference_key().is_some() || entry.stated_type().is_some()
 }
 
-/// A rule skips the attributes that a simple type does not fit.
+/// Whether the rule corrects schemas. A simple `type` does not: it only converts the attributes that it fits.
 fn may_correct_all(rule: &Rule) -> bool {
     may_correct(&rule.settings) && (rule.settings.of.is_none() || rule.settings.is_undocumented())
 }
 
 impl Settings<'_> {
-    /// `scope` with the corrections. For the list of a resource, `resource` has that resource's attributes.
+    /// Returns `scope` with the corrections added. For a resource's plural data source, `resource` has its attributes.
     pub fn correct(
         &self,
         shapes: &Shapes,
@@ -34,7 +34,7 @@ impl Settings<'_> {
     ) -> Scope {
         let rules = self.rules.iter().map(|one| one.rule);
         let rules = Vec::from_iter(rules.filter(|rule| may_correct_all(rule)));
-        let entries = self.own.iter().flat_map(|own| &own.attributes);
+        let entries = self.entry.iter().flat_map(|entry| &entry.attributes);
         let entries = Vec::from_iter(entries.filter(|(_, entry)| may_correct(entry)));
         if rules.is_empty() && entries.is_empty() {
             return scope;
@@ -49,7 +49,7 @@ impl Settings<'_> {
             let is_new = |one: &&String| !known.contains(one) && rule.settings.is_undocumented();
             for address in matched.chain(rule.literal_addresses().filter(is_new)) {
                 let keys = rule.settings.written.iter().map(|(key, _)| &**key);
-                let combined = combine(self.entry(address), &[(rule, keys.collect())]);
+                let combined = combine(self.entry_at(address), &[(rule, keys.collect())]);
                 let entry = combined.as_ref().unwrap_or(&rule.settings);
                 self.add(corrections, plain, (address, entry), resource);
             }
@@ -68,7 +68,7 @@ impl Settings<'_> {
         resource: Option<&AttributeMap>,
     ) {
         if let Some(key) = entry.reference_key() {
-            let is_named = self.entry(address).is_some();
+            let is_named = self.entry_at(address).is_some();
             corrections
                 .references
                 .extend(referred(plain, address, key, is_named));
@@ -82,13 +82,13 @@ impl Settings<'_> {
         let found = plain.find(address);
         let is_replaced = entry.of.is_none()
             || entry.is_undocumented()
-            || match (resource, self.own) {
+            || match (resource, self.entry) {
                 // A list may well have another type than the resource.
-                (Some(resource), Some(own)) => resource
-                    .find(&renaming::followed(address, own))
+                (Some(resource), Some(type_entry)) => resource
+                    .find(&renaming::followed(address, type_entry))
                     .is_some_and(|one| one.is(Fact::MappedSchema)),
                 _ if self.owner == Owner::DataSource
-                    && self.own.is_none_or(|own| !own.is_data_source) =>
+                    && self.entry.is_none_or(|entry| !entry.is_data_source) =>
                 {
                     false
                 }
@@ -105,7 +105,8 @@ impl Settings<'_> {
     }
 }
 
-/// The object that `address` refers to, by its own name or its key's. An attribute that `is_named` keeps that name.
+/// Finds the object attribute that `address` means, as `site` or `site_id`, and returns its address and the reference.
+/// With `is_named` (it has its own entry), the reference keeps the name in `address`.
 fn referred(
     plain: &AttributeMap,
     address: &str,

@@ -92,7 +92,8 @@ impl Tracked<'_> {
 pub struct Rules<'a> {
     api: &'a Api,
     all: Vec<Tracked<'a>>,
-    /// See [`version::Rule::CompleteRules`].
+    /// Whether the mapping's version has [`version::Rule::CompleteRules`], which also warns of single keys without
+    /// effect.
     is_strict: bool,
 }
 
@@ -110,13 +111,13 @@ impl<'a> Rules<'a> {
         }
     }
 
-    /// The rules that match any of `names`, together with the entry `own`.
+    /// The rules that match any of `names`, together with the type's `entry`.
     pub fn of(
         &'a self,
         owner: Owner,
         names: &[&str],
         shapes: &Shapes,
-        own: Option<&'a ResourceMapping>,
+        entry: Option<&'a ResourceMapping>,
     ) -> Settings<'a> {
         let named = |one: &&Tracked| {
             one.passes(
@@ -131,7 +132,7 @@ impl<'a> Rules<'a> {
             owner,
             name: names.first().copied().unwrap_or_default().to_owned(),
             schemas: shapes.all().filter(|_| conditional).cloned().collect(),
-            own,
+            entry,
             rules,
             is_strict: self.is_strict,
             is_followed: false,
@@ -222,38 +223,39 @@ pub struct Settings<'a> {
     name: String,
     /// Empty unless a rule has `where`.
     schemas: Vec<Rc<Schema>>,
-    own: Option<&'a ResourceMapping>,
+    entry: Option<&'a ResourceMapping>,
     rules: Vec<&'a Tracked<'a>>,
     is_strict: bool,
-    /// Whether the later passes get [`Settings::completed`].
+    /// Whether later passes get [`Settings::completed`], so that keys such as `rename` take effect. True for resources.
     pub is_followed: bool,
-    /// Keys that do not fit an attribute which their rule spells out.
+    /// A message for each key that does not fit an attribute which its rule names without a wildcard.
     skipped: RefCell<BTreeSet<String>>,
 }
 
 impl Settings<'_> {
-    /// Changes the attributes. Returns why rules removed some.
+    /// Applies the matching rules, the entries and the relations. Returns reasons for removed attributes and skipped
+    /// keys.
     pub fn apply(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Vec<Reason> {
         let entries = self.entries(attributes);
         if self.owner == Owner::DataSource {
             // Errors in a resource's entry are reported for the resource.
-            let has_own_entry = self.own.is_some_and(|own| own.is_data_source);
-            let mut unread = Sink::default();
+            let has_own_entry = self.entry.is_some_and(|entry| entry.is_data_source);
+            let mut discarded = Sink::default();
             entry::apply_to_data_source(
                 attributes,
                 &self.name,
                 &entries,
-                if has_own_entry { sink } else { &mut unread },
+                if has_own_entry { sink } else { &mut discarded },
             );
         } else {
             entry::apply(attributes, &self.name, &entries, sink);
-            for relation in self.own.iter().flat_map(|own| &own.relations) {
+            for relation in self.entry.iter().flat_map(|entry| &entry.relations) {
                 constraints::relate(attributes, &self.name, relation, sink);
             }
         }
         let removed = entries
             .iter()
-            .filter(|(address, entry)| entry.ignore && self.entry(address).is_none());
+            .filter(|(address, entry)| entry.ignore && self.entry_at(address).is_none());
         let reasons = removed.flat_map(|(address, entry)| {
             entry.reasons.iter().map(move |reason| Reason {
                 rule: reason.rule.clone(),
@@ -283,8 +285,8 @@ impl Settings<'_> {
 
     /// The addresses that a rule matches, that have an entry, or that contain an attribute with one.
     pub fn named(&self, attributes: &AttributeMap) -> BTreeSet<String> {
-        let own = self.own.iter().flat_map(|own| own.attributes.keys());
-        let outer = own.flat_map(|address| {
+        let addresses = self.entry.iter().flat_map(|entry| entry.attributes.keys());
+        let outer = addresses.flat_map(|address| {
             address
                 .match_indices('.')
                 .map(|(at, _)| address[..at].to_owned())
@@ -292,14 +294,14 @@ impl Settings<'_> {
         self.entries(attributes).into_keys().chain(outer).collect()
     }
 
-    fn entry(&self, address: &str) -> Option<&AttributeMapping> {
-        self.own?.attributes.get(address)
+    fn entry_at(&self, address: &str) -> Option<&AttributeMapping> {
+        self.entry?.attributes.get(address)
     }
 
     fn entries(&self, attributes: &AttributeMap) -> Entries {
         let mut entries = self
-            .own
-            .map(|own| own.attributes.clone())
+            .entry
+            .map(|entry| entry.attributes.clone())
             .unwrap_or_default();
         if !self.rules.is_empty() {
             self.skipped.take();
@@ -349,8 +351,7 @@ impl Settings<'_> {
                 {
                     entry = Some(AttributeMapping::clone(first));
                 }
-                if entry.as_ref().is_some_and(|entry| entry.ignore)
-                    && !self.has_entry_inside(&address)
+                if entry.as_ref().is_some_and(|one| one.ignore) && !self.has_entry_inside(&address)
                 {
                     entries.retain(|inner, _| !is_inside(inner, &address));
                 }
@@ -360,12 +361,12 @@ impl Settings<'_> {
     }
 
     fn has_entry_inside(&self, address: &str) -> bool {
-        self.own
-            .is_some_and(|own| own.attributes.keys().any(|inner| is_inside(inner, address)))
+        self.entry
+            .is_some_and(|one| one.attributes.keys().any(|inner| is_inside(inner, address)))
     }
 
     fn is_named(&self, address: &str) -> bool {
-        self.entry(address).is_some() || self.has_entry_inside(address)
+        self.entry_at(address).is_some() || self.has_entry_inside(address)
     }
 
     fn note_skipped(&self, address: &str, layers: &[(&Rule, Vec<&str>)]) {
@@ -381,7 +382,7 @@ impl Settings<'_> {
         }
     }
 
-    /// The entry that results for one attribute, if a rule applies to it.
+    /// Merges the fitting keys of all matching rules with the attribute's own entry. `None` if no rule applies.
     fn combined(
         &self,
         address: &str,
@@ -401,7 +402,7 @@ impl Settings<'_> {
             )
         });
         let matching: Vec<_> = matching.collect();
-        let own = self.entry(address);
+        let own = self.entry_at(address);
         let target = fit::Target {
             owner: self.owner,
             around,
@@ -456,7 +457,5 @@ impl Settings<'_> {
 }
 
 fn is_inside(address: &str, outer: &str) -> bool {
-    address
-        .strip_prefix(outer)
-        .is_some_and(|rest| rest.starts_with('.'))
+    address != outer && address::is_within(address, outer)
 }

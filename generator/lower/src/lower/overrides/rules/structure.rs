@@ -20,7 +20,8 @@ fn concerns_the_resource(entry: &AttributeMapping) -> bool {
 }
 
 impl Settings<'_> {
-    /// `scope` with the keys that shape the tree. Patterns are matched against the tree as it is without them.
+    /// Returns `scope` with the rules' `from`, `to`, `variants` and `max_depth`. To match their patterns, the
+    /// attributes are first lowered without these keys.
     pub fn reshape(&self, shapes: &Shapes, mut scope: Scope) -> Scope {
         let rules = self.rules.iter().map(|one| one.rule);
         let rules: Vec<_> = rules.filter(|one| shapes_the_tree(&one.settings)).collect();
@@ -40,7 +41,7 @@ impl Settings<'_> {
                 overrides.add(address, &rule.settings);
             }
         }
-        for (address, entry) in self.own.iter().flat_map(|own| &own.attributes) {
+        for (address, entry) in self.entry.iter().flat_map(|entry| &entry.attributes) {
             overrides.add(address, entry);
         }
         scope.overrides = overrides.into();
@@ -63,7 +64,7 @@ impl Settings<'_> {
                 let keys: Vec<_> = tracked.keys().collect();
                 tracked.passes(Reach::Effect, true);
                 tracked.record(&keys);
-                let entry = combine(self.entry(address), &[(tracked.rule, keys)]);
+                let entry = combine(self.entry_at(address), &[(tracked.rule, keys)]);
                 entries.extend(entry.map(|entry| (address.clone(), entry)));
             }
         }
@@ -74,10 +75,11 @@ impl Settings<'_> {
         let mut rules = self.rules.iter().map(|one| one.rule);
         let first = rules.find(|one| concerns_the_resource(&one.settings))?;
         let empty = || ResourceMapping::at(&first.position);
-        let mut own = self.own.cloned().unwrap_or_else(empty);
+        let mut type_entry = self.entry.cloned().unwrap_or_else(empty);
         let entries = self.entries(attributes).into_iter();
-        own.attributes
+        type_entry
+            .attributes
             .extend(entries.filter(|(_, entry)| concerns_the_resource(entry)));
-        Some(own)
+        Some(type_entry)
     }
 }

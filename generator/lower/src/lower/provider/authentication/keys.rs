@@ -14,7 +14,7 @@ pub const PLAIN: &str = "api_key";
 
 /// The attribute names by scheme. A reserved name gets a suffix (`version_key`), and a duplicate gets a number.
 pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<String, String> {
-    let reserved_names = reserved_names(api, mapping, provider);
+    let reserved = reserved_names(api, mapping, provider);
     let all = api.security_schemes.iter();
     let all = all.filter(|(name, _)| !mechanism::is_left_to_hook(api, mapping, name));
     let keys = all.filter_map(|(name, scheme)| match scheme {
@@ -27,11 +27,11 @@ pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<Stri
     // Entries of the mapping have their names, whatever their schemes are called.
     let mut owners = BTreeMap::new();
     let mut decided = BTreeSet::new();
-    for (entry, own) in &mapping.provider.auth {
-        if let Some(scheme) = &own.scheme
+    for (attribute, entry) in &mapping.provider.auth {
+        if let Some(scheme) = &entry.scheme
             && let Some((_, key)) = keys.iter().find(|(name, _)| **name == scheme.value)
         {
-            owners.insert(entry.clone(), *key);
+            owners.insert(attribute.clone(), *key);
             decided.insert(&scheme.value);
         }
     }
@@ -41,14 +41,13 @@ pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<Stri
             1 => PLAIN.to_owned(),
             _ => naming::attribute(scheme).unwrap_or_else(|_| PLAIN.to_owned()),
         };
-        let start = match reserved_names.contains(&plain) || naming::is_reserved(&plain) {
+        let start = match reserved.contains(&plain) || naming::is_reserved(&plain) {
             true => format!("{plain}_key"),
             false => plain,
         };
         let mut name = start.clone();
         let mut number = 1;
-        while owners.get(&name).is_some_and(|owner| owner != key) || reserved_names.contains(&name)
-        {
+        while owners.get(&name).is_some_and(|owner| owner != key) || reserved.contains(&name) {
             number += 1;
             name = format!("{start}_{number}");
         }
@@ -58,13 +57,12 @@ pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<Stri
     named
 }
 
-/// The other attribute names of the provider block.
 fn reserved_names(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<String> {
-    let mut reserved_names: BTreeSet<String> = RESERVED.map(str::to_owned).into();
+    let mut reserved: BTreeSet<String> = RESERVED.map(str::to_owned).into();
     let connection = connection::lower(api, mapping, provider);
     let sources = connection.iter().flat_map(|known| known.sources());
-    reserved_names.extend(sources.map(|(name, _)| name.to_owned()));
-    reserved_names.extend(mapping.provider.hooks.arguments.keys().cloned());
+    reserved.extend(sources.map(|(name, _)| name.to_owned()));
+    reserved.extend(mapping.provider.hooks.arguments.keys().cloned());
     for (name, scheme) in &api.security_schemes {
         let names: &[&str] = match scheme {
             _ if mechanism::infers_digest(api, mapping, name) => &DIGEST,
@@ -75,9 +73,9 @@ fn reserved_names(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<Stri
             SecurityScheme::OAuth(_) => &OAUTH,
             _ => &[],
         };
-        reserved_names.extend(names.iter().map(|name| (*name).to_owned()));
+        reserved.extend(names.iter().map(|name| (*name).to_owned()));
     }
-    reserved_names
+    reserved
 }
 
 const DIGEST: [&str; 4] = ["username", "password", "digest_username", "digest_password"];

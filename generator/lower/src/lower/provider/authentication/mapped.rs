@@ -25,7 +25,8 @@ struct Entry<'a> {
     taken: &'a BTreeSet<String>,
 }
 
-/// The methods of the entry `key`.
+/// Builds the methods of the entry `key`: its main one, a second OAuth flow if the scheme has two, and one for each
+/// token source under `from`. `taken` are the attribute names of other methods.
 pub fn ways(
     api: &Api,
     mapping: &Mapping,
@@ -66,7 +67,7 @@ pub fn ways(
             name: name.clone(),
         },
     });
-    // A token from a flow of the document needs that flow, wherever it is sent.
+    // The entry's `to` replaces the scheme, unless the entry needs that scheme's OAuth flow.
     let scheme = carried.as_ref().filter(|_| !entry.names_flow()).or(scheme);
     let schemes = entry.schemes();
     let Some((rank, authentication)) = entry.main_method(scheme, sink) else {
@@ -135,7 +136,6 @@ impl Entry<'_> {
         .collect()
     }
 
-    /// The entry's main method, with its rank.
     fn main_method(
         &self,
         scheme: Option<&SecurityScheme>,
@@ -160,29 +160,22 @@ impl Entry<'_> {
             return Some((rank, granted(grant)));
         }
         let key = self.key;
+        let api_key = |location: &str, name: &str| {
+            let mut method = scheme::key(self.source(key), location, name);
+            if let Authentication::ApiKey { prefix, .. } = &mut method {
+                *prefix = self.stated.prefix.clone().unwrap_or_default();
+            }
+            method
+        };
         Some(match scheme {
             Some(SecurityScheme::Basic) => {
                 let [username, password] = self.roles(["username", "password"]);
                 (4, scheme::basic(username, password))
             }
-            Some(SecurityScheme::ApiKey { location, name }) => {
-                let mut method = scheme::key(self.source(key), location, name);
-                if let (Some(stated), Authentication::ApiKey { prefix, .. }) =
-                    (&self.stated.prefix, &mut method)
-                {
-                    prefix.clone_from(stated);
-                }
-                (1, method)
-            }
+            Some(SecurityScheme::ApiKey { location, name }) => (1, api_key(location, name)),
             _ => match &self.stated.prefix {
                 None => (0, scheme::bearer(self.source(key))),
-                Some(prefix) => {
-                    let mut method = scheme::key(self.source(key), "header", "Authorization");
-                    if let Authentication::ApiKey { prefix: own, .. } = &mut method {
-                        own.clone_from(prefix);
-                    }
-                    (0, method)
-                }
+                Some(_) => (0, api_key("header", "Authorization")),
             },
         })
     }
@@ -232,7 +225,7 @@ impl Entry<'_> {
         scheme: Option<&SecurityScheme>,
         sink: &mut Sink,
     ) -> Option<Grant> {
-        // The client may be the same for several ways.
+        // Several methods may share the client's attributes.
         let proof = match self.stated.private_key_jwt {
             true => "private_key",
             false => "client_secret",
@@ -443,7 +436,7 @@ impl Entry<'_> {
         let known: Vec<String> = attributes
             .map(|name| name.strip_prefix(&host).unwrap_or(name))
             .map(|name| match name {
-                // An entry called `client` or `token` is no prefix of these.
+                // These names keep their first word, even if the entry is called `client` or `token`.
                 "client_id" | "client_secret" | "token_url" | "refresh_token" | "discovery_url"
                 | "private_key" | "private_key_id" => name.to_owned(),
                 _ => name.strip_prefix(&prefix).unwrap_or(name).to_owned(),

@@ -9,8 +9,8 @@ pub fn infers_digest(api: &Api, mapping: &Mapping, scheme: &str) -> bool {
     mapping.follows(Rule::SchemeMechanisms) && api.mechanism(scheme) == Some(Mechanism::Digest)
 }
 
-/// The discovery URL for client credentials that `scheme` gets without an entry in the mapping. A flow that is
-/// written down takes precedence, because it has the same attributes.
+/// The discovery URL for client credentials that `scheme` gets without an entry in the mapping. `None` if the document
+/// or the mapping has an explicit OAuth flow, which would use the same attributes.
 pub fn inferred_discovery(api: &Api, mapping: &Mapping, scheme: &str) -> Option<String> {
     let mut schemes = api.security_schemes.values();
     let mut entries = mapping.provider.auth.values();

@@ -44,13 +44,13 @@ pub struct Way {
 /// Builds all authentication methods. A mapping entry for a scheme replaces the method inferred from it.
 pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> Access {
     let names = Names::new(api, mapping, provider);
-    let stated = &mapping.provider.auth;
-    let decided: Vec<&String> = stated
+    let entries = &mapping.provider.auth;
+    let decided: Vec<&String> = entries
         .values()
         .filter_map(|entry| entry.scheme.as_ref())
         .map(|scheme| &scheme.value)
         .collect();
-    let replaces_all = stated
+    let replaces_all = entries
         .iter()
         .any(|(key, entry)| entry.scheme.is_none() && mapping.provider.carrier(key).is_some());
     let mut ways = Vec::new();
@@ -65,7 +65,7 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
             ways.extend(scheme::extended(api, mapping, &names, name));
         }
     }
-    for (key, entry) in stated {
+    for (key, entry) in entries {
         let taken = ways.iter().flat_map(|way: &Way| {
             let attributes = way.authentication.attributes().into_iter();
             attributes.take(2).map(str::to_owned)
@@ -80,28 +80,28 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
     ways.sort_by(|a, b| (a.rank, &a.label).cmp(&(b.rank, &b.label)));
     // Ways with one name are merged: two bearer schemes share one attribute.
     let mut known: BTreeMap<String, usize> = BTreeMap::new();
-    let mut united: Vec<Way> = Vec::new();
+    let mut merged: Vec<Way> = Vec::new();
     for way in ways {
         let name = way.authentication.name().to_owned();
         match known.get(&name) {
             Some(index) => {
-                let first = &united[*index];
+                let first = &merged[*index];
                 if let Authentication::Granted(_) = way.authentication
                     && (first.authentication != way.authentication
                         || first.extension != way.extension)
                 {
                     unmet::warn_shared_attribute(api, first, &way, sink);
                 }
-                united[*index].schemes.extend(way.schemes);
+                merged[*index].schemes.extend(way.schemes);
             }
             None => {
-                known.insert(name, united.len());
-                united.push(way);
+                known.insert(name, merged.len());
+                merged.push(way);
             }
         }
     }
     unmet::report(api, mapping, sink);
-    let access = Access::new(api, mapping, united);
+    let access = Access::new(api, mapping, merged);
     unmet::never_sent(api, &access, sink);
     access
 }

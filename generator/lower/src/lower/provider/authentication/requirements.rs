@@ -41,7 +41,10 @@ impl Access {
             ways,
             implicit: implicit.map(|(name, _)| name.clone()).collect(),
             elsewhere: api.scheme_origins.keys().cloned().collect(),
-            usual: api.security.clone().or_else(|| most_common(api)),
+            usual: api
+                .security
+                .clone()
+                .or_else(|| most_common_requirement(api)),
         }
     }
 
@@ -164,8 +167,7 @@ impl Access {
 /// The most combinations for one requirement.
 const MAX_COMBINATIONS: usize = 32;
 
-/// The most common requirement among the operations.
-fn most_common(api: &Api) -> Option<Vec<Vec<String>>> {
+fn most_common_requirement(api: &Api) -> Option<Vec<Vec<String>>> {
     let mut counts: BTreeMap<&Vec<Vec<String>>, usize> = BTreeMap::new();
     for operation in &api.operations {
         if let Some(own) = operation.security.as_ref().filter(|_| !operation.anonymous) {

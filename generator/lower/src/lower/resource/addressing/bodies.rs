@@ -13,14 +13,10 @@ use serde_json::{Map, Value};
 type Slot = (String, String);
 
 impl Addressing<'_> {
-    /// Puts the keys that are properties into the bodies.
+    /// Puts the keys into the bodies of the read, delete and update, where these take them as properties.
     pub(super) fn in_bodies(&self, resource: &mut Resource) {
         let Self { subject, crud, .. } = *self;
-        let Resource {
-            operations,
-            attributes,
-            ..
-        } = resource;
+        let (operations, attributes) = (&mut resource.operations, &mut resource.attributes);
         if let Some(call) = operations
             .read
             .as_mut()
@@ -103,6 +99,7 @@ impl Addressing<'_> {
         lists.collect()
     }
 
+    /// Sends the keys with the update: as attributes that are always sent if possible, or else through a body template.
     fn in_update(
         &self,
         update: &Operation,

@@ -23,7 +23,7 @@ pub struct Addressing<'a> {
 }
 
 impl Addressing<'_> {
-    /// The steps that need the final names of the attributes.
+    /// Runs the steps that need the attributes' final names, so it comes after the overrides.
     pub fn complete(&self, resource: &mut Resource) {
         self.in_bodies(resource);
         self.locate_id(resource);
@@ -47,8 +47,8 @@ impl Addressing<'_> {
 
     fn final_name(&self, name: &str) -> String {
         self.subject
-            .own
-            .map_or_else(|| name.to_owned(), |own| renaming::followed(name, own))
+            .entry
+            .map_or_else(|| name.to_owned(), |entry| renaming::followed(name, entry))
     }
 
     /// Records where the create response has a key that reads return under another name. The provider searches the
@@ -70,8 +70,8 @@ impl Addressing<'_> {
             |pointer: &String| json_pointer::schema_at(context.api, response, pointer).is_some();
         let is_undocumented = self
             .subject
-            .step(|own| &own.create)
-            .is_some_and(|own| own.undocumented && own.unwrap.is_some());
+            .step(|entry| &entry.create)
+            .is_some_and(|entry| entry.undocumented && entry.unwrap.is_some());
         if create.told.is_some()
             || is_undocumented
             || id.presence == Presence::Required
@@ -88,7 +88,7 @@ impl Addressing<'_> {
         Some(())
     }
 
-    /// An operation at another path than the item's needs its own parents after an import.
+    /// Adds to the import ID the parents that only the path of the read, update or delete has.
     fn complete_import(&self, resource: &mut Resource) {
         let Resource {
             operations, import, ..

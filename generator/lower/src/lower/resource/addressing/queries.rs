@@ -9,14 +9,10 @@ use crate::model::{self, Argument, AttributeMap, Body, IfMatch, Presence, Resour
 use crate::openapi::{Location, Operation};
 
 impl Addressing<'_> {
-    /// Binds the keys and the values that are query parameters.
+    /// Sends the object's keys in the query of a read, update or delete whose path lacks them, as in `GET /pet?id=7`.
+    /// Also binds the values of a create or update that takes them in the query instead of a body.
     pub fn in_queries(&self, operations: &mut model::Operations, attributes: &AttributeMap) {
-        let Self {
-            subject,
-            crud,
-            bodies,
-            ..
-        } = *self;
+        let (subject, crud, bodies) = (self.subject, self.crud, self.bodies);
         let is_listed = crud.reading.listed.is_some();
         let steps = [
             (
@@ -61,11 +57,7 @@ impl Addressing<'_> {
 
     /// Sends the object's version with the delete too, if that has a query parameter for it (AIP-154).
     pub(super) fn version_in_delete(&self, resource: &mut Resource) -> Option<()> {
-        let Resource {
-            operations,
-            attributes,
-            ..
-        } = resource;
+        let (operations, attributes) = (&mut resource.operations, &resource.attributes);
         let IfMatch::Field(name) = operations.update.as_ref()?.if_match.as_ref()? else {
             return None;
         };

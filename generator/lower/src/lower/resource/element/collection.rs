@@ -13,10 +13,12 @@ use std::rc::Rc;
 /// The attribute for a value of a map that is no object.
 const VALUE: &str = "value";
 
-/// The schema of an element and, of a map, the property in it that has an entry's value.
+/// The schema of an element and, for a map, the property that holds an entry's value (empty if the value is the
+/// element).
 type Elements = (Rc<Schema>, Option<&'static str>);
 
-/// The elements that the mapping names in the `parent` of `call`.
+/// Finds the collection that the mapping's `element` names in the schema `parent` of `call`, or reports that it is
+/// missing.
 pub fn find(
     api: &Api,
     (call, parent): (&Operation, &Position),

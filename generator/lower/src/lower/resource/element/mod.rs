@@ -28,37 +28,37 @@ use crate::openapi::{Api, Operation, Schema};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The resource. `write` creates, updates and deletes it.
+/// Builds the resource. The parent's `write` operation serves as its create, update and delete.
 pub fn lower(
     subject: Subject<'_>,
     write: &Operation,
-    (own, element): (&ResourceMapping, &ElementMapping),
+    (entry, element): (&ResourceMapping, &ElementMapping),
     sink: &mut Sink,
 ) -> Result<Resource, String> {
     let (context, name) = (subject.context, &subject.proposal.name);
     let read = context
         .operation(subject.proposal.read)
         .ok_or("no operation reads its parent object")?;
-    inapplicable::of_element(own, sink);
-    let parent = Parent::of(context.api, (read, write), (own, element), sink)?;
+    inapplicable::of_element(entry, sink);
+    let parent = Parent::of(context.api, (read, write), (entry, element), sink)?;
     let scope = Scope {
         objects: Rc::default(),
         ..subject.scope(&parent.element.position, Updatable::Yes)
     };
     let settings = context
         .rules
-        .of(Owner::Resource, &[name], &parent.shapes, Some(own));
+        .of(Owner::Resource, &[name], &parent.shapes, Some(entry));
     let scope = settings.correct(&parent.shapes, scope, None);
     let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
-    tree.prune_resource(name, Some(own), sink)?;
+    tree.prune_resource(name, Some(entry), sink)?;
     settings.settle_secrets(&tree.attributes, &tree.scope);
-    likely_secrets::report(&tree.scope, (name, name), Some(own), sink);
-    max_depth::report(&tree.scope, &tree.attributes, name, Some(own), sink);
+    likely_secrets::report(&tree.scope, (name, name), Some(entry), sink);
+    max_depth::report(&tree.scope, &tree.attributes, name, Some(entry), sink);
     let mut resource = parent.bind(subject, element, tree.attributes, sink)?;
     settings.apply(&mut resource.attributes, sink);
-    renaming::follow(&mut resource, own);
-    resource.versions = write_only_version::add(&mut resource.attributes, Some(own), sink);
-    refuse_moved(&resource.attributes, own, sink);
+    renaming::follow(&mut resource, entry);
+    resource.versions = write_only_version::add(&mut resource.attributes, Some(entry), sink);
+    refuse_moved(&resource.attributes, entry, sink);
     parent.decide_lifecycle(subject, &mut resource, sink);
     resource.description = description::clean(&parent.element.description);
     resource.element = Some(parent.location);
@@ -82,14 +82,14 @@ impl<'a> Parent<'a> {
     fn of(
         api: &Api,
         (read, write): (&'a Operation, &'a Operation),
-        (own, element): (&ResourceMapping, &ElementMapping),
+        (entry, element): (&ResourceMapping, &ElementMapping),
         sink: &mut Sink,
     ) -> Result<Self, String> {
         let noun = infer::fixed_segments(&read.path);
         let noun = naming::attribute(noun.last().copied().unwrap_or_default()).unwrap_or_default();
         let noun = naming::singular(&noun);
         let response = read.success().ok_or("its GET has no response body")?;
-        let own_read = shared_envelope::of_call(own);
+        let own_read = shared_envelope::of_call(entry);
         envelope::report(api, read, own_read.as_ref(), sink);
         let (parent, response) =
             envelope::response(api, response, &noun.as_str().into(), own_read.as_ref());
@@ -175,11 +175,11 @@ impl<'a> Parent<'a> {
     }
 
     fn decide_lifecycle(&self, subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
-        let (own, write) = (subject.own, self.write);
+        let (entry, write) = (subject.entry, self.write);
         destroy::settle(subject, None, resource);
-        resource.protected_by = destroy::protect(&mut resource.attributes, own, sink);
+        resource.protected_by = destroy::protect(&mut resource.attributes, entry, sink);
         resource.owns_listed =
-            ownership::listed(&mut resource.attributes, &resource.operations, own, sink);
+            ownership::listed(&mut resource.attributes, &resource.operations, entry, sink);
         let writes = (write, Some(write), Some(write));
         lifecycle::add_waits(subject, writes, &self.element, resource, sink);
         // A sibling that read the parent during a pending write would write the old state back.
@@ -191,8 +191,9 @@ impl<'a> Parent<'a> {
     }
 }
 
-/// The other elements are written back as they were read, so requests and responses must be alike.
-fn refuse_moved(attributes: &AttributeMap, own: &ResourceMapping, sink: &mut Sink) {
+/// Reports attributes that are sent at another path than they are read from. The other elements are written back as
+/// they were read, so the two must agree.
+fn refuse_moved(attributes: &AttributeMap, entry: &ResourceMapping, sink: &mut Sink) {
     for (name, attribute) in attributes {
         if !attribute.sent_at.is_empty() {
             let message = format!(
@@ -201,7 +202,7 @@ fn refuse_moved(attributes: &AttributeMap, own: &ResourceMapping, sink: &mut Sin
             );
             sink.push(
                 Diagnostic::error(Code::MappingValue, message)
-                    .at(&own.position.child("attributes"), "")
+                    .at(&entry.position.child("attributes"), "")
                     .help(
                         "remove its `to`, or remove `element` and manage the list in the parent \
                  resource",
@@ -209,12 +210,12 @@ fn refuse_moved(attributes: &AttributeMap, own: &ResourceMapping, sink: &mut Sin
             );
         }
         if let Some(inner) = attribute.kind.object() {
-            refuse_moved(inner, own, sink);
+            refuse_moved(inner, entry, sink);
         }
     }
 }
 
-/// The parent's path, with attributes for its parameters.
+/// A lock key for the parent: its path with attribute names as placeholders.
 fn parent_lock(write: &model::Operation) -> String {
     let parts = write.path.split(['{', '}']).enumerate();
     let parts =

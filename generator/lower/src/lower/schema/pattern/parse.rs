@@ -254,7 +254,6 @@ impl Reader<'_> {
         found
     }
 
-    /// Parses a character class.
     fn class(&mut self) -> Set {
         let inverted = self.consume('^');
         let mut set = Set::NONE;

@@ -35,7 +35,7 @@ struct Loops {
     later: Vec<Vec<bool>>,
     /// Positions at which the match succeeds, whatever follows.
     ends: Vec<usize>,
-    left: usize,
+    steps_left: usize,
 }
 
 impl Loops {
@@ -47,27 +47,16 @@ impl Loops {
             sets.push(Set::ALL);
             follow.push(automaton.first.iter().copied().chain([start]).collect());
         }
-        let later = (0..follow.len()).map(|one| {
-            let mut seen = vec![false; follow.len()];
-            let mut open = vec![one];
-            while let Some(here) = open.pop() {
-                for next in &follow[here] {
-                    if !std::mem::replace(&mut seen[*next], true) {
-                        open.push(*next);
-                    }
-                }
-            }
-            seen
-        });
-        let looks_on = pattern.contains('$') || pattern.contains("(?");
+        let later = (0..follow.len()).map(|one| super::reached(&follow, one));
+        let checks_what_follows = pattern.contains('$') || pattern.contains("(?");
         let ends = automaton.last.iter().copied();
-        let ends = ends.filter(|one| !looks_on || sets[*one].is_all());
+        let ends = ends.filter(|one| !checks_what_follows || sets[*one].is_all());
         Self {
             later: later.collect(),
             ends: ends.collect(),
             sets,
             follow,
-            left: MAX_STEPS,
+            steps_left: MAX_STEPS,
         }
     }
 
@@ -115,10 +104,10 @@ impl Loops {
                             return true;
                         }
                         // When the budget is spent, assume the worst.
-                        let Some(left) = self.left.checked_sub(1) else {
+                        let Some(steps_left) = self.steps_left.checked_sub(1) else {
                             return true;
                         };
-                        self.left = left;
+                        self.steps_left = steps_left;
                         open.push(next);
                     }
                 }
