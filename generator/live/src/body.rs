@@ -172,7 +172,6 @@ pub fn covers(stored: &Json, sent: &Json) -> bool {
     }
 }
 
-/// Whether `text` is JSON whose value passes `check`.
 fn is_json_where(text: &str, check: impl FnOnce(&Json) -> bool) -> bool {
     serde_json::from_str(text).is_ok_and(|value| check(&value))
 }

@@ -59,6 +59,8 @@ pub struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
+    /// Starts a run: sets up the guarded `server`, the signal handler and, for a local API, a listener for its
+    /// callbacks.
     pub async fn start(
         options: &'a Options,
         journal: Journal,
@@ -212,8 +214,8 @@ impl<'a> Context<'a> {
     }
 
     /// The provider with only these resources and their data sources, so that its cost does not grow with the API.
-    pub fn provider_for(&self, whole: &Provider, types: &[&str]) -> Provider {
-        let mut model = whole.clone();
+    pub fn provider_for(&self, full_model: &Provider, types: &[&str]) -> Provider {
+        let mut model = full_model.clone();
         model
             .resources
             .retain(|name, one| types.contains(&name.as_str()) && one.hooks.is_empty());
@@ -253,7 +255,7 @@ impl<'a> Context<'a> {
         )
     }
 
-    /// How long the step waits for the server: a tenth of `usual` after one timeout, which each trial would repeat.
+    /// How long the step waits for the server: `usual`, or a tenth after a timeout, which each retry would repeat.
     pub fn wait_limit(&self, type_name: &str, step: Step, usual: Duration) -> Duration {
         match self
             .timed_out
@@ -271,7 +273,6 @@ impl<'a> Context<'a> {
             .insert((type_name.to_owned(), step));
     }
 
-    /// Notes an object that could not be deleted.
     pub fn abandon(&self, index: usize) {
         self.abandoned.borrow_mut().insert(index);
     }

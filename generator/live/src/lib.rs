@@ -68,11 +68,7 @@ pub async fn run(
     selection: Selection,
     environment: Environment<'_>,
 ) -> Result<Report, String> {
-    let Environment {
-        journal: store,
-        progress,
-        rebuild,
-    } = environment;
+    let (store, progress) = (environment.journal, environment.progress);
     let journal = Journal::empty(&options.url, &selection.token);
     let confirmed = selection
         .tests
@@ -80,7 +76,7 @@ pub async fn run(
         .flat_map(|(_, created)| created.clone());
     let context = Context::start(options, journal, store, progress, confirmed.collect()).await?;
     fixture::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
-    let fixer = std::cell::RefCell::new(Fixer::new(&context, analysis, rebuild));
+    let fixer = std::cell::RefCell::new(Fixer::new(&context, analysis, environment.rebuild));
     let results = schedule::run(&context, &fixer, &selection).await;
     let mut fixer = fixer.into_inner();
     fixer.generalise();
@@ -97,14 +93,10 @@ pub async fn replay(
     log: &Log,
     environment: Environment<'_>,
 ) -> Result<Report, String> {
-    let Environment {
-        journal: store,
-        progress,
-        rebuild,
-    } = environment;
+    let (store, progress) = (environment.journal, environment.progress);
     let journal = Journal::empty(&options.url, &log.token);
     let context = Context::start(options, journal, store, progress, BTreeSet::new()).await?;
-    let mut fixer = Fixer::new(&context, analysis, rebuild);
+    let mut fixer = Fixer::new(&context, analysis, environment.rebuild);
     replay::run(&context, &mut fixer, log)?;
     fixer.generalise();
     Ok(Report::of_replay(&context, &fixer))
@@ -117,11 +109,8 @@ pub async fn clean_up(
     journal: Journal,
     environment: Environment<'_>,
 ) -> Result<Report, String> {
-    let (count, store, progress) = (
-        journal.objects.len(),
-        environment.journal,
-        environment.progress,
-    );
+    let (store, progress) = (environment.journal, environment.progress);
+    let count = journal.objects.len();
     let context = Context::start(options, journal, store, progress, BTreeSet::new()).await?;
     let leftovers = lifecycle::clean_up(&context, &analysis.model).await?;
     Ok(Report::of_cleanup(&context, count, leftovers))

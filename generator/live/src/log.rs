@@ -50,6 +50,8 @@ impl Observed {
 }
 
 impl Log {
+    /// Parses a saved log.
+    ///
     /// # Errors
     /// Malformed text, or another format.
     pub fn parse(text: &str) -> Result<Self, String> {
@@ -63,6 +65,7 @@ impl Log {
         }
     }
 
+    /// Whether the log records which entries were accepted after being tried on the server.
     pub(crate) fn has_trials(&self) -> bool {
         self.format > 1
     }

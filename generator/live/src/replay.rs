@@ -6,6 +6,9 @@ use crate::fix::Fixer;
 use crate::log::{Event, Log, Observed};
 use crate::search;
 
+/// Applies the events of `log` to `fixer` in order, so that it ends with the entries that the recorded run accepted. A
+/// current log lists those entries. One of format 1 has only the observations, from which they are derived again.
+///
 /// # Errors
 /// The log belongs to another document or mapping.
 pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String> {
@@ -18,13 +21,12 @@ pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String
         match observed {
             Observed::Search(entries) => {
                 let fixes = search::replay(context, fixer, resource, entries)?;
-                let is_lost = fixes.is_empty()
-                    && !fixer
-                        .without_assumption(resource)
-                        .model
-                        .resources
-                        .contains_key(resource);
-                if !log.has_trials() || is_lost {
+                // If the search confirmed nothing, accepting no entries removes the temporary one that made the resource.
+                let is_unresolved = fixes.is_empty() && {
+                    let analysis = fixer.without_assumption(resource);
+                    !analysis.model.resources.contains_key(resource)
+                };
+                if !log.has_trials() || is_unresolved {
                     fixer.accept(resource, &fixes);
                 }
             }
@@ -43,12 +45,8 @@ pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String
                 let fixes = fixes.collect::<Option<Vec<_>>>();
                 let fixes = fixes
                     .filter(|all| all.is_empty() || fixer.trial(resource, all, None).is_some());
-                fixer.accept(
-                    resource,
-                    &fixes.ok_or(format!(
-                        "its entries for `{resource}` do not fit the mapping"
-                    ))?,
-                );
+                let error = format!("its entries for `{resource}` do not fit the mapping");
+                fixer.accept(resource, &fixes.ok_or(error)?);
             }
             Observed::Rejection => {
                 fixer.withdraw(resource, |key| ["attributes", "then"].contains(&key))

@@ -17,7 +17,7 @@ const USUAL_JOBS: usize = 4;
 /// A test of the selection: its resource, and the types that it creates.
 type Test = (String, Vec<String>);
 
-/// The result of each resource that was begun, or why it has none.
+/// Runs the selected tests, and returns the result of each that was begun, or why it has none.
 pub async fn run(
     context: &Context<'_>,
     fixer: &RefCell<Fixer<'_>>,
@@ -30,7 +30,7 @@ pub async fn run(
     };
     let jobs = context.options.jobs.unwrap_or(usual);
     let (mut waiting, mut running) = (Vec::from_iter(&selection.tests), Vec::new());
-    let (mut crowded, mut repeated) = (BTreeSet::new(), Vec::new());
+    let (mut ran_concurrently, mut repeated) = (BTreeSet::new(), Vec::new());
     let (mut tasks, mut results) = (FuturesUnordered::new(), BTreeMap::new());
     loop {
         while let Some(next) = next_ready(&waiting, &running)
@@ -39,7 +39,7 @@ pub async fn run(
             let test = waiting.remove(next);
             running.push(test);
             if running.len() > 1 {
-                crowded.extend(running.iter().map(|(name, _)| name));
+                ran_concurrently.extend(running.iter().map(|(name, _)| name));
             }
             tasks.push(async move {
                 (
@@ -51,7 +51,7 @@ pub async fn run(
         let Some((type_name, result)) = tasks.next().await else {
             break;
         };
-        if crowded.contains(type_name)
+        if ran_concurrently.contains(type_name)
             && result
                 .as_ref()
                 .is_ok_and(|one| may_be_overloaded(&one.outcome))
@@ -83,14 +83,14 @@ fn may_be_overloaded(outcome: &Outcome) -> bool {
 /// The first waiting test that may start. A test waits for those of its parents, whose fixes it needs, and for running
 /// tests that create its type.
 fn next_ready(waiting: &[&Test], running: &[&Test]) -> Option<usize> {
-    let meet = |(own, created): &Test, (other, theirs): &Test| {
+    let conflict = |(own, created): &Test, (other, theirs): &Test| {
         created.contains(other) || theirs.contains(own)
     };
     (0..waiting.len()).find(|&index| {
         !waiting[..index]
             .iter()
             .chain(running)
-            .any(|other| meet(waiting[index], other))
+            .any(|other| conflict(waiting[index], other))
     })
 }
 

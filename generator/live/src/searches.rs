@@ -40,8 +40,8 @@ pub struct Searches {
 }
 
 impl Searches {
-    /// Plans the searches of a run with `--fix`. Also returns the analysis with the assumed entries. `is_limited` means
-    /// that the command line names resources.
+    /// Plans the searches of a run with `--fix`. A create that no resource uses gets a temporary (*assumed*) mapping
+    /// entry, and the returned analysis includes those. `is_limited` means that the command line names resources.
     pub fn plan(analysis: Analysis, rebuild: &Rebuild, is_limited: bool) -> (Self, Analysis) {
         let families = families(&analysis);
         let mut searches = Self::default();
@@ -92,13 +92,14 @@ impl Searches {
         searches
     }
 
-    /// Assigns each family to the resources that have its create. A search can send only single requests.
+    /// Assigns each family to the resources that have its create, and decides which may be searched. A search sends
+    /// only single requests, so it leaves out resources that need waits or further steps.
     fn assign_families(&mut self, analysis: &Analysis, families: Vec<Family>, may_be_first: bool) {
         let pairs = families
             .iter()
             .flat_map(|family| created_by(analysis, family).map(move |one| (family, one)));
         for (family, (name, resource)) in pairs {
-            let (mut family, is_alone) =
+            let (mut family, has_one_resource) =
                 (family.clone(), created_by(analysis, family).count() == 1);
             let (short, operations) = (analysis.short(name), &resource.operations);
             let is_assumed = self.assumed.iter().any(|one| one.keys[1] == short);
@@ -119,7 +120,7 @@ impl Searches {
                 self.searchable.insert(name.clone());
                 self.pending
                     .get_mut()
-                    .extend((may_be_first && is_alone && !is_stated).then(|| name.clone()));
+                    .extend((may_be_first && has_one_resource && !is_stated).then(|| name.clone()));
             }
             let steps = [&operations.read, &operations.update, &operations.delete];
             if !is_assumed {
@@ -195,7 +196,6 @@ impl Searches {
     }
 }
 
-/// The entries that make a resource of the family.
 fn assumed_entries(name: &str, family: &Family) -> Option<Vec<Addition>> {
     let noun = name.rsplit('_').next()?;
     let attribute = |steps: &[String]| {
@@ -222,15 +222,18 @@ fn created_by<'a>(
 /// Whether nothing uses the create, although the mapping has not left it out.
 fn lacks_resource(analysis: &Analysis, family: &Family) -> bool {
     let (model, mapping, call) = (&analysis.model, &analysis.mapping, family.create.call());
-    let is_it = |one: &Operation| analysis.index_of(one) == Some(family.create.index);
+    let is_family_create = |one: &Operation| analysis.index_of(one) == Some(family.create.index);
     let is_step = |resource: &Resource| {
         let operations = &resource.operations;
         let is_stated = !resource.operations.then.is_empty()
-            && operations.then.iter().any(|one| is_it(&one.call));
-        is_stated || is_it(&operations.create)
+            && operations
+                .then
+                .iter()
+                .any(|one| is_family_create(&one.call));
+        is_stated || is_family_create(&operations.create)
     };
     let is_stated_action = |(name, action): (&String, &gen_model::model::Action)| {
-        mapping.actions.contains_key(analysis.short(name)) && is_it(&action.call)
+        mapping.actions.contains_key(analysis.short(name)) && is_family_create(&action.call)
     };
     mapping.generate.resources == Extent::Auto
         && !model
@@ -238,7 +241,10 @@ fn lacks_resource(analysis: &Analysis, family: &Family) -> bool {
             .iter()
             .any(|one| one.deliberate && one.subject == call)
         && !model.resources.values().any(is_step)
-        && !model.ephemeral.values().any(|one| is_it(&one.open))
+        && !model
+            .ephemeral
+            .values()
+            .any(|one| is_family_create(&one.open))
         && !model.actions.iter().any(is_stated_action)
 }
 

@@ -71,7 +71,7 @@ fn error_signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
         .errors()
         .filter(|one| one.status == after.status)
         .collect();
-    let is_own = |text: &str| {
+    let is_unique = |text: &str| {
         others
             .iter()
             .all(|one: &&Response| !one.body.to_string().contains(text))
@@ -80,7 +80,7 @@ fn error_signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
         let says_missing = |text: &str| IN_CODES.iter().any(|word| normalised(text).contains(word));
         one.value
             .as_str()
-            .is_some_and(|text| !text.contains(' ') && says_missing(text) && is_own(text))
+            .is_some_and(|text| !text.contains(' ') && says_missing(text) && is_unique(text))
     });
     let code = code.map(|one| {
         one.keys
@@ -88,8 +88,8 @@ fn error_signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
             .rev()
             .fold(one.value.clone(), |inner, key| json!({*key: inner}))
     });
-    let phrase = not_found_phrase(&after.body, &facts.table.token).filter(|text| is_own(text));
-    // The provider checks a 403 against the list, so a general one is enough where that works.
+    let phrase = not_found_phrase(&after.body, &facts.table.token).filter(|text| is_unique(text));
+    // The provider confirms a 403 by reading the list. If that lacked the object, any phrase of the error will do.
     let denial = (after.status == 403 && deletion.is_unlisted)
         .then(|| longest(word_sequences(&after.body, &facts.table.token)))
         .flatten();
@@ -122,20 +122,19 @@ fn longest(sequences: Vec<String>) -> Option<String> {
         .filter(|run| run.contains(' '))
 }
 
-/// The longest phrase of the error that means "not found".
 fn not_found_phrase(error: &Json, token: &str) -> Option<String> {
     let mut all = word_sequences(error, token);
     all.retain(|run| {
         let run = run.to_lowercase();
         let is_plain = AFTER_DELETE.iter().any(|words| run.contains(words));
         // "No mount at" and "invalid handle" mean absence only if the error goes on to name something.
-        let is_pointing = ["no ", "invalid "]
+        let names_missing_thing = ["no ", "invalid "]
             .iter()
             .any(|start| run.starts_with(start))
             && body::texts(error)
                 .iter()
                 .any(|text| text.to_lowercase().starts_with(&run) && text.len() > run.len() + 2);
-        is_plain || is_pointing
+        is_plain || names_missing_thing
     });
     longest(all)
 }
@@ -214,8 +213,9 @@ pub fn soft_delete(facts: &Facts) -> Vec<Need> {
 pub fn deletion_flag(facts: &Facts) -> Vec<Need> {
     let need = |deletion: &Deletion| {
         let after = &deletion.after;
-        let is_open = facts.resource.soft_delete.is_none() && deletion_mark(&after.body).is_none();
-        (after.status < 300 && is_open && deletion.is_unlisted).then_some(())?;
+        let has_no_known_mark =
+            facts.resource.soft_delete.is_none() && deletion_mark(&after.body).is_none();
+        (after.status < 300 && has_no_known_mark && deletion.is_unlisted).then_some(())?;
         let mut changed = members(&after.body);
         changed.retain(|one| {
             let had_it = |read: &Json| read.pointer(&one.pointer()) == Some(one.value);

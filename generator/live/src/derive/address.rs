@@ -134,13 +134,13 @@ pub fn documented_wrap(facts: &Facts) -> Vec<Need> {
             return false;
         };
         let mut members = members.iter();
-        // An envelope would leave out what is required beside it.
-        let is_alone = facts.resource.attributes.iter().all(|(other, one)| {
+        // With `wrap`, a required argument outside this object could not be sent.
+        let has_no_required_sibling = facts.resource.attributes.iter().all(|(other, one)| {
             other == *name
                 || one.presence != Presence::Required
                 || !matches!(one.sent, Sent::Always | Sent::OnCreate)
         });
-        is_alone
+        has_no_required_sibling
             && !outer.inline
             && object.get(&outer.wire).is_none()
             && members.any(|(member, inner)| {
@@ -212,12 +212,8 @@ pub fn list(facts: &Facts) -> Vec<Need> {
 /// Proposes where the new object's id comes from, and makes an id argument computed if the server assigns it.
 pub fn id(facts: &Facts) -> Vec<Need> {
     let refused = facts.table.refused_id.as_ref();
-    let refused = refused.filter(|name| {
-        facts
-            .test_plan
-            .attribute(name)
-            .is_some_and(crate::plan::is_argument)
-    });
+    let refused =
+        refused.filter(|name| facts.attribute(name).is_some_and(crate::plan::is_argument));
     let assigned = refused.map(|name| {
         Fix::attribute(name, "computed", true, "a create succeeds only without it").into()
     });
@@ -233,7 +229,7 @@ pub fn id(facts: &Facts) -> Vec<Need> {
 /// Makes a required id computed if the server replaced the sent value with an unrelated one.
 fn replaced_id(facts: &Facts) -> Option<Fix> {
     let (name, created) = (facts.resource.import.last()?, facts.table.created.as_ref()?);
-    let attribute = facts.test_plan.attribute(name)?;
+    let attribute = facts.attribute(name)?;
     let sent = body::text(body::get(&created.config, name))?;
     let stored = body::text(body::get(&facts.decoded(facts.table.first_read()?), name))?;
     let is_replaced = created.id.as_ref() == Some(&stored)
@@ -244,7 +240,7 @@ fn replaced_id(facts: &Facts) -> Option<Fix> {
         .then(|| Fix::attribute(name, "computed", true, "the server assigns its own"))
 }
 
-/// The places that hold the new object's id, if the provider would not find it.
+/// Proposes each place that holds the new object's id, such as a header, if the provider would not find it.
 fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
     let (id, read) = (
         created.id.as_ref()?,
@@ -322,7 +318,6 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
     Some(Need([fixes, last].concat()))
 }
 
-/// Whether the provider would take the right id from the create.
 fn finds_id(facts: &Facts, created: &Created, is_id: &dyn Fn(&Json) -> bool) -> bool {
     let (resource, response) = (facts.resource, &created.response.body);
     let in_header = |name: &str| {

@@ -26,6 +26,7 @@ pub enum ArgumentStatus {
     Unusable(String),
 }
 
+/// Classifies each argument that the experiment sent, by its path, unless the responses allow no verdict.
 pub fn statuses(
     table: &Table,
     analysis: &Analysis,
@@ -43,7 +44,7 @@ fn argument_status<'a>(
     path: &str,
     argument: &'a Argument,
 ) -> Option<ArgumentStatus> {
-    let attribute = facts.test_plan.attribute(path)?;
+    let attribute = facts.attribute(path)?;
     let [updated, created] = [
         in_update(facts, path, argument),
         in_create(facts, path, argument),
@@ -79,7 +80,6 @@ fn status_if_not_stored(
     trace: Option<Trace>,
 ) -> Option<ArgumentStatus> {
     let is_readable = facts
-        .test_plan
         .attribute(path)
         .is_some_and(|one| one.is_readable() && !one.sensitive);
     let rejection = argument

@@ -37,12 +37,7 @@ impl Sighting<'_> {
     /// The paths of the enclosing objects that the provider does not read.
     fn unread_parents(&self, facts: &Facts) -> Vec<&str> {
         let around = body::parents(&self.path);
-        let is_unread = |path: &&str| {
-            facts
-                .test_plan
-                .attribute(path)
-                .is_some_and(|one| !one.is_readable())
-        };
+        let is_unread = |path: &&str| facts.attribute(path).is_some_and(|one| !one.is_readable());
         around.filter(is_unread).collect()
     }
 
@@ -58,9 +53,10 @@ impl Sighting<'_> {
     }
 }
 
-/// The best evidence for one argument. An update is preferred to a create with a tracer, and that to the first create.
+/// Finds the best evidence of where responses have the argument at `path`. An update is preferred to a create with a
+/// tracer, and that to the first create.
 pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
-    let attribute = facts.test_plan.attribute(path)?;
+    let attribute = facts.attribute(path)?;
     let of = |value, read, trace| Sighting {
         path: path.to_owned(),
         attribute,
@@ -78,7 +74,7 @@ pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
             .into_iter()
             .filter_map(|(trace, read)| Some(of(&one.value, read?, trace?)))
     });
-    // A flag that has not changed may belong to anything.
+    // A boolean from the first create cannot be located: any property may have the same value.
     let configured = Some(body::get(facts.config(), path))
         .filter(|one| !body::is_empty(one) && !one.is_boolean());
     let first = configured.zip(facts.table.first_read());
@@ -94,6 +90,7 @@ pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
         .min_by_key(|one| (!one.trace.is_stored(), one.trace == Trace::Absent))
 }
 
+/// The [`sighting`] of each argument that the create or the update sends as a property of its own.
 pub fn sightings<'a>(facts: &Facts<'a>) -> Vec<Sighting<'a>> {
     let all = arguments(&facts.resource.attributes, DEEPEST).into_iter();
     let is_supplied = |path: &str| {
@@ -146,7 +143,6 @@ pub fn locations(facts: &Facts) -> Vec<Need> {
         .collect()
 }
 
-/// The path of the ids in an expanded reference.
 fn expanded_id_path(sighting: &Sighting, keys: &[String]) -> Option<Steps> {
     ids_in(&sighting.stored(), &sighting.attribute.kind)
         .map(|steps| [keys, &steps].concat())
@@ -218,6 +214,8 @@ pub fn relocations(
     need.map(|need| need.0).unwrap_or_default()
 }
 
+/// Proposes the alternative `from`, `to` and `read` entries that make the provider read the argument from `keys` of the
+/// response. `None` if another argument is read from there.
 fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Need> {
     let (path, inside) = (sighting.path.as_str(), facts.without_envelope(keys)?);
     let around = sighting.unread_parents(facts);
@@ -242,10 +240,7 @@ fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Nee
         return None;
     }
     // A member is found below its object.
-    let outer = path
-        .rsplit_once('.')
-        .map(|(parent, _)| facts.test_plan.wire_keys(parent))
-        .unwrap_or_default();
+    let outer = facts.test_plan.parent_keys(path);
     let from = tree::spelled(
         inside
             .strip_prefix(&outer[..])
@@ -333,10 +328,7 @@ pub fn server_members(facts: &Facts) -> Vec<Need> {
         .into_iter()
         .filter(|(_, one)| one.inline && matches!(one.kind, Kind::Map(_)));
     let added = open.flat_map(|(path, _)| {
-        let around = path
-            .rsplit_once('.')
-            .map(|(parent, _)| facts.test_plan.wire_keys(parent))
-            .unwrap_or_default();
+        let around = facts.test_plan.parent_keys(&path);
         let names = body::get(&decoded, &path)
             .as_object()
             .into_iter()

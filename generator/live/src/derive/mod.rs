@@ -81,6 +81,7 @@ const STAGES: [&[Rule]; 5] = [
 /// Stages are repeated, because an entry for one attribute may disable a convention that the others relied on.
 const ORDER: [usize; 12] = [0, 0, 1, 1, 2, 2, 3, 3, 2, 2, 3, 4];
 
+/// Runs `rules`, unless a search has already found the resource's structure.
 fn unless_searched(facts: &Facts, rules: &[Rule]) -> Vec<Need> {
     let rules = rules.iter().filter(|_| !facts.table.is_searched);
     rules.flat_map(|rule| rule(facts)).collect()
@@ -112,7 +113,8 @@ impl Fix {
         self
     }
 
-    /// Whether it cannot affect another resource, which may share an overlay's schema, or lose an operation.
+    /// Whether the fix cannot affect another resource. An overlay can, through a shared schema, and so can an entry
+    /// that takes an operation away from that resource.
     pub fn is_local(&self) -> bool {
         self.entries.iter().all(|(keys, value)| match &keys[..] {
             [section, ..] if section == "attributes" => true,
@@ -206,7 +208,8 @@ pub struct Derived {
     pub analysis: Rc<Analysis>,
 }
 
-/// Runs all rules on `table`, and rebuilds the model after each stage.
+/// Derives the mapping entries for `table`: runs the stages in [`ORDER`], and rebuilds the model after each. A stage is
+/// skipped if no entry was added since it last ran.
 pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Derived {
     let mut derived = Derived {
         fixes: Vec::new(),
@@ -216,9 +219,9 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
         analysis,
     };
     let mut tried: [Vec<Need>; STAGES.len()] = Default::default();
-    let mut counts = [None; STAGES.len()];
+    let mut fix_counts = [None; STAGES.len()];
     for at in ORDER {
-        if counts[at].replace(derived.fixes.len()) == Some(derived.fixes.len()) {
+        if fix_counts[at].replace(derived.fixes.len()) == Some(derived.fixes.len()) {
             continue;
         }
         let stage = Stage {
@@ -261,7 +264,7 @@ impl Stage<'_> {
         all.filter(|need| !need.0.is_empty()).collect()
     }
 
-    /// Adds an entry for each need. Building a model is slow, so all are tried together, and halved on failure.
+    /// Adds to `derived` an entry for each need. Building a model is slow, so all are tried at once, then in halves.
     fn satisfy(&self, needs: &[Need], derived: &mut Derived) {
         match needs {
             [] => {}
@@ -343,12 +346,12 @@ impl<'a> Facts<'a> {
         }
     }
 
-    /// The configuration of the first object, which has only the required arguments.
     fn config(&self) -> &'a Json {
-        self.table
-            .created
-            .as_ref()
-            .map_or(&Json::Null, |one| &one.config)
+        self.table.first_config()
+    }
+
+    fn attribute(&self, path: &str) -> Option<&'a Attribute> {
+        self.test_plan.attribute(path)
     }
 
     fn tracer(&self, path: &str, value: &'a Json) -> Tracer<'a> {

@@ -9,7 +9,7 @@ use gen_model::source::Position;
 use gen_search::tree;
 use serde_json::{Value as Json, json};
 
-/// `fix`, and the action that documents the property at `keys` of the response `body` if the document lacks it.
+/// Adds to `fix` the action that documents the property at `keys` of the response `body`, if that is needed.
 pub fn with_property(
     facts: &Facts,
     fix: Fix,
@@ -23,15 +23,19 @@ pub fn with_property(
         .fold(fix, |fix, action| fix.and(&ACTIONS, action))
 }
 
-/// `fix`, and the actions that document what the pagination `way` uses.
+/// Adds to `fix` the actions that document the properties and parameters which `pagination` uses.
 pub fn with_pagination(
     facts: &Facts,
     mut fix: Fix,
     list: &Operation,
     page: &Json,
-    way: &Json,
+    pagination: &Json,
 ) -> Fix {
-    if let Some(place) = way.get("next").unwrap_or(&way["next_url"]).as_str() {
+    if let Some(place) = pagination
+        .get("next")
+        .unwrap_or(&pagination["next_url"])
+        .as_str()
+    {
         fix = with_property(facts, fix, list, page, &Vec::from_iter(place.split('.')));
     }
     let kinds = [
@@ -41,7 +45,7 @@ pub fn with_pagination(
     ];
     let actions = kinds
         .iter()
-        .filter_map(|(key, kind)| parameter(facts, list, way[key].as_str()?, kind));
+        .filter_map(|(key, kind)| parameter(facts, list, pagination[key].as_str()?, kind));
     actions.fold(fix, |fix, action| fix.and(&ACTIONS, action))
 }
 

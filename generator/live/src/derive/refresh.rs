@@ -50,6 +50,7 @@ fn may_choose_refresh(analysis: &Analysis, test_plan: &TestPlan) -> bool {
     !analysis.mapping.states_refresh(short) && test_plan.resource.why_read_singly().is_none()
 }
 
+/// Why list elements cannot replace reads, or were not shown to; `None` if they can.
 fn why_unsafe(facts: &Facts) -> Option<String> {
     if let Some(difference) = difference(facts) {
         return Some(difference);

@@ -11,15 +11,16 @@ pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
     let mut changed = BTreeSet::new();
     for (path, argument) in &facts.table.arguments {
         for (before, after) in argument.updates().filter_map(|write| write.reads()) {
-            let mut own = BTreeSet::new();
+            let mut changed_now = BTreeSet::new();
             differences(
                 &facts.resource.attributes,
                 "",
                 [&facts.decoded(before), &facts.decoded(after)],
-                &mut own,
+                &mut changed_now,
             );
             changed.extend(
-                own.into_iter()
+                changed_now
+                    .into_iter()
                     .filter(|other| !body::is_related(other, path)),
             );
         }
@@ -27,6 +28,7 @@ pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
     changed
 }
 
+/// Adds to `all` the path of each attribute that the server changed between two reads.
 fn differences(
     attributes: &AttributeMap,
     prefix: &str,
@@ -64,7 +66,7 @@ pub fn volatile_attributes(facts: &Facts) -> Vec<Need> {
         let is_kept = |one: &Attribute| {
             one.plan == PlanRule::KeepsPriorValue && !is_stated(one, &["volatile", "stable"])
         };
-        facts.test_plan.attribute(path).is_some_and(|one| {
+        facts.attribute(path).is_some_and(|one| {
             // A secret that the server changes by itself is a token for its next update.
             let is_token = one.sensitive
                 && one.presence == Presence::OptionalComputed

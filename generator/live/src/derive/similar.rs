@@ -54,9 +54,9 @@ pub fn accepting_lines(facts: &Facts) -> Vec<Need> {
     lines.map(Need::from).collect()
 }
 
+/// Builds the entry that accepts all rewrites of one attribute: their common suggestion, or else `equal: similar`.
 fn accepting_line(facts: &Facts, path: &str, all: &[Similarity]) -> Option<Fix> {
     let is_decided = facts
-        .test_plan
         .attribute(path)
         .is_some_and(|one| is_stated(one, &["equal"]));
     if is_decided || has_wire_form(facts, path) {
@@ -137,6 +137,7 @@ fn similarities(facts: &Facts) -> Vec<Similarity> {
     all
 }
 
+/// Adds to `found` each sent string, at any depth, paired with the string that the server stored for it.
 fn add_strings(sent: &Json, stored: &Json, found: &mut BTreeSet<(String, String)>) {
     match (sent, stored) {
         (Json::String(sent), Json::String(stored)) => {

@@ -16,7 +16,7 @@ pub fn types(facts: &Facts) -> Vec<Need> {
     let mut fixes = std::collections::BTreeMap::new();
     for object in facts.table.reads().map(|read| facts.object(read)) {
         for (path, pointer) in facts.reading(object).misfits {
-            let is_whole = facts.test_plan.attribute(&path).is_some_and(|one| {
+            let is_whole = facts.attribute(&path).is_some_and(|one| {
                 one.kind.innermost() == &one.kind || one.kind.object().is_some()
             });
             let is_element = pointer
@@ -38,7 +38,6 @@ pub fn types(facts: &Facts) -> Vec<Need> {
                     )
             };
             if facts
-                .test_plan
                 .attribute(&path)
                 .is_some_and(|one| kind != "json" || !is_scalar_argument(one))
             {
@@ -81,11 +80,9 @@ pub fn wire_forms(facts: &Facts) -> Vec<Need> {
             facts.without_envelope(&form.keys)?,
             facts.test_plan.wire_keys(path),
         );
-        let outer = path
-            .rsplit_once('.')
-            .map(|(parent, _)| facts.test_plan.wire_keys(parent));
-        let at = tree::spelled(inside.strip_prefix(&outer.unwrap_or_default()[..])?);
-        let from = match inside == own && facts.test_plan.attribute(path)?.request_path() == own {
+        let outer = facts.test_plan.parent_keys(path);
+        let at = tree::spelled(inside.strip_prefix(&outer[..])?);
+        let from = match inside == own && facts.attribute(path)?.request_path() == own {
             true => json!({"as": table}),
             false => json!({"at": at, "as": table}),
         };
@@ -203,11 +200,7 @@ fn is_salted(facts: &Facts, sighting: &Sighting) -> bool {
         let [before, after] = [before, after].map(|read| select(read, keys));
         before != after && !body::is_empty(&before) && !body::is_empty(&after)
     };
-    let mut twins = facts
-        .table
-        .first_read()
-        .zip(facts.table.twin.as_ref())
-        .into_iter();
+    let mut twins = facts.table.twin_reads().into_iter();
     let is_hashed = sighting.attribute.sensitive && !covers(&sighting.stored(), sighting.value);
     is_hashed
         && !is_stated(sighting.attribute, &["read"])

@@ -37,7 +37,6 @@ pub fn dialect(facts: &Facts) -> Vec<Need> {
     }
     let is_unsent = |name: &&String| {
         facts
-            .test_plan
             .attribute(name)
             .is_some_and(|one| one.sent == Sent::OnCreate)
     };
@@ -95,6 +94,7 @@ pub fn put(facts: &Facts) -> Vec<Need> {
     Vec::from_iter(fix.map(Need::from))
 }
 
+/// Builds the entry that replaces the `PATCH` by a `PUT`, if only the `PUT` could remove a value.
 pub fn put_for_patch(facts: &Facts) -> Option<Fix> {
     let update = facts.resource.operations.update.as_ref();
     let update = update.filter(|one| one.method == Method::Patch)?;
@@ -197,12 +197,8 @@ pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> O
     let trace = facts
         .tracer(path, &argument.value)
         .in_create(argument.create.as_ref()?)?;
-    // A value that differs in each new object is no sign of the tracer.
-    let mut twins = facts
-        .table
-        .first_read()
-        .zip(facts.table.twin.as_ref())
-        .into_iter();
+    // A value that differs between two identical creates is generated, and not an altered tracer.
+    let mut twins = facts.table.twin_reads().into_iter();
     Some(match &trace {
         Trace::Altered(keys)
             if twins.any(|(one, other)| select(one, keys) != select(other, keys)) =>
@@ -234,10 +230,7 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
         .any(|one| (one.method, &one.path) == (operations.create.method, &operations.create.path));
     let is_update_sound = is_upsert || updates_anything(facts);
     let replacement = |(path, argument): (&String, &Argument)| {
-        facts
-            .test_plan
-            .attribute(path)
-            .filter(|one| !one.replaces)?;
+        facts.attribute(path).filter(|one| !one.replaces)?;
         in_create(facts, path, argument).filter(|trace| matches!(trace, Trace::At(_)))?;
         let evidence = match argument.update.as_ref()?.rejection() {
             // Otherwise a replacement would hide an update that is broken for every argument.
@@ -257,7 +250,6 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
     };
     let demanded = facts.table.demanded.iter().filter(|path| {
         facts
-            .test_plan
             .attribute(path)
             .is_some_and(|one| one.presence != Presence::Required && !one.is_mapped())
     });

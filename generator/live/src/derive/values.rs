@@ -117,8 +117,7 @@ pub fn setting(
 /// The lists of objects that only an update set, each with its first element as sent and as read.
 fn traced_lists<'a>(facts: &Facts<'a>) -> Vec<(&'a String, &'a AttributeMap, [Json; 2])> {
     let traced = |(path, argument): (&'a String, &'a Argument)| {
-        let (Kind::List(element) | Kind::Set(element)) = &facts.test_plan.attribute(path)?.kind
-        else {
+        let (Kind::List(element) | Kind::Set(element)) = &facts.attribute(path)?.kind else {
             return None;
         };
         let after = facts.decoded(argument.update.as_ref()?.reads()?.1);
@@ -132,6 +131,8 @@ fn traced_lists<'a>(facts: &Facts<'a>) -> Vec<(&'a String, &'a AttributeMap, [Js
 /// An optional argument with its values in the configuration and in two new objects.
 type Unconfigured<'a> = (String, &'a Attribute, [&'a Json; 3]);
 
+/// Adds to `all` each optional argument, at any depth, whose default and clearing the mapping leaves open. `objects`
+/// are the configuration and the reads of two new objects.
 fn collect<'a>(
     attributes: &'a AttributeMap,
     prefix: &str,
@@ -233,6 +234,8 @@ pub fn working_removals(facts: &Facts, path: &str) -> Option<BTreeSet<Removal>> 
 }
 
 impl OptionalArgument<'_> {
+    /// Chooses the entry for this argument; `None` if the model is right. A value that the server fills in calls for a
+    /// `default`, and a removal that does not work for `clear`.
     fn fix(&self) -> Option<Fix> {
         if self.is_existing_singleton {
             let is_set = self.initial.as_ref().is_some_and(|one| !is_blank(one));
@@ -346,11 +349,11 @@ impl OptionalArgument<'_> {
                 .values()
                 .any(|one| one.presence == Presence::Optional);
         // A create would send `{}`, which a server may resolve to any object if this is a reference.
-        let is_own = self.has_writable_member
+        let is_embedded_object = self.has_writable_member
             && members
                 .get("id")
                 .is_none_or(|id| !crate::plan::is_argument(id));
-        let applies = is_own
+        let applies = is_embedded_object
             && members
                 .values()
                 .all(|one| one.presence != Presence::Required)
@@ -374,27 +377,27 @@ impl OptionalArgument<'_> {
         if let Some(fix) = self.planned_by_members() {
             return Some(fix);
         }
-        let is_chosen_again = [Removal::Plain, Removal::Null, Removal::Empty]
+        let removal_resets = [Removal::Plain, Removal::Null, Removal::Empty]
             .into_iter()
             .any(|one| self.works(one));
         // Where no removal could be tried, only the value itself is sure to restore it.
         let needs_value = attribute.kind == Kind::Boolean
-            || self.works(Removal::Initial) && !is_chosen_again
+            || self.works(Removal::Initial) && !removal_resets
             || self.working.is_none() && is_setting(&self.path, attribute, initial);
         match self.default(initial).filter(|_| needs_value) {
             _ if attribute.is_enforced() && is_computed => None,
             Some(fix) => Some(fix),
-            None if is_computed && (self.usual.is_some() || !is_chosen_again) => None,
+            None if is_computed && (self.usual.is_some() || !removal_resets) => None,
             None if attribute.kind == Kind::Boolean => {
                 Some(self.entry("default", "server", evidence))
             }
             // A request that does not work would only add an error to each removal.
-            None if self.working.is_some() && !is_chosen_again => Some(self.entry(
+            None if self.working.is_some() && !removal_resets => Some(self.entry(
                 "default",
                 "server",
                 "the server fills in a value, and no request makes it do so again",
             )),
-            None if is_chosen_again => Some(self.entry("clear", "reset", evidence)),
+            None if removal_resets => Some(self.entry("clear", "reset", evidence)),
             None => Some(self.entry("default", "server", evidence)),
         }
     }

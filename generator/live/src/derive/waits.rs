@@ -13,6 +13,7 @@ use tfsdk_conventions::status::{FAILURES, is_failed};
 /// The provider waits longer than this for a new object by itself, in seconds.
 const USUAL_LAG: u64 = 10;
 
+/// Proposes one `wait` entry for all that the model does not wait for: a task, a changing status and a slow delete.
 pub fn waits(facts: &Facts) -> Vec<Need> {
     let known = &facts.resource.waiting.waits;
     let has = |fits: fn(&Sign) -> bool| known.iter().any(|one| fits(&one.sign));
@@ -130,7 +131,6 @@ fn settling(facts: &Facts) -> Option<Fix> {
         .collect();
     let field = names.join(".");
     let validators = facts
-        .test_plan
         .attribute(&field)
         .into_iter()
         .flat_map(|one| &one.validators);
@@ -166,7 +166,6 @@ fn settling(facts: &Facts) -> Option<Fix> {
     ))
 }
 
-/// The words for a failure, in the letter case of `done`.
 fn in_case_of(done: &Json, words: &[&str]) -> Vec<String> {
     let done = done.as_str().unwrap_or_default();
     let spell = |word: &&str| match done.starts_with(char::is_uppercase) {

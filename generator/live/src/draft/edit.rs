@@ -238,6 +238,7 @@ fn insert_in_flow_line(
     Some(())
 }
 
+/// Adds the keys from `depth` on to the flow-style map or list whose bracket is at the offset `open`.
 fn insert_in_flow(text: &mut String, open: usize, addition: &Addition, depth: usize) -> Option<()> {
     let entries = yaml::entries(&text[open..])?;
     let wanted = addition.keys.get(depth)?;

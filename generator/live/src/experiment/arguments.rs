@@ -14,6 +14,7 @@ use serde_json::Value as Json;
 const MOST_CHOICES: usize = 8;
 
 impl Experiment<'_> {
+    /// Sets and clears each argument, and records the responses in `self.table`. A reference gets a new target.
     pub(super) async fn update_arguments(&mut self) {
         let [most, most_references] = self.context.options.limits();
         for path in candidates(self.test_plan) {
@@ -103,7 +104,7 @@ impl Experiment<'_> {
         if self.is_stopped() {
             return None;
         }
-        let is_elsewhere = |then: &gen_model::model::Then| {
+        let is_sent_by_follow_up = |then: &gen_model::model::Then| {
             let root = body::root(path);
             then.edited() == Some(root) || then.supplied().iter().any(|name| name == root)
         };
@@ -113,7 +114,7 @@ impl Experiment<'_> {
             .operations
             .then
             .iter()
-            .any(is_elsewhere)
+            .any(is_sent_by_follow_up)
         {
             return Some(());
         }

@@ -31,7 +31,9 @@ impl Experiment<'_> {
         let mut instance = self.fixture.instance(self.test_plan);
         let initial = self.context.adjustments(&self.test_plan.type_name);
         let Some(exchange) = self.create_valid(&mut instance).await else {
-            self.reset_adjustments(initial);
+            self.context.adjust(&self.test_plan.type_name, initial);
+            (self.table.create_wrap, self.table.refused_id) = (None, None);
+            self.table.demanded.clear();
             return None;
         };
         let started = Instant::now();
@@ -60,12 +62,6 @@ impl Experiment<'_> {
         Some(())
     }
 
-    fn reset_adjustments(&mut self, initial: crate::plan::Adjustments) {
-        self.context.adjust(&self.test_plan.type_name, initial);
-        (self.table.create_wrap, self.table.refused_id) = (None, None);
-        self.table.demanded.clear();
-    }
-
     /// The last parameter of the object's URL, unless the create request had it already.
     pub(super) fn own_id(&self, index: usize) -> Option<String> {
         let object = self.context.server.object(index);
@@ -73,6 +69,7 @@ impl Experiment<'_> {
         object.id().get(name).cloned()
     }
 
+    /// Sends the create, and adjusts its values to each error, until the server accepts it.
     async fn create_valid(&mut self, instance: &mut Instance) -> Option<Exchange> {
         for _ in 0..Fixture::MOST_TRIES {
             self.configure(instance).await?;
@@ -294,10 +291,10 @@ impl Experiment<'_> {
                 .iter()
                 .map(|name| body::get(&instance.config, name).clone()),
         );
-        let is_literal = self.test_plan.name.as_ref() == self.test_plan.resource.import.last()
+        let name_is_id = self.test_plan.name.as_ref() == self.test_plan.resource.import.last()
             && self.test_plan.name.is_some();
         if !body::mentions(
-            if is_literal { &id } else { &instance.config },
+            if name_is_id { &id } else { &instance.config },
             &instance.marker,
         ) {
             return None;
@@ -307,7 +304,7 @@ impl Experiment<'_> {
         Some(self.delete(twin).await)
     }
 
-    /// The tracers that no update has stored, and a create may.
+    /// The tracers that no update has stored, and that a create may still store.
     pub(super) fn pending_tracers(&self) -> Vec<(String, Json)> {
         let pending = self.table.arguments.iter().filter(|(path, one)| {
             let in_create = self
@@ -360,11 +357,7 @@ impl Experiment<'_> {
 
     /// One member of each nested object that no create has set, because a create may fill in the other members.
     fn members_of_unset_objects(&self, pending: &[(String, Json)]) -> Vec<(String, Json)> {
-        let first = self
-            .table
-            .created
-            .as_ref()
-            .map_or(&Json::Null, |one| &one.config);
+        let first = self.table.first_config();
         let root = |path: &str| body::root(path).to_owned();
         let mut known: BTreeSet<_> = pending.iter().map(|(path, _)| root(path)).collect();
         let members = self.table.arguments.iter().filter(|(path, one)| {
@@ -374,8 +367,8 @@ impl Experiment<'_> {
                     .is_some_and(|own| own.sent == Sent::Always)
             };
             let is_text = one.value.is_string() && body::mentions(&one.value, &self.table.token);
-            let is_open = path.contains('.') && first[root(path)].is_null();
-            is_open
+            let is_in_unset_object = path.contains('.') && first[root(path)].is_null();
+            is_in_unset_object
                 && is_text
                 && in_create(path)
                 && in_create(&root(path))

@@ -11,7 +11,7 @@ use std::time::Duration;
 const SLOW_DELETE: Duration = Duration::from_secs(10);
 
 impl Experiment<'_> {
-    /// Returns whether the object is gone.
+    /// Deletes the object, and records the read after it in `self.table`. Returns whether the object is gone.
     pub(super) async fn delete(&mut self, subject: Subject) -> bool {
         let server = &self.context.server;
         let object = server.object(subject.index);
@@ -45,6 +45,7 @@ impl Experiment<'_> {
         is_gone
     }
 
+    /// Repeats `read` until it no longer shows the object, or the time is up, and returns the last response.
     async fn watch_deletion(
         &self,
         subject: &Subject,

@@ -12,8 +12,9 @@ use gen_model::model::{Body, Kind, Method, Operation, Sent, Then};
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// Sets the argument with the update that has worked so far, or else with each alternative. The first that works is
-    /// kept. Returns the write, and its operation if that is not the resource's update.
+    /// Sets the argument with the update that has worked so far, or else with each alternative. The first dialect that
+    /// works is stored in `self.table` for later updates. Returns the write, and its operation if that is not the
+    /// resource's update.
     pub(super) async fn set(
         &mut self,
         path: &str,
@@ -285,7 +286,8 @@ impl Experiment<'_> {
             &self.test_plan.resource.operations,
         );
         let root = body::root(path);
-        // An operation would take the whole object around a member from the update, which works.
+        // For a nested argument, another operation would take over its whole top-level object from an update that
+        // works.
         let attribute = self
             .test_plan
             .resource

@@ -5,7 +5,7 @@ use super::requests::Variant;
 use super::{Experiment, Subject};
 use crate::body::{self, members, normalised};
 use crate::plan::candidates;
-use crate::server::Exchange;
+use crate::server::{Exchange, query_of};
 use crate::table::trace::select;
 use crate::table::{Listed, Listing};
 use gen_input::openapi::Location;
@@ -31,6 +31,7 @@ const MOST_COMPARED_PAGES: u32 = 3;
 type PaginationGuess = (Json, Vec<(String, String)>);
 
 impl Experiment<'_> {
+    /// Reads the first page of the list, tries guesses at its pagination, and records both in `self.table`.
     pub(super) async fn list(&mut self) -> Option<()> {
         let server = &self.context.server;
         let list = self
@@ -49,14 +50,14 @@ impl Experiment<'_> {
             .ok()
             .filter(Exchange::is_success)?;
         let has_subject = body::mentions(&page.body, &self.subject.instance.marker);
-        let mut ways = guesses_from_links(self.parameters(list), &page);
+        let mut guesses = guesses_from_links(self.parameters(list), &page);
         if !has_subject {
-            ways.extend(guesses_by_counting(self.parameters(list), &page));
+            guesses.extend(guesses_by_counting(self.parameters(list), &page));
         }
         let mut pagination = None;
-        for (way, query) in ways.into_iter().filter(|_| list.paging.is_none()) {
+        for (guess, query) in guesses.into_iter().filter(|_| list.paging.is_none()) {
             if self.returns_next_page(&request, &page, query).await {
-                pagination = Some(way);
+                pagination = Some(guess);
                 break;
             }
         }
@@ -67,7 +68,7 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Records the subject's element beside its last read.
+    /// Records the subject's list element and its last read in `self.table`, or gives up if the list is unsuitable.
     pub(super) async fn compare_with_list(&mut self, subject: &Subject, follows_update: bool) {
         if !self.compares_list {
             return;
@@ -196,20 +197,6 @@ fn parameter_ending_in<'a>(parameters: &[&'a str], words: &[&str]) -> Option<&'a
     parameters.iter().find(fits).copied()
 }
 
-fn query_of(link: &str) -> Option<Vec<(String, String)>> {
-    let pairs = link
-        .split_once('?')?
-        .1
-        .split('&')
-        .filter_map(|pair| pair.split_once('='));
-    Some(
-        pairs
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .collect(),
-    )
-}
-
-/// The guesses that follow from cursors and links in the page.
 fn guesses_from_links(parameters: Vec<&str>, page: &Exchange) -> Vec<PaginationGuess> {
     let is_next =
         |key: &str| key.contains("next") || CURSORS.iter().any(|word| key.ends_with(word));

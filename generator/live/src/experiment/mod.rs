@@ -88,6 +88,8 @@ pub async fn run(
 }
 
 impl Experiment<'_> {
+    /// Sends the whole series and fills `self.table`: create, list, a second object, an update of each argument, rename
+    /// and delete. Last come creates with the tracers that no update stored.
     async fn measure(&mut self) {
         let resource = &self.test_plan.resource;
         // An element is written as a part of its parent.
@@ -178,8 +180,10 @@ impl Experiment<'_> {
         let server = &self.context.server;
         subject.read = server.look_up(subject.index).await.found()?;
         for busy in [subject.read.clone(), seen.clone()] {
-            let is_its = crate::body::is_marked(&busy, &subject.instance.marker);
-            if is_its && let Some(settled) = self.fixture.settled(subject.index, &busy).await {
+            let is_same_object = crate::body::is_marked(&busy, &subject.instance.marker);
+            if is_same_object
+                && let Some(settled) = self.fixture.settled(subject.index, &busy).await
+            {
                 self.table.settling.get_or_insert([busy, settled.clone()]);
                 subject.read = settled;
                 break;

@@ -16,8 +16,8 @@ impl Experiment<'_> {
     /// The `PUT` at the URL of the `PATCH`.
     fn put(&self) -> Option<Variant> {
         let update = self.test_plan.resource.operations.update.as_ref()?;
-        let is_open = self.table.needs_put.is_none() && !self.table.is_borrowed;
-        let applies = is_open && put_beside(self.fixture.analysis, update).is_some();
+        let is_undecided = self.table.needs_put.is_none() && !self.table.is_borrowed;
+        let applies = is_undecided && put_beside(self.fixture.analysis, update).is_some();
         applies.then(|| Variant {
             operation: Some(Operation {
                 method: Method::Put,
@@ -93,6 +93,7 @@ impl Experiment<'_> {
             .map(<[String]>::to_vec)
     }
 
+    /// Sends the value with the `PUT`. If that works and erases nothing else, sets `needs_put` in `self.table`.
     async fn try_put(
         &mut self,
         mut put: Variant,

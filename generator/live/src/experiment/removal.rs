@@ -10,7 +10,8 @@ use gen_model::model::{Attribute, Fact, Kind, Presence};
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// Tries the provider's own way first, and the others only if that leaves something.
+    /// Clears the argument, and records each attempt in `argument.removals`. It tries the provider's own way first, and
+    /// the others only if the value remains.
     pub(super) async fn measure_removals(
         &mut self,
         path: &str,
@@ -37,8 +38,8 @@ impl Experiment<'_> {
         );
         let usual = Removal::usual(self.test_plan, path, self.style());
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
-        let natural = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
-        let default = initial.as_ref().and_then(natural).or(initial.clone());
+        let sent_form = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
+        let default = initial.as_ref().and_then(sent_form).or(initial.clone());
         for removal in removals(attribute, usual, default.as_ref(), self.style()) {
             let variant = Variant {
                 removal: Some(removal),
@@ -91,13 +92,13 @@ impl Experiment<'_> {
 
     fn is_removable(&self, path: &str, attribute: &Attribute, configured: &Json) -> bool {
         let added = self.context.adjustments(&self.test_plan.type_name).added;
-        let is_given = self.test_plan.overrides["create"].get(path).is_some()
+        let is_overridden_in_create = self.test_plan.overrides["create"].get(path).is_some()
             && (configured.is_string() || configured.is_object());
         attribute.presence != Presence::Required
             && !self.table.is_borrowed
             && !attribute.sensitive
             && !attribute.is(Fact::Needed)
-            && !is_given
+            && !is_overridden_in_create
             && !added.iter().any(|name| name == path)
     }
 }

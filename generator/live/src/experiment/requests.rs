@@ -41,7 +41,7 @@ pub struct Change<'a> {
 pub struct Requests<'a> {
     test_plan: &'a TestPlan,
     model: &'a Provider,
-    /// A declaration is never freed, so each is made once.
+    /// One codec for each variant. Building a codec leaks its declaration, so each is built only once.
     codecs: RefCell<Vec<(Variant, Codec)>>,
 }
 
@@ -60,6 +60,7 @@ impl<'a> Requests<'a> {
         self.codec(variant).create(&config.to_string())
     }
 
+    /// Builds the request that the provider would send to apply `change`.
     pub fn update(&self, variant: &Variant, change: &Change) -> Result<HttpRequest, String> {
         let object = self.unwrapped(change.config, change.read, change.token);
         let mut prior = planned(
@@ -185,7 +186,6 @@ impl Dialect {
     }
 }
 
-/// Sets `clear` on all attributes down to `depth`.
 fn clear_all(attributes: &mut AttributeMap, clear: Clear, depth: usize) {
     for attribute in attributes.values_mut() {
         attribute.reset = None;

@@ -49,7 +49,7 @@ impl Experiment<'_> {
         Ok(request)
     }
 
-    /// Sets the argument, or removes it if `value` is null.
+    /// Sets the subject's argument, or removes it if `value` is null, and updates the subject's configuration and read.
     pub(super) async fn update(&mut self, variant: &Variant, path: &str, value: &Json) -> Write {
         let before = self.subject.read.clone();
         let sent = match self.request(variant, path, value) {
@@ -78,7 +78,6 @@ impl Experiment<'_> {
         }
     }
 
-    /// Follows an object to which the update has given another id.
     async fn follow_id(&mut self, update: &Exchange, path: &str) {
         let index = self.subject.index;
         let is_rename = self.test_plan.name.as_deref() == Some(path);

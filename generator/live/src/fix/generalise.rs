@@ -12,6 +12,7 @@ const SETTINGS: [&str; 8] = [
 ];
 
 impl Fixer<'_> {
+    /// Merges equal additions and saves the result, unless that would add or remove a resource.
     pub fn generalise(&mut self) {
         let mut additions = self.additions.clone();
         for addition in self
@@ -36,10 +37,12 @@ impl Fixer<'_> {
     }
 }
 
-/// Merges the additions that equal `model`. A default applies to all resources, so each `measured` one must need it.
-fn generalised(all: &[Addition], model: &Addition, measured: &[String]) -> Option<Vec<Addition>> {
+/// Merges the additions that equal `pattern`. A default applies to all resources, so each `measured` one must need it.
+fn generalised(all: &[Addition], pattern: &Addition, measured: &[String]) -> Option<Vec<Addition>> {
     let is_equal = |one: &&Addition| {
-        one.keys[0] == "resources" && one.keys[2..] == model.keys[2..] && one.value == model.value
+        one.keys[0] == "resources"
+            && one.keys[2..] == pattern.keys[2..]
+            && one.value == pattern.value
     };
     let owners: Vec<_> = all
         .iter()
@@ -52,8 +55,8 @@ fn generalised(all: &[Addition], model: &Addition, measured: &[String]) -> Optio
     let evidence = format!(
         "{} resources; in `{}`, {}",
         owners.len(),
-        model.keys[1],
-        model.evidence
+        pattern.keys[1],
+        pattern.evidence
     );
     let mut rest: Vec<_> = all.iter().filter(|one| !is_equal(one)).cloned().collect();
     let default = |key: &str, value, evidence| Addition {
@@ -61,7 +64,7 @@ fn generalised(all: &[Addition], model: &Addition, measured: &[String]) -> Optio
         value,
         evidence,
     };
-    match &model.keys[2..] {
+    match &pattern.keys[2..] {
         [key]
             if DEFAULTS.contains(&key.as_str())
                 && measured.iter().all(|one| owners.contains(&one.as_str())) =>
@@ -73,14 +76,13 @@ fn generalised(all: &[Addition], model: &Addition, measured: &[String]) -> Optio
                     || !owners.contains(&one.keys[1].as_str())
             });
             let is_undocumented = rest.len() < count;
-            rest.push(default(key, model.value.clone(), evidence.clone()));
+            rest.push(default(key, pattern.value.clone(), evidence.clone()));
             rest.extend(is_undocumented.then(|| default("undocumented", true.into(), evidence)));
         }
         [section, attribute, key]
             if section == "attributes" && SETTINGS.contains(&key.as_str()) =>
         {
-            let rule =
-                json!({"match": format!("{{{}}}:{attribute}", owners.join(",")), key: model.value});
+            let rule = json!({"match": format!("{{{}}}:{attribute}", owners.join(",")), key: pattern.value});
             rest.push(Addition {
                 keys: vec!["rules".to_owned(), "-".to_owned()],
                 value: rule,

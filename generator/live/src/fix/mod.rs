@@ -50,23 +50,25 @@ impl<'a> Fixer<'a> {
         self.rebuild.is_some()
     }
 
+    /// Remembers the resource as measured, if the experiment could read its object.
     pub fn note_measured(&mut self, type_name: &str, table: &Table) {
         let short = self.analysis.short(type_name).to_owned();
         self.measured.extend(table.first_read().map(|_| short));
     }
 
-    /// Derives the entries that `table` calls for in addition to `given`. `analysis` includes `given`.
+    /// Derives the entries that the experiment's `table` calls for in addition to `earlier_fixes`, which `analysis` already
+    /// includes.
     pub fn derive(
         &self,
         type_name: &str,
         table: &Table,
-        given: &[Fix],
+        earlier_fixes: &[Fix],
         analysis: Rc<Analysis>,
     ) -> Derived {
         let drafts = ResourceDrafts {
             fixer: self,
             type_name,
-            given,
+            earlier_fixes,
             before: &analysis,
         };
         let mut derived = derive::derive(table, analysis.clone(), &drafts);
@@ -89,7 +91,7 @@ impl<'a> Fixer<'a> {
         self.draft(type_name, &additions, before)
     }
 
-    /// Ends the test of a resource, and writes its entries.
+    /// Ends the test of a resource: adds `fixes`, drops its temporary entry, and under `--fix` writes the files.
     pub fn accept(&mut self, type_name: &str, fixes: &[Fix]) {
         if !fixes.is_empty() || self.is_assumed(type_name) {
             let is_local = fixes.iter().all(Fix::is_local) && !self.is_assumed(type_name);
@@ -97,15 +99,16 @@ impl<'a> Fixer<'a> {
         }
     }
 
-    /// Takes back the resource's entries whose first key satisfies `is_meant`.
-    pub fn withdraw(&mut self, type_name: &str, is_meant: fn(&str) -> bool) {
+    /// Takes back the resource's entries whose first key satisfies `is_withdrawn`.
+    pub fn withdraw(&mut self, type_name: &str, is_withdrawn: fn(&str) -> bool) {
         let (short, mut kept) = (self.analysis.short(type_name), self.additions.clone());
         kept.retain(
-            |one| !matches!(&one.keys[..], [_, name, key, ..] if name == short && is_meant(key)),
+            |one| !matches!(&one.keys[..], [_, name, key, ..] if name == short && is_withdrawn(key)),
         );
         self.replace(type_name, kept, false);
     }
 
+    /// Accepts `additions`, rebuilds the model and saves the files. Stops the run if they do not fit.
     fn replace(&mut self, type_name: &str, additions: Vec<Addition>, is_local: bool) {
         let analysis = self.draft(
             type_name,
@@ -180,7 +183,6 @@ impl<'a> Fixer<'a> {
         fix.entries.iter().map(addition).collect()
     }
 
-    /// The additions so far, and those of `fixes`.
     fn additions_with(&self, type_name: &str, fixes: &[Fix]) -> Vec<Addition> {
         let mut all = self.additions.clone();
         for addition in fixes
@@ -236,14 +238,14 @@ impl<'a> Fixer<'a> {
 struct ResourceDrafts<'a> {
     fixer: &'a Fixer<'a>,
     type_name: &'a str,
-    given: &'a [Fix],
-    /// The analysis that includes `given`.
+    earlier_fixes: &'a [Fix],
+    /// The analysis that includes `earlier_fixes`.
     before: &'a Analysis,
 }
 
 impl Drafts for ResourceDrafts<'_> {
     fn analyse(&self, fixes: &[Fix]) -> Result<Analysis, Refusal> {
-        let all = [self.given, fixes].concat();
+        let all = [self.earlier_fixes, fixes].concat();
         let own = Vec::from_iter(
             all.iter()
                 .filter(|fix| fixes.contains(fix) || self.fixer.can_add(self.type_name, fix))
@@ -257,13 +259,13 @@ impl Drafts for ResourceDrafts<'_> {
         }
         let before = Some(self.before).filter(|_| fixes.iter().all(Fix::is_local));
         // Entries must not remove a resource.
-        let has_own = |all: &Analysis| {
+        let keeps_resources = |all: &Analysis| {
             let mut names = self.before.model.resources.keys();
             names.all(|name| all.model.resources.contains_key(name) || self.fixer.was_assumed(name))
         };
         self.fixer
             .trial(self.type_name, &all, before)
-            .filter(has_own)
+            .filter(keeps_resources)
             .ok_or(Refusal::Invalid)
     }
 

@@ -33,8 +33,8 @@ impl Fixer<'_> {
         own.flatten().map_or_else(|| self.analysis.clone(), Rc::new)
     }
 
-    /// Adds the entries that `needed` returns for a model until it returns none. It first tries only the differences,
-    /// and then entries for all operations (`needed`'s second argument).
+    /// Returns the fewest entries after which `needed` asks for no more. `needed` returns the entries that a model
+    /// lacks, or with `true` the entries for all operations. The latter are the fallback.
     ///
     /// # Errors
     /// The entries for all operations, if even they give no valid model.
@@ -49,9 +49,9 @@ impl Fixer<'_> {
         }
         let mut ways = [false, true]
             .into_iter()
-            .filter(|is_whole| *is_whole || !is_assumed);
-        let found = ways.find_map(|is_whole| {
-            self.converge(type_name, needed(&self.analysis, is_whole), &needed)
+            .filter(|all_operations| *all_operations || !is_assumed);
+        let found = ways.find_map(|all_operations| {
+            self.converge(type_name, needed(&self.analysis, all_operations), &needed)
         });
         let (fixes, analysis) = found.ok_or_else(|| needed(&self.analysis, true))?;
         Ok(self.merged_by_operation(
@@ -60,6 +60,7 @@ impl Fixer<'_> {
         ))
     }
 
+    /// Rebuilds the model with `fixes`, and adds what `needed` still asks for until that is nothing.
     fn converge(
         &self,
         type_name: &str,

@@ -16,7 +16,7 @@ use tfsdk_testing::Action;
 const MOST_CREATES: usize = 24;
 
 impl Lifecycle<'_> {
-    /// Returns whether there is an object to go on with.
+    /// Creates the subject, and records the create and plan checks. Returns whether there is an object to go on with.
     pub(super) async fn create_first(&mut self) -> bool {
         self.begin(Step::Create);
         let warning = match self.create_subject().await {
@@ -69,17 +69,7 @@ impl Lifecycle<'_> {
                 .with_values(&change.2, &change.1);
             self.record(Step::Plan, &failure.attribute.clone(), Err(failure));
         }
-        match warning {
-            Err(failure) if !failure.attribute.is_empty() => {
-                self.record(
-                    Step::Plan,
-                    self.attribute_prefix(&failure.attribute.clone()),
-                    Err(failure),
-                );
-                Ok(())
-            }
-            warning => warning,
-        }
+        self.record_warning(Step::Plan, warning)
     }
 
     /// Creates a new subject with the smallest configuration.
@@ -130,7 +120,8 @@ impl Lifecycle<'_> {
         self.can_recreate()
     }
 
-    /// Creates objects with the arguments that the first one lacked, and imports them.
+    /// Creates further objects with the arguments that the first one lacked, and checks their import and removal.
+    /// Arguments go in groups, doubtful ones alone, and a group that fails is split.
     pub(super) async fn create_with_arguments(&mut self) {
         let (mut paths, rows) = (self.sampled_paths(), self.rows());
         paths.retain(|path| {
@@ -202,8 +193,8 @@ impl Lifecycle<'_> {
 
     /// Checks an update without the arguments that the document requires only in updates, which users may leave out.
     pub(super) async fn update_without_needed(&mut self) -> Option<()> {
-        let mut needed = self.rows();
-        needed.retain(|row| {
+        let mut update_only_required = self.rows();
+        update_only_required.retain(|row| {
             let is_needed =
                 |one: &Attribute| one.is(Fact::Needed) && one.presence != Presence::Required;
             self.test_plan.attribute(row).is_some_and(is_needed)
@@ -213,11 +204,14 @@ impl Lifecycle<'_> {
             .sampled_paths()
             .into_iter()
             .chain(self.test_plan.name.clone());
-        let path = paths
-            .find(|path| !needed.contains(path) && self.outcome.is_proven(Step::Update, path))?;
-        (!needed.is_empty() && self.delete_subject().await && self.configure_another().await)
+        let path = paths.find(|path| {
+            !update_only_required.contains(path) && self.outcome.is_proven(Step::Update, path)
+        })?;
+        (!update_only_required.is_empty()
+            && self.delete_subject().await
+            && self.configure_another().await)
             .then_some(())?;
-        for row in &needed {
+        for row in &update_only_required {
             body::set(&mut self.subject.config, row, Json::Null);
         }
         self.create_with(&[]).await.ok()?;

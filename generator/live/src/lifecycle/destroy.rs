@@ -13,6 +13,7 @@ use tfsdk_testing::Action;
 const SLOW_DELETE: Duration = Duration::from_secs(10);
 
 impl Lifecycle<'_> {
+    /// Destroys the subject, then plans from its old state, and records both checks.
     pub(super) async fn destroy(&mut self) {
         if !self.test_plan.can_delete() || self.original.is_some() {
             for step in [Step::Destroy, Step::Disappears] {

@@ -10,7 +10,8 @@ use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
 impl Lifecycle<'_> {
-    /// Applies each sample's second value, restores the earlier state, and checks the plan and the apply that follow.
+    /// Simulates drift: applies each sample's second value, then puts back the earlier state. The next plan must show
+    /// the change, and its apply must revert it.
     pub(super) async fn drift(&mut self, samples: &[Sample]) -> Checked {
         let (mut own, mut outside) = (Vec::new(), Vec::new());
         for sample in samples {

@@ -28,7 +28,7 @@ impl Lifecycle<'_> {
         {
             return false;
         }
-        let is_sound = |path: &String| {
+        let has_passed = |path: &String| {
             let mut cells = Step::CHECKS
                 .iter()
                 .filter_map(|step| self.outcome.cell(*step, path));
@@ -36,8 +36,8 @@ impl Lifecycle<'_> {
                 && cells.all(|one| !matches!(one, Cell::Failed(_)))
         };
         let is_needed = paths.len() > doubtful.len()
-            || self.can_recreate() && doubtful.iter().filter(|one| is_sound(one)).count() > 1;
-        paths.retain(|path| is_needed && (!doubtful.contains(path) || is_sound(path)));
+            || self.can_recreate() && doubtful.iter().filter(|one| has_passed(one)).count() > 1;
+        paths.retain(|path| is_needed && (!doubtful.contains(path) || has_passed(path)));
         // The name comes last, because the object's URL may change.
         let name = (self.test_plan.name.iter())
             .filter(|path| self.is_updated_in_place(path) && self.is_in_scope(path));
@@ -84,6 +84,7 @@ impl Lifecycle<'_> {
         paths.iter().filter(is_suspect).cloned().collect()
     }
 
+    /// Checks each group and undoes its changes; a failed group is split and requeued. `false` if the object is lost.
     async fn change_groups(&mut self, mut groups: Groups) -> bool {
         while let Some(group) = groups.pop_front().filter(|_| !self.is_over()) {
             let (config, samples) = (self.subject.config.clone(), self.samples(&group).await);
@@ -143,12 +144,9 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Whether the update and drift checks of the argument have a result.
     fn has_update_and_drift_result(&self, path: &str) -> bool {
-        let steps = [Step::Update, Step::Drift];
-        steps
-            .iter()
-            .all(|step| self.outcome.cell(*step, path).is_some())
+        let has_result = |step| self.outcome.cell(step, path).is_some();
+        has_result(Step::Update) && has_result(Step::Drift)
     }
 
     /// Runs all checks on one group. The first argument changes alone, so that one update has the smallest
@@ -188,7 +186,7 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Fails a group with a value that the provider does not read. Only single trials show whose value it is.
+    /// Fails a group that has a value which the provider does not read, so that its arguments are tried one by one.
     pub(super) fn expect_read(&self, samples: &[Sample]) -> Checked {
         let is_unread = |one: &&Sample| matches!(self.seen.get(&one.path), Some(Seen::Unread(_)));
         let unread = samples.iter().find(is_unread).filter(|_| samples.len() > 1);
@@ -234,7 +232,7 @@ impl Lifecycle<'_> {
         let is_ignored = failure.cause == Cause::NotStored
             || failure.cause == Cause::ProviderWarning
                 && body::is_within(&failure.attribute, &sample.path);
-        let is_given = self.test_plan.overrides["create"]
+        let is_overridden_in_create = self.test_plan.overrides["create"]
             .get(&sample.path)
             .is_some();
         let is_excused = match (failure.cause, sample.source, step) {
@@ -252,7 +250,7 @@ impl Lifecycle<'_> {
             (_, _, Step::Remove) if self.test_plan.name.as_ref() == Some(&sample.path) => {
                 return Some(Cell::not_applicable(KEEPS_NAME));
             }
-            (_, _, Step::Remove) if is_refused && is_given => {
+            (_, _, Step::Remove) if is_refused && is_overridden_in_create => {
                 return Some(Cell::Limited(failure.clone().into()));
             }
             (_, _, Step::Remove) => false,
@@ -260,7 +258,7 @@ impl Lifecycle<'_> {
                 return Some(Cell::Limited(failure.clone().into()));
             }
             (_, Source::Guess | Source::Initial, _) => is_refused || is_ignored,
-            // A value for updates need not suit a new object, nor one change be reversible.
+            // A value that suits an update may not suit a create, and a change may not be reversible.
             (_, source, Step::Create | Step::Drift) => {
                 is_refused
                     && (source != Source::Valid || self.test_plan.is_overridden(&sample.path))
@@ -276,7 +274,7 @@ impl Lifecycle<'_> {
 
     /// Restores `config`. A failure other than a rejection may have changed the object, so a new one is created.
     async fn restore_config(&mut self, config: Json, failure: Option<Box<Failure>>) -> bool {
-        let is_traceless = failure.as_ref().is_none_or(|one| {
+        let left_object_unchanged = failure.as_ref().is_none_or(|one| {
             matches!(
                 one.cause,
                 Cause::Rejected | Cause::InvalidConfiguration | Cause::Replaced
@@ -286,7 +284,7 @@ impl Lifecycle<'_> {
             return true;
         }
         self.subject.config = config;
-        if is_traceless || !self.can_recreate() {
+        if left_object_unchanged || !self.can_recreate() {
             let applied = self.apply_in_place().await;
             let is_back = applied.is_ok_and(|one| one.warning.is_ok());
             if is_back || !self.can_recreate() {

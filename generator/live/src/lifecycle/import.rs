@@ -12,7 +12,7 @@ use tfsdk_testing::Action;
 use tfsdk_testing::changes::{Change, Summary};
 
 impl Lifecycle<'_> {
-    /// Checks all arguments at once, because the plan names those that differ.
+    /// Imports the test object under a second address, and records a failure for each change in its plan.
     pub(super) async fn import(&mut self) {
         if self.try_begin(Step::Import) && !self.outcome.has_failed(Step::Import, "") {
             let address = format!("{}.imported", self.test_plan.type_name);
@@ -50,25 +50,15 @@ impl Lifecycle<'_> {
                 plan.changes.iter().any(is_changed),
             );
         }
-        match self.unless_reported(warning) {
-            Err(failure) if !failure.attribute.is_empty() => {
-                self.record(
-                    Step::Import,
-                    self.attribute_prefix(&failure.attribute.clone()),
-                    Err(failure),
-                );
-                Ok(())
-            }
-            warning => warning.or_else(|one| has_fault.then_some(()).ok_or(one)),
-        }
+        let warning = self.record_warning(Step::Import, self.unless_reported(warning));
+        if has_fault { Ok(()) } else { warning }
     }
 
-    /// Records the import check of the argument `row`.
     fn note_imported(&mut self, row: &str, imported: &Json, is_changed: bool) {
         let value = body::get(&self.subject.config, row);
         let is_shown = !body::is_empty(imported) && body::covers(imported, value) && !is_changed;
         if is_shown && matches!(self.seen.get(row), None | Some(Seen::Absent | Seen::Hidden)) {
-            // It is a part of the id, or the provider reads it by a further request.
+            // No raw read showed the value but the import has it: it is in the id, or comes from a further request.
             self.seen.insert(row.to_owned(), Seen::Read);
             for step in [Step::Create, Step::Update] {
                 if self.unseen.remove(&(step, row.to_owned())) {

@@ -58,12 +58,13 @@ impl Lifecycle<'_> {
             ))
         });
         let in_query = in_query.filter(|(_, own)| self.test_plan.resource.import.contains(own));
-        let required = source
+        let mut required = source
             .arguments
             .iter()
             .filter(|(_, one)| one.presence == Presence::Required)
             .map(|(name, _)| name);
         for (name, own) in required
+            .clone()
             .chain(source.read.among.values())
             .chain(
                 source
@@ -88,15 +89,12 @@ impl Lifecycle<'_> {
                 _ => body::set(&mut config, name, value.clone()),
             }
         }
-        let mut required = source
-            .arguments
-            .iter()
-            .filter(|(_, one)| one.presence == Presence::Required);
         required
-            .all(|(name, _)| config.get(name.as_str()).is_some())
+            .all(|name| config.get(name.as_str()).is_some())
             .then_some(config)
     }
 
+    /// Reads each singular data source, which must have the configured values that the server returns.
     pub(super) async fn data_sources(&mut self) {
         let read = self.test_plan.resource.operations.read.as_ref();
         let mut sources = self.sources_with(read, false);
@@ -161,6 +159,7 @@ impl Lifecycle<'_> {
         }
     }
 
+    /// Checks that each plural data source and the list resource contain the subject.
     pub(super) async fn lists(&mut self) {
         let resource = &self.test_plan.resource;
         let collection = resource

@@ -137,7 +137,7 @@ pub async fn run(
 }
 
 impl Lifecycle<'_> {
-    /// Returns whether an object could be created.
+    /// Runs the checks in order and records their cells. Returns whether an object could be created.
     async fn steps(&mut self) -> bool {
         if !self.create_first().await {
             return false;
@@ -145,8 +145,8 @@ impl Lifecycle<'_> {
         self.import().await;
         self.data_sources().await;
         self.lists().await;
-        let is_sound = self.change_arguments().await;
-        if is_sound || self.look().await.found().is_some() {
+        let has_usable_object = self.change_arguments().await;
+        if has_usable_object || self.look().await.found().is_some() {
             self.destroy().await;
         }
         self.create_with_arguments().await;
@@ -234,6 +234,18 @@ impl Lifecycle<'_> {
         self.outcome.record(step, subject, cell);
     }
 
+    /// Records a warning about an attribute as its failure, and returns any other warning.
+    fn record_warning(&mut self, step: Step, warning: Checked) -> Checked {
+        match &warning {
+            Err(failure) if !failure.attribute.is_empty() => {
+                let path = self.attribute_prefix(&failure.attribute).to_owned();
+                self.record(step, &path, warning);
+                Ok(())
+            }
+            _ => warning,
+        }
+    }
+
     async fn look(&self) -> Lookup {
         match self.context.server.latest(&self.subject.marker) {
             Some(index) => self.context.server.look_up(index).await,
@@ -241,7 +253,7 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// The raw read; null if there is none.
+    /// The subject's raw read, cached until the next write; null if there is none.
     async fn read(&mut self) -> Json {
         if self.current.is_none() {
             self.current = self.look().await.found();

@@ -124,7 +124,7 @@ impl Lifecycle<'_> {
         })
     }
 
-    /// Checks that the server stored a value that was just sent, and records where. It replaces `earlier`.
+    /// Checks that the server replaced `earlier` by the value that was just sent, and records where in `self.seen`.
     pub(super) fn expect_stored(
         &mut self,
         step: Step,
@@ -197,14 +197,15 @@ impl Lifecycle<'_> {
         let mut writes = traffic
             .iter()
             .filter(|one| one.is_write() && one.is_success());
-        let is_whole = |response: &Json| {
+        let has_all_properties = |response: &Json| {
             body::members(before)
                 .iter()
                 .all(|one| response.pointer(&one.pointer()).is_some())
         };
         match writes.next() {
             Some(first)
-                if writes.any(|one| one.line() == first.line()) && is_whole(&first.body) =>
+                if writes.any(|one| one.line() == first.line())
+                    && has_all_properties(&first.body) =>
             {
                 self.expect_none_erased(changed, [before, &first.body])
             }

@@ -18,7 +18,7 @@ impl Lifecycle<'_> {
     /// The cell for an argument whose removal is not tried; `None` if it is tried.
     pub(super) fn why_not_removed(&self, path: &str) -> Option<Cell> {
         let attribute = self.test_plan.attribute(path)?;
-        let given = body::get(&self.test_plan.overrides["create"], path);
+        let create_override = body::get(&self.test_plan.overrides["create"], path);
         let is_text = self
             .fixture
             .test_values("", path)
@@ -36,7 +36,7 @@ impl Lifecycle<'_> {
             () if self.test_plan.name.as_deref() == Some(path) && !self.has_assigned_id() => {
                 Cell::not_applicable(KEEPS_NAME)
             }
-            () if (given.is_string() || given.is_object()) && !is_text => {
+            () if (create_override.is_string() || create_override.is_object()) && !is_text => {
                 Cell::not_tried("the overrides give it to every new object")
             }
             () => return self.ruled_out(Step::Remove),
@@ -179,15 +179,17 @@ impl Lifecycle<'_> {
             _ => self.decoded(read, path),
         });
         // Without a new object that lacks the argument, any other value will do.
-        let is_unknown = self.table.is_borrowed || !body::get(&self.base, path).is_null();
-        let is_generated = !is_unknown
+        let is_initial_unknown = self.table.is_borrowed || !body::get(&self.base, path).is_null();
+        let is_generated = !is_initial_unknown
             && !body::is_blank(&initial)
             && self.table.first_read().is_some()
             && self.constant_value(path).is_none();
         let is_restored = covers(&now, &initial) && covers(&initial, &now)
             || now.is_null()
             || !covers(&now, value)
-                && (is_unknown || is_generated || body::is_blank(&initial) && !value.is_boolean());
+                && (is_initial_unknown
+                    || is_generated
+                    || body::is_blank(&initial) && !value.is_boolean());
         let own = self.tracer(path, value).own_keys(&self.initial);
         if now == false && own.is_some_and(|keys| select(&self.initial, &keys).is_null()) {
             let message = "it is false when it is removed, and null in a new object";
@@ -205,8 +207,8 @@ impl Lifecycle<'_> {
             && (attribute.is_mapped()
                 || is_choice
                 || matches!(attribute.kind, Kind::Integer | Kind::Number));
-        let may_be_default =
-            (is_unknown || initial.is_null()) && !body::mentions(value, &self.context.server.token);
+        let may_be_default = (is_initial_unknown || initial.is_null())
+            && !body::mentions(value, &self.context.server.token);
         let failure = |message: String| {
             Failure::new(Cause::NotRemoved, message)
                 .of(path)
@@ -227,7 +229,7 @@ impl Lifecycle<'_> {
                     "`{path}` was removed, but the server has {}",
                     self.show(path, &now)
                 );
-                if !is_unknown {
+                if !is_initial_unknown {
                     message += &format!("; a new object has {}", self.show(path, &initial));
                 }
                 Err(failure(message))

@@ -107,7 +107,7 @@ impl Lifecycle<'_> {
         let [most, most_references] = self.context.options.limits();
         let plain = candidates(test_plan).into_iter().filter(|path| {
             let probe = self.fixture.test_values(&self.subject.marker, path);
-            // Others rely on a singleton that exists.
+            // Others rely on an existing singleton, so only its free texts and the overrides' values are changed.
             probe.is_some_and(|one| self.original.is_none() || one.is_text() || one.is_given)
         });
         let references = test_plan.references.keys().map(String::as_str);
@@ -133,8 +133,8 @@ impl Lifecycle<'_> {
         };
         let is_skipped = test_plan.overrides["update"].get(path) == Some(&Json::Null);
         let reference = test_plan.references.get(path).cloned().or_else(own)?;
-        let is_open = !reference.is_parent && !is_skipped && !self.fixture.is_withheld(path);
-        (is_open && test_plan.attribute(path).is_some()).then_some(reference)
+        let may_change = !reference.is_parent && !is_skipped && !self.fixture.is_withheld(path);
+        (may_change && test_plan.attribute(path).is_some()).then_some(reference)
     }
 
     /// A sample for each path that differs from the subject's current value.

@@ -7,7 +7,8 @@ use crate::server::Object;
 use gen_model::model::Presence;
 
 impl Lifecycle<'_> {
-    /// Keeps the values of a singleton that does not lie below a test object.
+    /// Imports the singleton, and saves its state in `self.original`. One that lies below a test object needs no
+    /// saving.
     pub(super) async fn remember_original(&mut self, instance: &Instance) {
         let (server, resource) = (&self.context.server, &self.test_plan.resource);
         let read = Object::new("", resource, "").read;

@@ -14,6 +14,8 @@ use std::collections::BTreeSet;
 const UNSEEN: &str = "no response shows it";
 
 impl Lifecycle<'_> {
+    /// Fills each empty cell of `self.outcome` with its reason, and adds a note on the arguments that force a
+    /// replacement.
     pub(super) fn explain_empty_cells(&mut self, has_created: bool) {
         if !has_created {
             // The create may have failed because one of these references was missing.
@@ -131,11 +133,12 @@ impl Lifecycle<'_> {
         ))
     }
 
+    /// The reason to report for an argument that could have been checked, but was not.
     fn why_untried(&self, path: &str) -> String {
         let test_plan = self.test_plan;
         let is_skipped = |step: &&str| {
-            let mut given = test_plan.overrides[step].as_object().into_iter().flatten();
-            given.any(|(own, value)| value.is_null() && body::is_within(path, own))
+            let mut overrides = test_plan.overrides[step].as_object().into_iter().flatten();
+            overrides.any(|(own, value)| value.is_null() && body::is_within(path, own))
         };
         let mut own = (self.outcome.cells.iter())
             .filter(|((_, own), _)| !own.is_empty() && body::is_within(path, own));
@@ -200,11 +203,11 @@ impl Lifecycle<'_> {
                     Some(analysis.api.schema(&schema.property(key)?.schema))
                 })
         };
-        let is_open = resource
+        let takes_any_property = resource
             .attributes
             .values()
             .any(|one| one.whole || one.is_form());
-        let object = object().filter(|_| create.body == Body::ByMethod && !is_open);
+        let object = object().filter(|_| create.body == Body::ByMethod && !takes_any_property);
         let has_attribute = |name: &String| {
             let mut all = resource.attributes.values();
             let mut parameters = create.path_parameters.iter().flat_map(<[_; 2]>::from);

@@ -40,7 +40,8 @@ impl Outcome {
             (Cell::Proven, _) if *key == (Step::Plan, String::new()) && self.plans_change() => {
                 !other.plans_change()
             }
-            // A limit of the server does less harm than a failure of the same argument.
+            // A removal or import that only leaves the server's value is no loss if another check of the argument is
+            // repaired.
             (Cell::Proven, Some(new)) if is_limit(key.0, new) => {
                 let is_repaired =
                     |step: &Step| other.has_failed(*step, &key.1) && self.is_proven(*step, &key.1);

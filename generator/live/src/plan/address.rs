@@ -48,8 +48,8 @@ impl<'a> Name<'a> {
             .iter()
             .chain(&resource.operations.delete);
         let mut parameters = urls.flat_map(|one| &one.path_parameters);
-        parameters.any(|(written, bound)| {
-            Some(bound.as_str()) == own_parameter(resource)
+        parameters.any(|(written, attribute)| {
+            Some(attribute.as_str()) == own_parameter(resource)
                 && naming::attribute(written).is_ok_and(|one| one == self.whole)
         })
     }
@@ -83,8 +83,8 @@ pub fn target(
     }
     let own_path = segments(&own.operations.create);
     let rank = |other: &str, resource: &Resource| {
-        let is_called = other == format!("{}_{}", model.name, name.noun);
-        let is_collection = (is_called || name.names_collection(resource))
+        let has_type_name = other == format!("{}_{}", model.name, name.noun);
+        let is_collection = (has_type_name || name.names_collection(resource))
             && (is_parent || name.names_key(resource));
         let is_parameter = !is_own_key && name.names_parameter(resource);
         let path = segments(&resource.operations.create);
@@ -92,7 +92,7 @@ pub fn target(
         let shared = pairs.take_while(|(a, b)| a.0 == b.0).count();
         (other != type_name && (is_collection || is_parameter)).then_some((
             is_collection,
-            is_called,
+            has_type_name,
             shared,
         ))
     };
@@ -106,7 +106,6 @@ pub fn target(
     is_only.then(|| (other.clone(), attribute))
 }
 
-/// `name` with its last word in the singular.
 fn singular(name: &str) -> String {
     let (start, last) = name.split_at(name.rfind('_').map_or(0, |at| at + 1));
     format!("{start}{}", naming::singular(last))

@@ -25,7 +25,6 @@ use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::observe::Codec;
 
-/// The size of the cache `TestPlan::decoded`.
 const MOST_DECODED: usize = 8;
 
 /// How to test one resource.
@@ -47,7 +46,7 @@ pub struct TestPlan {
     pub is_named: bool,
     /// The words of the API's paths in the singular, and whether an id follows them.
     nouns: BTreeMap<String, bool>,
-    /// A declaration is never freed, so it is made only if it is needed.
+    /// Built on first use, because building a codec leaks its declaration.
     codec: std::cell::OnceCell<Codec>,
     /// Caches the latest decoded objects, because each argument asks for the same few.
     decoded: std::cell::RefCell<Vec<(Json, Json)>>,
@@ -126,6 +125,7 @@ impl Planner<'_> {
         Ok(order)
     }
 
+    /// Appends the plans of the type's references to `order`, then its own. Drops untestable optional references.
     fn visit(
         &self,
         type_name: &str,
@@ -222,6 +222,12 @@ impl TestPlan {
         keys.take_while(|key| key != "*").collect()
     }
 
+    /// The [`Self::wire_keys`] of the object around the attribute; empty at the top level.
+    pub fn parent_keys(&self, path: &str) -> Steps {
+        let parent = body::parents(path).last();
+        parent.map_or_else(Steps::new, |parent| self.wire_keys(parent))
+    }
+
     /// Whether the update operation carries the argument at `path`.
     pub fn is_updated(&self, path: &str) -> bool {
         let root = body::root(path);
@@ -234,11 +240,8 @@ impl TestPlan {
 
     /// Whether the argument names or addresses the object.
     pub fn is_key(&self, path: &str) -> bool {
-        let in_path = self.resource.operations.create.path_parameters.values();
-        in_path
-            .chain(&self.resource.import)
-            .chain(&self.name)
-            .any(|one| one == path)
+        let mut keys = self.resource.import.iter().chain(&self.name);
+        is_in_create_path(&self.resource, path) || keys.any(|one| one == path)
     }
 
     /// Whether every change of the argument replaces the object.
@@ -307,7 +310,6 @@ impl TestPlan {
         self.resource.operations.delete.is_some() && self.resource.on_destroy == OnDestroy::Delete
     }
 
-    /// Why the resource is not tested, if so.
     fn why_untestable(&self, is_searched: bool) -> Option<String> {
         let resource = &self.resource;
         let by_name = |what: &str| {
@@ -408,6 +410,11 @@ fn own_parameter(resource: &Resource) -> Option<&str> {
     let (_, last) = operation.path.trim_end_matches('/').rsplit_once('/')?;
     let name = last.rsplit_once('{')?.1.split(['}', '+']).next()?;
     operation.path_parameters.get(name).map(String::as_str)
+}
+
+fn is_in_create_path(resource: &Resource, path: &str) -> bool {
+    let parameters = &resource.operations.create.path_parameters;
+    parameters.values().any(|name| name == path)
 }
 
 pub fn is_argument(attribute: &Attribute) -> bool {

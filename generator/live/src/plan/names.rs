@@ -2,7 +2,7 @@
 //! random text by which the test recognises its own object.
 
 use super::validators::{choices, fits};
-use super::{Reference, arguments, own_parameter};
+use super::{Reference, arguments, is_in_create_path, own_parameter};
 use gen_model::model::{Attribute, Kind, Presence, Resource, Sent, Validator};
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
@@ -45,13 +45,7 @@ pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) 
     let own = own_parameter(resource);
     let mut all = arguments(&resource.attributes, 1);
     all.retain(|(path, one)| {
-        let is_parent = resource
-            .operations
-            .create
-            .path_parameters
-            .values()
-            .any(|name| name == path)
-            && Some(path.as_str()) != own;
+        let is_parent = is_in_create_path(resource, path) && Some(path.as_str()) != own;
         let has_format = one
             .validators
             .iter()

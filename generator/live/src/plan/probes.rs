@@ -3,7 +3,7 @@
 
 use super::validators::{choices, has_form};
 use super::values::{in_days, is_deadline};
-use super::{Sampler, TestPlan, arguments};
+use super::{Sampler, TestPlan, arguments, is_in_create_path};
 use crate::body::{self, normalised};
 use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent, Validator};
 use serde_json::{Value as Json, json};
@@ -219,12 +219,7 @@ pub fn candidates(test_plan: &TestPlan) -> Vec<String> {
             && Some(path) != test_plan.name.as_ref()
             && (!test_plan.is_reference(path) || is_given && test_plan.untried.contains_key(path))
             && !resource.import.contains(path)
-            && !resource
-                .operations
-                .create
-                .path_parameters
-                .values()
-                .any(|one| one == path)
+            && !is_in_create_path(resource, path)
     });
     // An argument keeps its rank when the mapping changes it, so that a fix is tested on it.
     all.sort_by_cached_key(|(path, one)| {
@@ -242,7 +237,7 @@ pub fn candidates(test_plan: &TestPlan) -> Vec<String> {
 }
 
 impl Sampler<'_> {
-    /// `None` if the overrides have no value for the argument, and none can safely be made up.
+    /// Chooses the values to try for an argument; `None` if the overrides have none, and none can safely be made up.
     pub fn probe(&self, path: &str) -> Option<Probe> {
         let attribute = self.test_plan.attribute(path);
         let attribute = attribute.filter(|_| !self.suspects.contains(path))?;
@@ -317,7 +312,6 @@ pub fn is_harmless(name: &str) -> bool {
     !is_risky(name) && !OTHER_OBJECTS.contains(&last.trim_end_matches('s'))
 }
 
-/// Whether a generated value may be sent for the argument.
 fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
     // A member alone would make its object incomplete, unless the first configuration has that.
     let mut around = body::parents(path);

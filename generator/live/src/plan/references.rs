@@ -32,9 +32,18 @@ impl Reference {
             is_certain: false,
         }
     }
+
+    fn to_parent(type_name: &str, attribute: &str) -> Self {
+        Self {
+            is_needed: true,
+            is_parent: true,
+            is_certain: true,
+            ..Self::to(type_name, attribute)
+        }
+    }
 }
 
-/// The resource's references, by argument path.
+/// Finds the resource's references, by argument path: parents from the create's path, others from their names.
 pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<String, Reference> {
     let operations = &resource.operations;
     let mut found = by_path(model, type_name, &operations.create);
@@ -60,7 +69,7 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
         // In a body, `username` is as often the object's own name as a user's.
         let last = path.rsplit('.').next().unwrap_or(&path);
         let is_own_name = !is_parent && last.ends_with("name") && !last.ends_with("_name");
-        let is_whole = |other: &str| {
+        let is_full_type_name = |other: &str| {
             let stem = last.trim_end_matches("_name");
             [stem, stem.trim_end_matches('s')]
                 .iter()
@@ -72,12 +81,13 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
             id.is_some_and(|one| one.presence == Presence::Computed) && !last.ends_with("_name")
         };
         let is_bare = (model.resources.iter()).any(|(name, other)| {
-            is_whole(name) && (is_opaque(attribute) || has_assigned_id(other))
+            is_full_type_name(name) && (is_opaque(attribute) || has_assigned_id(other))
         });
         let named = by_name(model, type_name, last, is_needed || is_bare).filter(|(other, _)| {
             // Outside the path, a bare `type` or `token_name` must match a whole type name.
-            let is_whole = is_whole(other);
-            !is_own_name && (is_parent || is_whole || last.trim_end_matches('s').ends_with("id"))
+            let is_full_type_name = is_full_type_name(other);
+            !is_own_name
+                && (is_parent || is_full_type_name || last.trim_end_matches('s').ends_with("id"))
         });
         let addressed = address::target(model, type_name, (last, attribute), is_parent)
             .filter(|_| is_needed && !is_own_name);
@@ -175,15 +185,9 @@ fn by_path(model: &Provider, type_name: &str, create: &Operation) -> BTreeMap<St
         .iter()
         .zip(&url)
         .filter_map(|(own, theirs)| own.1.zip(theirs.1));
-    let reference = |attribute: &String| Reference {
-        type_name: parent.clone(),
-        attribute: attribute.clone(),
-        is_needed: true,
-        is_parent: true,
-        is_certain: true,
-    };
+
     pairs
-        .map(|(own, theirs)| (own.clone(), reference(theirs)))
+        .map(|(own, theirs)| (own.clone(), Reference::to_parent(parent, theirs)))
         .collect()
 }
 
@@ -206,7 +210,7 @@ fn by_name(
     let (stem, key) = split
         .filter(|(stem, key)| !stem.is_empty() && (is_needed || key.ends_with("id")))
         .or(is_needed.then_some((name, "")))?;
-    let is_called = |other: &String| {
+    let matches_name = |other: &String| {
         let short = other.strip_prefix(&model.name).unwrap_or(other);
         let is_meant = |stem: &&str| match short.strip_suffix(&format!("_{stem}")) {
             // An optional `role_id` means `role`, or a sibling such as `team_role` of `team_member`.
@@ -218,7 +222,7 @@ fn by_name(
     let candidates = model
         .resources
         .iter()
-        .filter(|(other, _)| *other != type_name && is_called(other));
+        .filter(|(other, _)| *other != type_name && matches_name(other));
     let (other, resource) = candidates.min_by_key(|(other, _)| other.len())?;
     Some((other.clone(), target_attribute(resource, name, key)?))
 }
@@ -228,13 +232,10 @@ fn by_name(
 pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Reference> {
     let reference = |text: &str| {
         let (type_name, attribute) = text.split_once('.')?;
-        model.resources.contains_key(type_name).then(|| Reference {
-            type_name: type_name.to_owned(),
-            attribute: attribute.to_owned(),
-            is_needed: true,
-            is_parent: true,
-            is_certain: true,
-        })
+        model
+            .resources
+            .contains_key(type_name)
+            .then(|| Reference::to_parent(type_name, attribute))
     };
     let whole = overrides["create"]
         .as_object()

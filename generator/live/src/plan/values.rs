@@ -57,7 +57,7 @@ pub struct Sampler<'a> {
 }
 
 impl Sampler<'_> {
-    /// The configuration without its references.
+    /// Builds the configuration, without its references, from samples, the overrides and the marker.
     ///
     /// # Errors
     /// No valid value was found.
@@ -136,24 +136,24 @@ impl Sampler<'_> {
 
     /// For an object without a name or a text, puts the marker into any optional argument that accepts it.
     fn add_marker(&self, config: &mut Json, given: &Json) {
-        let is_open = |path: &String| {
+        let is_settable = |path: &String| {
             let in_create = |one: &Attribute| matches!(one.sent, Sent::Always | Sent::OnCreate);
             self.test_plan.attribute(path).is_some_and(in_create)
                 && !overrides::decides(given, path)
         };
-        let mut open = candidates(self.test_plan);
-        open.retain(is_open);
+        let mut settable = candidates(self.test_plan);
+        settable.retain(is_settable);
         // A map's own key has no meaning to the server, unlike an element of a list.
         let is_map = |one: &Attribute| matches!(one.kind, Kind::Map(_));
-        open.sort_by_key(|path| !self.test_plan.attribute(path).is_some_and(is_map));
-        let alias = open.iter().find_map(|path| {
+        settable.sort_by_key(|path| !self.test_plan.attribute(path).is_some_and(is_map));
+        let alias = settable.iter().find_map(|path| {
             let attribute = self.test_plan.resource.attributes.get(path)?;
             let is_alias = attribute.kind == Kind::String && path.ends_with("alias");
             let name = names::unique(attribute, self.marker, self.adjustments.style, "");
             Some((path, name.filter(|_| is_alias)?.into()))
         });
         let probed = || {
-            open.iter().find_map(|path| {
+            settable.iter().find_map(|path| {
                 let value = self.probe(path)?.values.pop()?;
                 body::mentions(&value, self.marker).then_some((path, value))
             })

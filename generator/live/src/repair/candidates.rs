@@ -16,7 +16,7 @@ impl Repair<'_, '_> {
     /// Tries the candidates. Returns whether a line for the whole object has helped.
     pub(super) async fn try_candidates(&mut self) -> bool {
         let (mut seen, mut trials, mut is_restructured) = (Vec::new(), 0, false);
-        // The best attempt that a whole lifecycle has checked, if there is a better one since.
+        // The last attempt that a whole lifecycle has checked, to go back to. `None` while that is `self.best`.
         let mut checked = None;
         while let Some((key, line)) = self
             .next_candidate(&seen)
@@ -69,11 +69,7 @@ impl Repair<'_, '_> {
 
     /// The next untried line, with the cell that it should repair. Failed cells come first.
     fn next_candidate(&self, seen: &[Fix]) -> Option<(Key, Line)> {
-        let test_plan = self
-            .context
-            .options
-            .planner(&self.best.analysis)
-            .test_plan(self.type_name)?;
+        let test_plan = self.test_plan()?;
         let proposals = Proposals {
             test_plan: &test_plan,
             analysis: &self.best.analysis,
@@ -157,12 +153,7 @@ impl Repair<'_, '_> {
     /// Whether a search may find what the resource lacks.
     pub(super) fn may_lack_operations(&self) -> bool {
         let (searches, outcome) = (&self.context.options.searches, &self.best.outcome);
-        let Some(test_plan) = self
-            .context
-            .options
-            .planner(&self.best.analysis)
-            .test_plan(self.type_name)
-        else {
+        let Some(test_plan) = self.test_plan() else {
             return false;
         };
         let has_unused = searches.family(self.type_name).is_some_and(|family| {

@@ -71,6 +71,8 @@ pub(super) fn describe_loss(loss: String, with: &Outcome, without: &Outcome) -> 
 }
 
 impl Repair<'_, '_> {
+    /// Hands the writable lines of the best attempt to the fixer, and builds the resource's result. If some lines
+    /// cannot be written, it reruns the lifecycle without them, so that the result describes the mapping as it is.
     pub(super) async fn conclude(mut self) -> Tested {
         self.check_routes().await;
         let best = self.best.clone();
@@ -100,12 +102,7 @@ impl Repair<'_, '_> {
         self.flag_unproven_replacements(&mut outcome);
         self.flag_missing_delete(&mut outcome);
         let analysis = &self.best.analysis;
-        if let Some(test_plan) = self
-            .context
-            .options
-            .planner(analysis)
-            .test_plan(self.type_name)
-        {
+        if let Some(test_plan) = self.test_plan() {
             outcome
                 .notes
                 .extend(derive::note_on_refresh(&self.table, analysis, &test_plan));
@@ -147,6 +144,7 @@ impl Repair<'_, '_> {
         }
     }
 
+    /// Makes a lifecycle with only `lines` the best attempt, or the baseline if that cannot run.
     async fn fall_back_to(&mut self, lines: Vec<Line>) {
         match self.attempt(lines, Scope::Whole, "").await {
             Some(attempt) => self.best = attempt,

@@ -22,6 +22,7 @@ use crate::fix::Fixer;
 use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{Cause, Outcome, Step};
+use crate::plan::TestPlan;
 use crate::table::Table;
 use crate::{experiment, lifecycle, search};
 use gen_lower::report::Analysis;
@@ -127,16 +128,18 @@ pub async fn run(
 }
 
 impl Repair<'_, '_> {
+    /// Measures the resource and tries proposed lines, for up to [`MOST_ROUNDS`], and leaves the best attempt in
+    /// `self.best`. The search for its operations comes first if a lifecycle without it could lose objects.
     async fn improve(&mut self) -> Result<(), String> {
         let is_untestable = self
             .context
             .test_plans(&self.best.analysis, self.type_name)
             .is_err();
-        let is_first = match self.fixer.borrow().is_assumed(self.type_name) {
+        let searches_first = match self.fixer.borrow().is_assumed(self.type_name) {
             true => is_untestable,
             false => self.context.options.searches.is_pending(self.type_name),
         };
-        let has_structure = is_first && self.search().await?;
+        let has_structure = searches_first && self.search().await?;
         self.run_experiment().await?;
         if !has_structure {
             self.best.outcome = self
@@ -146,7 +149,7 @@ impl Repair<'_, '_> {
             if !self.may_improve() {
                 return Ok(());
             }
-            if !is_first && self.may_lack_operations() && self.search().await? {
+            if !searches_first && self.may_lack_operations() && self.search().await? {
                 self.run_experiment().await?;
             }
         }
@@ -177,6 +180,11 @@ impl Repair<'_, '_> {
         // Each further trial would take as long.
         let is_slow = self.best.outcome.has_timed_out() && self.timeouts.get() > 1;
         !is_slow && self.context.stuck_count(self.type_name) < MOST_STUCK
+    }
+
+    fn test_plan(&self) -> Option<TestPlan> {
+        let planner = self.context.options.planner(&self.best.analysis);
+        planner.test_plan(self.type_name)
     }
 
     fn is_stopped(&self) -> bool {
@@ -333,13 +341,8 @@ impl Repair<'_, '_> {
     /// Whether the line only makes an argument required, which untested variants of the resource may not need.
     fn may_break_variants(&self, fix: &Fix) -> bool {
         let mut keys = fix.entries.iter().filter_map(|(keys, _)| keys.last());
-        let test_plan = || {
-            self.context
-                .options
-                .planner(&self.best.analysis)
-                .test_plan(self.type_name)
-        };
-        keys.all(|key| key == "required") && test_plan().is_some_and(|one| one.has_variants())
+
+        keys.all(|key| key == "required") && self.test_plan().is_some_and(|one| one.has_variants())
     }
 
     /// Goes back to `known` if one of its proven cells is lost. Returns whether further lines stay.
@@ -408,13 +411,11 @@ impl Repair<'_, '_> {
         })
     }
 
-    /// An earlier whole lifecycle with exactly these lines.
     fn earlier_attempt_with(&self, lines: &[Line]) -> Option<&Attempt> {
         let mut all = self.baseline.iter().chain(&self.known);
         all.find(|one| fixes(&one.lines) == fixes(lines))
     }
 
-    /// The line as the report prints it.
     fn line_text(&self, fix: &Fix) -> String {
         edit::line(&self.fixer.borrow().additions_for(self.type_name, fix))
     }

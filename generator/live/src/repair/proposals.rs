@@ -79,12 +79,12 @@ impl Proposals<'_> {
             &self.test_plan.resource,
             &self.test_plan.resource.operations.create,
         );
-        let is_open = self.test_plan.replaces(path) && !self.test_plan.is_key(path);
+        let is_needlessly_replaced = self.test_plan.replaces(path) && !self.test_plan.is_key(path);
         let is_sent = !matches!(
             self.outcome.cell(Step::Create, path),
             Some(Cell::NotTried(_))
         );
-        if !is_open || !is_sent || resource.operations.update.is_some() {
+        if !is_needlessly_replaced || !is_sent || resource.operations.update.is_some() {
             return Vec::new();
         }
         // Where the name is the key, a second create can only fail or change the object.
@@ -227,13 +227,13 @@ impl Proposals<'_> {
             }));
         }
         let is_rejected = matches!(self.outcome.cell(step, path), Some(Cell::Failed(one) | Cell::Limited(one)) if one.rejection().is_some());
-        let is_given = self
+        let was_in_create = self
             .table
             .created
             .iter()
             .any(|one| !body::get(&one.config, path).is_null());
         all.extend(match step {
-            Step::Remove => (is_rejected && is_given)
+            Step::Remove => (is_rejected && was_in_create)
                 .then(|| Fix::attribute(path, "required", true, "the server rejects its removal")),
             _ => Some(Fix::attribute(
                 path,

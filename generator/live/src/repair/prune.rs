@@ -16,8 +16,8 @@ use std::slice;
 const MOST_HARMFUL: usize = 4;
 
 impl Repair<'_, '_> {
-    /// Gives each line a proof or drops it. Without a baseline or `is_thorough`, lines that the provider needs to find
-    /// its objects stay untried.
+    /// Gives each line of `self.best` a proof, or drops it. Lines that the provider needs to find its objects are tried
+    /// only if `is_thorough`, or if a lifecycle has already run without them (the baseline).
     pub(super) async fn prune(&mut self, is_thorough: bool) {
         let mut doubtful = Vec::new();
         loop {
@@ -92,15 +92,16 @@ impl Repair<'_, '_> {
     fn next_group(&self, doubtful: &[Fix], is_thorough: bool) -> Vec<Fix> {
         let mut group = Vec::<Fix>::new();
         for fix in self.unproven(is_thorough) {
-            let is_apart = |path| group.iter().all(|other| !concerns(other, path));
-            if !doubtful.contains(&fix) && fix.attribute_path().is_some_and(is_apart) {
+            let is_unrelated = |path| group.iter().all(|other| !concerns(other, path));
+            if !doubtful.contains(&fix) && fix.attribute_path().is_some_and(is_unrelated) {
                 group.push(fix);
             }
         }
         group
     }
 
-    /// Repeats the cells of the lines' arguments without them, and splits the group where that shows no cause.
+    /// Reruns the cells of the lines' arguments without the lines. A line that repairs something gets its proof, and
+    /// one that shows no effect goes to `doubtful`. The group is split if an effect cannot be traced to one line.
     async fn leave_out(&mut self, group: Vec<Fix>, doubtful: &mut Vec<Fix>) {
         let mut groups = vec![group];
         while let Some(group) = groups.pop() {
@@ -304,6 +305,7 @@ impl Repair<'_, '_> {
         }
     }
 
+    /// Makes `without`, the attempt that lacked `fixes`, the best one. Reports the dropped lines that did harm.
     fn drop_lines(&mut self, fixes: &[Fix], mut without: Attempt) {
         without.lines = self.lines_except(fixes);
         let earlier = std::mem::replace(&mut self.best, without);
@@ -312,8 +314,11 @@ impl Repair<'_, '_> {
             .into_iter()
             .filter(|one| fixes.contains(&one.fix))
         {
-            let is_its = |key: &&Key| fixes.len() == 1 || concerns(&line.fix, &key.1);
-            let lost = earlier.outcome.losses(&self.best.outcome).find(is_its);
+            let is_caused_by_line = |key: &&Key| fixes.len() == 1 || concerns(&line.fix, &key.1);
+            let lost = earlier
+                .outcome
+                .losses(&self.best.outcome)
+                .find(is_caused_by_line);
             match lost.map(|key| describe(&earlier.outcome, key)) {
                 Some(result) if fixes.len() == 1 => self.discard(
                     &line,

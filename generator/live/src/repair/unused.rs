@@ -55,7 +55,7 @@ impl Repair<'_, '_> {
         all.map(|(_, one)| one).collect()
     }
 
-    /// The first few as `METHOD /path`, writes first.
+    /// The first few unused operations as `METHOD /path`, writes first.
     pub(super) fn unused_calls(&self) -> Vec<String> {
         let mut all = self.unused();
         all.sort_by_key(|one| one.method == Method::Get);
@@ -65,7 +65,7 @@ impl Repair<'_, '_> {
             .collect()
     }
 
-    /// Records, for each argument, whether the update operation that `fix` names may still be able to change it.
+    /// Records the update operation in `fix`, once tried, in `self.updates` for each argument that it may change.
     pub(super) fn note_update(&mut self, fix: &Fix, outcome: &Outcome) {
         let Some(call) = update_of(fix) else {
             return;
@@ -76,7 +76,7 @@ impl Repair<'_, '_> {
             .any(|((step, _), _)| *step == Step::Update);
         // Nothing suggests that a plain create is an upsert.
         let family = self.context.options.searches.family(self.type_name);
-        let is_void = has_failed
+        let is_ruled_out = has_failed
             || family
                 .iter()
                 .flat_map(|all| &all.updates)
@@ -89,7 +89,7 @@ impl Repair<'_, '_> {
             .filter(|(step, _)| *step == Step::Update)
         {
             let known = self.updates.entry(path.clone()).or_default();
-            *known = known.take().or((!is_void).then(|| call.to_owned()));
+            *known = known.take().or((!is_ruled_out).then(|| call.to_owned()));
         }
     }
 
@@ -101,11 +101,7 @@ impl Repair<'_, '_> {
     /// Marks a destroy without a delete as untried. Nothing proves that the API lacks one, so the mapping must say so.
     pub(super) fn flag_missing_delete(&self, outcome: &mut Outcome) -> Option<()> {
         let analysis = &self.best.analysis;
-        let plan = self
-            .context
-            .options
-            .planner(analysis)
-            .test_plan(self.type_name)?;
+        let plan = self.test_plan()?;
         let cell = outcome.cells.get_mut(&(Step::Destroy, String::new()))?;
         if lacks_delete(analysis, &plan) && matches!(cell, Cell::NotApplicable(_)) {
             *cell = Cell::not_tried(
@@ -119,11 +115,7 @@ impl Repair<'_, '_> {
     /// Marks a forced replacement as untried if an unused write accepts the argument, and no trial has ruled it out.
     pub(super) fn flag_unproven_replacements(&self, outcome: &mut Outcome) -> Option<()> {
         let (api, unused) = (&self.best.analysis.api, self.unused());
-        let plan = self
-            .context
-            .options
-            .planner(&self.best.analysis)
-            .test_plan(self.type_name)?;
+        let plan = self.test_plan()?;
         for ((step, path), cell) in &mut outcome.cells {
             let Some(attribute) = plan
                 .attribute(body::root(path))
@@ -143,9 +135,10 @@ impl Repair<'_, '_> {
             let write = (self.updates.get(path).cloned().flatten())
                 .or_else(|| others.find(|call| !self.has_tried_update(call)));
 
-            let is_open =
+            let is_unconfirmed =
                 plan.replaces(path) && !plan.is_key(path) && !is_stated(attribute, &["replace"]);
-            if let Some(write) = write.filter(|_| is_open && matches!(cell, Cell::NotApplicable(_)))
+            if let Some(write) =
+                write.filter(|_| is_unconfirmed && matches!(cell, Cell::NotApplicable(_)))
             {
                 *cell = Cell::NotTried(format!(
                     "a change replaces the object, and the test could not show whether {write} stores it; \

@@ -144,7 +144,7 @@ pub struct Problem {
     pub stored: Option<String>,
     /// Mapping entries with which the check has passed, and that were not written.
     pub suggestion: Vec<Entry>,
-    /// Those that have not helped, each with what happened as its evidence.
+    /// Mapping entries that have not helped, each with the result of trying it as its evidence.
     pub tried: Vec<Entry>,
     /// The entry of the overrides file to fill in.
     pub r#override: Option<String>,
@@ -215,6 +215,7 @@ impl Report {
         }
     }
 
+    /// Builds the report of a finished run from each resource's result and the fixes.
     pub(super) fn new(
         context: &Context,
         selection: &Selection,

@@ -82,7 +82,7 @@ impl Writer<'_> {
         report
     }
 
-    /// The plan after the create is a part of the check `create`.
+    /// The results by argument and check. The plan after the create counts as part of the check `create`.
     fn arguments(&self) -> BTreeMap<String, BTreeMap<Step, Check>> {
         let mut all = BTreeMap::<String, BTreeMap<Step, Check>>::new();
         for (key, cell) in &self.tested.outcome.cells {
@@ -170,6 +170,7 @@ impl Writer<'_> {
         })
     }
 
+    /// Turns a failure into a report entry: who is at fault, the masked evidence, and the lines that were tried.
     fn problem(&self, key: &Key, failure: &Failure) -> Problem {
         let step = key.0;
         let suggestion = self.tested.remedies.get(key).map_or(&[][..], Vec::as_slice);

@@ -111,7 +111,6 @@ fn table(titles: &str, rows: Vec<Vec<&str>>) -> Vec<String> {
     rows.iter().map(line).collect()
 }
 
-/// The arguments with a failed check, or with `verbose` all.
 fn arguments(resource: &ResourceReport, verbose: bool) -> Vec<String> {
     let shown = resource.arguments.iter().filter(|(_, checks)| {
         verbose || checks.values().any(|one| matches!(one, Check::Failed(_)))

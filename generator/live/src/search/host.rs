@@ -74,6 +74,7 @@ impl<'a> Host<'a> {
         self.obstacle
     }
 
+    /// Configures the latest instance, and returns the create request that the provider would send for it.
     async fn configure(&mut self) -> Result<Sample, String> {
         let (test_plan, mut instance) = (
             self.fixture.test_plan,
@@ -124,7 +125,7 @@ impl<'a> Host<'a> {
         let name = call
             .key()
             .and_then(|key| gen_model::naming::attribute(&key.name).ok());
-        // No parent has this name.
+        // The trailing `_` keeps the name apart from those of the parents' parameters.
         let name = format!("{}_", name.unwrap_or_else(|| "id".to_owned()));
         let route = self.base.to_call(call, &name);
         let value = call.key().and_then(|key| tree::text(&key.value));

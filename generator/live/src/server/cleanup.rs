@@ -26,7 +26,6 @@ fn is_deleting(object: &Json) -> bool {
 }
 
 impl Object {
-    /// Why the object is not deleted although it may exist.
     fn why_not_deleted(&self) -> &'static str {
         match &self.creation {
             Some(creation) if self.existed(&creation.body) => {
@@ -219,6 +218,7 @@ impl Server {
         found
     }
 
+    /// Sends the delete for the object, whose latest read is `found`, and polls for up to `patience` until it is gone.
     async fn delete(&self, index: usize, found: &Json, patience: Duration) -> Result<(), String> {
         let object = self.object(index);
         let route = object.delete.as_ref().ok_or("it has no delete operation")?;

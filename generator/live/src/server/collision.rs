@@ -99,14 +99,14 @@ impl Create<'_> {
         let is_theirs =
             |(one, own): &(&Json, &Json)| covers(own, value) && !body::mentions(one, self.token);
         // One listed object is too little evidence of uniqueness to refuse a value that the user chose.
-        let is_telling = listed.len() > 1 || !key.is_given;
+        let has_enough_evidence = listed.len() > 1 || !key.is_given;
         !self.has_unique_name
-            && is_telling
+            && has_enough_evidence
             && values.len() == listed.len()
             && listed.iter().any(is_theirs)
     }
 
-    /// Checks the create.
+    /// Refuses the create if a value that may be a key lacks the object's marker, and another object may have it.
     ///
     /// # Errors
     /// Names the argument whose value an existing object has, or may have.

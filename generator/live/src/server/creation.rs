@@ -86,7 +86,6 @@ impl Server {
         }
     }
 
-    /// The run's objects whose ids the create sends.
     fn referenced(&self, sent: &Json) -> Vec<usize> {
         let mut all = self.remaining();
         all.retain(|index| self.state().objects[*index].is_referenced_by(sent));

@@ -22,6 +22,20 @@ pub fn pairs(text: &str) -> Vec<(String, &str)> {
         .collect()
 }
 
+/// The query parameters of a URL, still encoded.
+pub fn query_of(link: &str) -> Option<Vec<(String, String)>> {
+    let pairs = link
+        .split_once('?')?
+        .1
+        .split('&')
+        .filter_map(|pair| pair.split_once('='));
+    Some(
+        pairs
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect(),
+    )
+}
+
 pub fn value(verbatim: &str) -> String {
     decoded(&verbatim.replace('+', " "))
 }

@@ -25,6 +25,8 @@ impl Server {
                 && (is_search() || self.state().objects.iter().any(reads))
     }
 
+    /// Checks a request before it is sent. A create is journaled, and any other write gets its target noted in the
+    /// worker.
     pub(super) async fn authorise(&self, request: &HttpRequest) -> Result<(), String> {
         if self.is_read(request) {
             return self.expect_findable(request).await;

@@ -23,6 +23,8 @@ impl Journal {
         }
     }
 
+    /// Parses a saved journal.
+    ///
     /// # Errors
     /// Malformed text, or a token so short that it would match other objects' names.
     pub fn parse(text: &str) -> Result<Self, String> {

@@ -282,7 +282,7 @@ impl Server {
         }
     }
 
-    /// The elements of the object's collection, and whether they are certainly all.
+    /// Pages through the collection until the object appears. Returns the elements, and whether they are all.
     pub async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
         let mut request = object.list.as_ref()?.request(object.id())?;
         if request.method != tfsdk_rest::declaration::Method::Get && request.body.is_empty() {
@@ -391,15 +391,9 @@ fn next_query(page: &Exchange) -> Option<Vec<(String, String)>> {
     let in_body = members(&page.body)
         .into_iter()
         .filter(|one| one.pointer().to_lowercase().contains("next"));
-    let (_, query) = in_header
+    in_header
         .chain(in_body.filter_map(|one| one.value.as_str()))
-        .find_map(|link| link.split_once('?'))?;
-    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
-    Some(
-        pairs
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .collect(),
-    )
+        .find_map(super::query_of)
 }
 
 /// Whether a response without elements is an empty list, and not an error or a body that the test cannot read.

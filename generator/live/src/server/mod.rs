@@ -26,6 +26,7 @@ mod secrets;
 mod vacancy;
 
 pub use exchange::{Exchange, decoded};
+pub use form::query_of;
 pub use history::deletion_mark;
 pub use journal::{Journal, Store};
 pub use locate::Lookup;
@@ -232,7 +233,6 @@ impl Server {
             .rposition(|one| one.marker == marker)
     }
 
-    /// The index of the object that this worker created last.
     fn newest(&self) -> Option<usize> {
         let worker = self.worker().number;
         self.state()

@@ -109,14 +109,14 @@ impl Server {
     /// Whether `id` is the object's, for a resource whose read is missing or does not work.
     pub(super) async fn verify_without_read(&self, index: usize, id: &Parameters) -> bool {
         let object = self.object(index);
-        let is_it = |found: &serde_json::Value| {
+        let has_id = |found: &serde_json::Value| {
             let mut own = id
                 .iter()
                 .filter(|(name, _)| !object.parents.contains_key(*name));
             own.all(|(name, value)| object.has_key(found, name, value))
         };
         if object.list.is_some() {
-            let found = self.look_in_list(index).await.found().filter(is_it);
+            let found = self.look_in_list(index).await.found().filter(has_id);
             return found.is_some_and(|one| {
                 object.history.deletion.is_none() || is_marked(&one, &object.marker)
             });
@@ -125,10 +125,10 @@ impl Server {
         let Some(creation) = object.creation.as_ref().filter(|one| one.is_success()) else {
             return false;
         };
-        let is_binding = !object.references.is_empty() && is_it(&creation.sent);
+        let is_binding = !object.references.is_empty() && has_id(&creation.sent);
         object.read.is_none()
             && object.history.deletion.is_none()
-            && (is_binding || object.is_shown_by(&creation.body) && is_it(&creation.body))
+            && (is_binding || object.is_shown_by(&creation.body) && has_id(&creation.body))
     }
 
     async fn is_vacant(&self, index: usize, id: &Parameters) -> bool {

@@ -52,7 +52,7 @@ pub struct Route {
 }
 
 impl Route {
-    /// Of the query's attributes, only those in `identity` are kept.
+    /// Builds the route of `operation`. Of the query's attributes, only those in `identity` are kept.
     pub fn of(operation: &Operation, identity: &[String]) -> Self {
         let (path, fixed) = operation
             .path
@@ -139,13 +139,13 @@ impl Route {
         let mut route = Self::of(operation, in_query);
         let mut in_body = in_body.to_vec();
         in_body.retain(|name| !route.attributes().contains(&name.as_str()));
-        let is_stated = |pointer: &String| route.template.pointer(pointer).is_some();
+        let is_in_template = |pointer: &String| route.template.pointer(pointer).is_some();
         let mut body_keys = keys::in_body(operation, resource, &in_body);
         // Beside an id in the URL, a name in the body is a value that the request may change.
         let has_id = in_query
             .last()
             .is_some_and(|id| route.attributes().contains(&id.as_str()));
-        body_keys.retain(|pointer, _| !has_id || is_stated(pointer));
+        body_keys.retain(|pointer, _| !has_id || is_in_template(pointer));
         route.body_keys = body_keys;
         let is_optional = |name: &&String| {
             let attribute = resource.attributes.find(name);
@@ -355,7 +355,6 @@ impl Route {
     }
 }
 
-/// The identity without the object's own id.
 fn parents(resource: &Resource) -> Vec<String> {
     let mut identity = keys::identity(resource);
     let own = identity.pop();

@@ -81,7 +81,7 @@ pub(super) fn expect_free(
     // A list may leave out what the credentials must not read.
     let is_hidden = read.is_some_and(|one| one.status == 403)
         && object.gone.iter().all(|one| one.status != 403);
-    // If the server returns a missing object with a success status, as an option without a value, the list has it too.
+    // A server that reads a missing object with a success status may list it too, so the list proves nothing.
     if read.is_some_and(|one| {
         one.is_success() && object.is_gone_in(one) && proves_absence(object, one)
     }) {

@@ -220,6 +220,16 @@ impl Table {
         read.filter(|read| !read.is_null())
     }
 
+    /// The reads of two objects that were created alike.
+    pub fn twin_reads(&self) -> Option<(&Json, &Json)> {
+        self.first_read().zip(self.twin.as_ref())
+    }
+
+    /// The configuration of the first object, which has only the required arguments.
+    pub fn first_config(&self) -> &Json {
+        self.created.as_ref().map_or(&Json::Null, |one| &one.config)
+    }
+
     /// All reads of objects that existed.
     pub fn reads(&self) -> impl Iterator<Item = &Json> {
         let writes = self.arguments.values().flat_map(Argument::writes);

@@ -9,7 +9,7 @@ use serde_json::Value as Json;
 /// The response property that represents an argument, and its value for each value of the argument.
 pub struct WireForm {
     pub keys: Steps,
-    /// Each value with what the property has for it, which is null if responses omit it.
+    /// Pairs of a sent value and its form in responses, which is null if they omit it.
     pub table: Vec<(Json, Json)>,
 }
 
@@ -21,11 +21,11 @@ impl WireForm {
 }
 
 impl Argument {
-    /// Finds the property that is equal after equal values, and differs after different ones. The series repeats a
-    /// value, which rules out counters and times.
+    /// Finds the response property that follows the argument: equal after equal values were sent, and different after
+    /// different ones. The sent series must repeat a value, which rules out counters and timestamps.
     pub fn wire_form(&self) -> Option<WireForm> {
         let (_, others) = self.series.split_last()?;
-        let is_function = |keys: &Steps| {
+        let follows_argument = |keys: &Steps| {
             let pairs = self
                 .series
                 .iter()
@@ -44,7 +44,7 @@ impl Argument {
             .series
             .iter()
             .flat_map(|(_, read)| tree::leaves(read.get(0).unwrap_or(read)));
-        let places = leaves.map(|(keys, _)| keys).filter(is_function);
+        let places = leaves.map(|(keys, _)| keys).filter(follows_argument);
         let differing = |keys: &Steps| {
             others
                 .iter()

@@ -17,6 +17,7 @@ pub enum Absence {
 }
 
 impl Absence {
+    /// Derives the sign from the reads after the deletes of both test objects; `None` if there is no reliable one.
     pub(super) fn of(subjects: &[TestObject]) -> Option<Self> {
         let [first, second] = subjects else {
             return None;

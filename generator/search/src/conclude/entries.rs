@@ -13,7 +13,7 @@ pub trait Entries {
     fn structure(&self) -> &Structure;
     fn noun(&self) -> &str;
 
-    /// The attribute of a parameter in the create's path. `shown` is the property that has its value, if it is the key.
+    /// The attribute of a parameter in the create's path. For the key, `shown` is the response property with its value.
     fn parameter(&self, name: &str, shown: Option<&str>) -> String {
         self.named(shown.unwrap_or(name))
     }
@@ -63,7 +63,7 @@ pub trait Entries {
             .unwrap_or_else(|| self.named(if is_shown { &key.name } else { "id" }))
     }
 
-    /// The request of the step `name`, such as `read`.
+    /// Builds the request of the step `name`, such as `read`. A read without a key becomes a `list` with `where`.
     fn request_of(&self, name: &str, step: &Step) -> Json {
         let structure = self.structure();
         let mut entry = step.request(&|steps| self.attribute(steps), &|key| self.key(key), None);

@@ -63,7 +63,7 @@ impl Miss {
     }
 }
 
-/// The structure with which all steps have worked.
+/// Picks from the log of a search the create, read, update and delete that worked on the last test object.
 ///
 /// # Errors
 /// The first step for which no operation has worked.
@@ -93,25 +93,19 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
     let read = readings.iter().find(is_as_good).unwrap_or(best);
     let list = readings.iter().find(|one| one.list().is_some());
     let (update, setters) = updates(&subject, read);
-    let mut plain = family
+    let mut plain_updates = family
         .updates
         .iter()
         .filter(|one| family.is_plain_update(one));
     // A preferred update may fail here without being wrong: the caller knows more, such as its preconditions.
-    if update.is_none() && plain.next().is_some_and(|one| !family.prefers(one)) {
+    if update.is_none() && plain_updates.next().is_some_and(|one| !family.prefers(one)) {
         return Err(miss("update", Purpose::Update));
     }
-    let listed = |value| subject.path_of(value, list?.sighting.object);
-    let names = subject
-        .keys()
-        .into_iter()
-        .filter_map(|key| match key.origin {
-            Origin::Sent(steps) => {
-                Some((steps, subject.path_of(&key.value, list?.sighting.object)?))
-            }
-            _ => None,
-        });
-    let listed_name = names.into_iter().next();
+    let listed = |value| subject.path_of(value, list?.found.object);
+    let listed_name = subject.keys().into_iter().find_map(|key| match key.origin {
+        Origin::Sent(steps) => Some((steps, subject.path_of(&key.value, list?.found.object)?)),
+        _ => None,
+    });
     let is_unreachable = read.list().is_some() && listed(&key.value).is_none()
         || key.origin == Origin::Shown && listed_name.is_none() && read.call.key() == Some(key);
     if is_unreachable {
@@ -138,32 +132,34 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
     })
 }
 
-/// The main update, which stores most and erases least, and further updates for the inputs that it lacks.
+/// Chooses the main update: the one that stored most values and erased fewest. Also returns the *setters*: further
+/// updates, each with the inputs that no earlier update takes.
 fn updates(subject: &TestObject, read: &Reading) -> (Option<Step>, Vec<(Step, Vec<Steps>)>) {
     let family = subject.family;
     let mut all = subject.effects(Purpose::Update);
     all.retain(|one| one.after.is_some());
     let stores = |effect: &Effect| !subject.stored(effect).is_empty();
-    let is_whole = |effect: &Effect| {
+    let updates_whole_object = |effect: &Effect| {
         let operation = &effect.write.call.operation;
         family.is_plain_update(operation) || operation.index == family.create.index
     };
     let main = all
         .iter()
-        .filter(|one| is_whole(one) || stores(one))
+        .filter(|one| updates_whole_object(one) || stores(one))
         .min_by_key(|one| {
             let size = one.write.call.operation.body().count();
             let rank = family
                 .updates
                 .iter()
                 .position(|own| own.index == one.write.call.operation.index);
-            let is_kept = is_whole(one) && family.prefers(&one.write.call.operation);
+            let is_preferred =
+                updates_whole_object(one) && family.prefers(&one.write.call.operation);
             (
                 !stores(one),
-                !is_kept,
+                !is_preferred,
                 Reverse(subject.stored(one).len()),
                 subject.erased(one),
-                !is_whole(one),
+                !updates_whole_object(one),
                 Reverse(size),
                 rank,
             )
@@ -193,12 +189,12 @@ fn updates(subject: &TestObject, read: &Reading) -> (Option<Step>, Vec<(Step, Ve
 
 /// The create's argument that is named like an id, if the stored object has a different value there.
 fn ignored_id(subject: &TestObject, read: &Reading) -> Option<Steps> {
-    let (family, object) = (subject.family, read.sighting.object);
-    let home = family.create.main_object();
+    let (family, object) = (subject.family, read.found.object);
+    let object_path = family.create.main_object();
     let mut ids = family
         .create
         .body()
-        .filter(|one| family.names_id(&one.name) && one.parent() == home);
+        .filter(|one| family.names_id(&one.name) && one.parent() == object_path);
     let is_ignored = |input: &&Input| {
         let (sent, shown) = (
             tree::get(subject.sent(), &input.steps),

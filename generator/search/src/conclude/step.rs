@@ -1,5 +1,5 @@
-//! One lifecycle step that a search found: the request that worked and the envelopes around the object.
-//! [`Step::request`] writes it in the syntax of `mapping.yaml`.
+//! One lifecycle step that a search found: the request that worked on the test object, and the envelopes around that
+//! object. A *key* is the object's id or name, and a *tracer* a unique test string that was sent as an argument.
 
 use crate::call::{Call, Key};
 use crate::document::{BODY, Family, Input, PATH, QUERY};
@@ -31,7 +31,7 @@ pub struct Step {
 }
 
 impl Step {
-    pub(super) fn of_guess(family: &Family, call: Call) -> Self {
+    pub(super) fn without_response(family: &Family, call: Call) -> Self {
         Self {
             copies: copies(family, &call, None),
             call,
@@ -45,30 +45,24 @@ impl Step {
 
     pub(super) fn of_read(subject: &TestObject, reading: &Reading) -> Self {
         let body = &reading.response.body;
-        let place = reading.list().unwrap_or(&reading.sighting.envelope);
+        let place = reading.list().unwrap_or(&reading.found.envelope);
         Self {
-            call: reading.call.clone(),
             response: body.clone(),
-            wrap: Steps::new(),
             unwrap: Some(with_wildcards(subject, body, place)),
-            object: reading.sighting.object.clone(),
-            copies: copies(subject.family, reading.call, None),
-            has_object: false,
+            object: reading.found.object.clone(),
+            ..Self::without_response(subject.family, reading.call.clone())
         }
     }
 
+    /// Builds the step of a write. Its envelopes are found by comparison with the object that `read` returned.
     pub(super) fn of_write(subject: &TestObject, write: &Observation, read: &Reading) -> Self {
         let (call, body) = (&write.call, &write.response.body);
         let has_object = write.purpose != crate::log::Purpose::Delete;
-        let wrap = if has_object {
-            wrap(subject, call, read)
-        } else {
-            Steps::new()
-        };
+        let wrap = has_object.then(|| wrap(subject, call, read));
         let keys = subject.keys();
         let id = keys.iter().find(|key| {
             subject
-                .path_of(&key.value, read.sighting.object)
+                .path_of(&key.value, read.found.object)
                 .is_some_and(|steps| steps.len() == 1)
                 && !subject.is_tracer(&key.value)
         });
@@ -76,12 +70,12 @@ impl Step {
         let is_object = |found: &FoundObject| {
             let members = found.object.as_object().into_iter().flatten();
             members
-                .filter(|(name, _)| read.sighting.object.get(name).is_some())
+                .filter(|(name, _)| read.found.object.get(name).is_some())
                 .count()
                 > 1
         };
         let found = subject
-            .sighting(body, id.map(|key| &key.value))
+            .find_object(body, id.map(|key| &key.value))
             .filter(|one| has_object && is_object(one));
         Self {
             call: call.clone(),
@@ -90,15 +84,15 @@ impl Step {
                 .as_ref()
                 .map(|one| with_wildcards(subject, body, &one.envelope)),
             object: found.map(|one| one.object.clone()).unwrap_or_default(),
-            copies: copies(subject.family, call, Some(&wrap[..]).filter(|_| has_object)),
-            wrap,
+            copies: copies(subject.family, call, wrap.as_deref()),
+            wrap: wrap.unwrap_or_default(),
             has_object,
         }
     }
 
-    /// The `call`, `query`, and `body` or `wrap` of the step's mapping entry. `attribute` names the attribute for a
-    /// path in the create request, and `key` the attribute for a key. With `only`, the body has these inputs instead of
-    /// the object.
+    /// Builds the `call`, `query`, and `body` or `wrap` of the step's mapping entry. `attribute` names the attribute
+    /// for a path in the create request, and `key` the attribute for a key. With `only`, the body has just these inputs
+    /// (each paired with its path in the create request) instead of the whole object.
     pub fn request(
         &self,
         attribute: &dyn Fn(&[String]) -> String,
@@ -160,35 +154,33 @@ fn with_wildcards(subject: &TestObject, body: &Json, place: &[String]) -> Steps 
     place.iter().enumerate().map(step).collect()
 }
 
-/// The request's envelope: the steps to the body's main object that the read's object does not have.
+/// Finds the request's envelope: `["pet"]` for the body `{"pet": {…}}`, unless the object that was read nests a `pet`
+/// too. The result is empty if nothing confirms that the envelope holds the object's arguments.
 fn wrap(subject: &TestObject, call: &Call, read: &Reading) -> Steps {
-    let (home, object) = (call.operation.content(), read.sighting.object);
+    let (object_path, object) = (call.operation.content(), read.found.object);
     let mut wrap = Vec::from_iter(
-        home[1..]
+        object_path[1..]
             .iter()
             .take_while(|step| !object[*step].is_object() && !object[*step].is_array())
             .cloned(),
     );
-    if wrap.len() + 1 < home.len() {
-        // A list is no envelope without its element.
+    if wrap.len() + 1 < object_path.len() {
+        // Only a part of the path is an envelope. If that part enters a list, it ends at the list's element.
         wrap.truncate(
             wrap.iter()
                 .rposition(|step| step == FIRST)
                 .map_or(wrap.len(), |at| at + 1),
         );
     }
-    let inside = tree::get(&call.request[BODY], &wrap)
-        .as_object()
-        .into_iter()
-        .flatten();
-    let is_shown = |(name, value): (&String, &Json)| {
+    let members = tree::get(&call.request[BODY], &wrap).as_object();
+    let is_returned = |(name, value): (&String, &Json)| {
         object.get(name).is_some()
             || subject
                 .tracers(value)
                 .iter()
                 .any(|(_, one)| tree::leaves(object).iter().any(|(_, other)| other == one))
     };
-    let mut own = call
+    let mut wrapped_inputs = call
         .operation
         .body()
         .filter(|one| one.steps[1..].starts_with(&wrap));
@@ -196,15 +188,16 @@ fn wrap(subject: &TestObject, call: &Call, read: &Reading) -> Steps {
         let source = subject.family.source_of(&call.operation, one);
         source.is_some_and(|own| own.parent() == subject.family.create.content())
     };
-    let is_update = call.key.is_some() && own.any(is_argument);
-    if is_update || inside.into_iter().any(is_shown) {
+    let is_update = call.key.is_some() && wrapped_inputs.any(is_argument);
+    if is_update || members.into_iter().flatten().any(is_returned) {
         wrap
     } else {
         Steps::new()
     }
 }
 
-/// The inputs outside the object at `wrap` that repeat an argument of the create.
+/// Pairs each input that repeats a value of the create with that value's path in the create request, such as `team` in
+/// `DELETE /teams/{team}/pets/{id}`. The key and the inputs inside the envelope `wrap` are left out.
 fn copies(family: &Family, call: &Call, wrap: Option<&[String]>) -> Vec<(Steps, Steps)> {
     let operation = &call.operation;
     let is_create = operation.index == family.create.index;
@@ -220,7 +213,7 @@ fn copies(family: &Family, call: &Call, wrap: Option<&[String]>) -> Vec<(Steps, 
             .source_of(operation, input)
             .filter(|_| !is_inside && !is_key);
         let pair = match source {
-            // A sibling of the envelope is an argument as a whole.
+            // In `{"pet": {…}, "options": {…}}`, all of `options` becomes one argument.
             Some(_) if is_create && input.is_in(BODY) => {
                 let shared = input.steps[1..]
                     .iter()

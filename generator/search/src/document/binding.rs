@@ -5,9 +5,10 @@ use super::{BODY, Family, Input, Operation, PATH};
 use gen_model::naming::Verb;
 
 impl Family {
-    /// The create's input that supplies `input`: the path parameter at the same position, or else one of its name.
+    /// Finds the create's input whose value `input` repeats: the path parameter at the same position, or else an input
+    /// of the same name.
     pub(crate) fn source_of(&self, operation: &Operation, input: &Input) -> Option<&Input> {
-        let before = |operation: &Operation, one: &Input| {
+        let path_before = |operation: &Operation, one: &Input| {
             let (start, _) = operation
                 .path
                 .split_once(&format!("{{{}}}", one.steps[1]))?;
@@ -15,10 +16,10 @@ impl Family {
             Some(fixed).filter(|_| one.is_in(PATH))
         };
         let all = self.create.inputs.iter();
-        let place = before(operation, input);
+        let place = path_before(operation, input);
         let aligned = all
             .clone()
-            .find(|one| place.is_some() && before(&self.create, one) == place);
+            .find(|one| place.is_some() && path_before(&self.create, one) == place);
         let named = all.filter(|one| one.name == input.name);
         aligned.or(named.min_by_key(|one| !one.is_required))
     }
@@ -30,20 +31,20 @@ impl Family {
 
     /// The required inputs that neither a constant nor the create supplies.
     pub(crate) fn unsupplied_inputs<'a>(&self, operation: &'a Operation) -> Vec<&'a Input> {
-        let is_open =
+        let is_unsupplied =
             |one: &&Input| one.constant.is_none() && self.source_of(operation, one).is_none();
         let required = operation.inputs.iter().filter(|one| one.is_required);
-        required.filter(is_open).collect()
+        required.filter(is_unsupplied).collect()
     }
 
     /// The inputs that may take the object's key, the likeliest first.
     pub(crate) fn key_inputs<'a>(&self, operation: &'a Operation) -> Vec<&'a Input> {
-        let open = self.unsupplied_inputs(operation);
-        let is_open = |one: &Input| open.iter().any(|other| other.steps == one.steps);
+        let unsupplied = self.unsupplied_inputs(operation);
+        let is_unsupplied = |one: &Input| unsupplied.iter().any(|other| other.steps == one.steps);
         let mut all = Vec::from_iter(&operation.inputs);
-        all.retain(|one| self.may_take_key(operation, one, is_open(one)));
+        all.retain(|one| self.may_take_key(operation, one, is_unsupplied(one)));
         // An update may take further required values from the object.
-        let needed = open
+        let needed = unsupplied
             .iter()
             .filter(|one| !one.is_in(BODY) || !Self::has_fields(operation));
         all.retain(|one| needed.clone().all(|other| other.steps == one.steps));
@@ -52,7 +53,7 @@ impl Family {
             (
                 !one.is_in(PATH),
                 !is_named,
-                !is_open(one),
+                !is_unsupplied(one),
                 !one.is_required,
                 one.steps.len(),
             )
@@ -60,7 +61,7 @@ impl Family {
         all
     }
 
-    /// Whether a read or a delete may take a value of this folded name as the key.
+    /// Whether a read or a delete may take a value of this name (lower case, without separators) as the key.
     pub(crate) fn is_key_name(&self, name: &str) -> bool {
         let stems = self.key_stems.get_or_init(|| {
             let inputs = self
@@ -76,7 +77,7 @@ impl Family {
     /// Whether `input` may take the key. A write must not be able to run without the key. So an optional input counts
     /// only in the body of a document that marks nothing as required, and an unusual name only in an operation that
     /// clearly acts on one object.
-    fn may_take_key(&self, operation: &Operation, input: &Input, is_open: bool) -> bool {
+    fn may_take_key(&self, operation: &Operation, input: &Input, is_unsupplied: bool) -> bool {
         let is_named = self.may_name_key(&input.name);
         if !is_named && !input.is_required {
             return false;
@@ -90,7 +91,9 @@ impl Family {
             _ if !input.may_be_key() || source.is_some_and(|own| self.is_scope(own)) => false,
             _ if operation.wording.verb == Some(Verb::Read) => input.is_required || is_named,
             true if input.is_in(PATH) || is_named => true,
-            true => is_plain && (is_open || !input.is_in(BODY) || !Self::has_fields(operation)),
+            true => {
+                is_plain && (is_unsupplied || !input.is_in(BODY) || !Self::has_fields(operation))
+            }
             false => is_named && marks_nothing && input.is_in(BODY),
         }
     }
@@ -105,7 +108,7 @@ impl Family {
 
     /// Whether a read needs no key, so that it may list the objects.
     pub(crate) fn may_list(&self, operation: &Operation) -> bool {
-        let is_own = |one: &Input| {
+        let identifies_object = |one: &Input| {
             let source = self.source_of(operation, one);
             source.is_some_and(|own| {
                 !self.is_scope(own) && (one.is_in(PATH) || self.may_name_key(&one.name))
@@ -115,7 +118,7 @@ impl Family {
             && !operation
                 .inputs
                 .iter()
-                .any(|one| one.is_required && is_own(one))
+                .any(|one| one.is_required && identifies_object(one))
     }
 
     pub(super) fn takes_key(&self, operation: &Operation) -> bool {

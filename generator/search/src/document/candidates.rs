@@ -1,5 +1,7 @@
-//! Selects, among the operations near a create, those that are safe to try as its read, update and delete. An action
-//! such as `POST /pets/{id}/feed` must never be selected.
+//! Selects, among the operations near a create, those that are safe to try as its read, update and delete. Together
+//! they form a [`Family`]. An action such as `POST /pets/{id}/feed` must never be selected.
+//!
+//! An operation's *extra words* are the words of its path that are neither verbs nor the resource's name: `feed` above.
 
 use super::grouping::Topic;
 use super::{Family, Input, Operation};
@@ -11,7 +13,7 @@ use gen_model::naming::Verb;
 const MIN_SHARED_ARGUMENTS: usize = 3;
 
 impl Family {
-    /// The family of `create`. `own` has the path words that name its objects; the operations `near` share them.
+    /// Selects the candidates for `create` among the operations `near`, whose paths all have the words `own`.
     pub(super) fn of(create: &Operation, own: &Topic, near: &[&Operation]) -> Self {
         let mut topic = create.wording.topic.clone();
         topic.retain(|word| own.contains(word.as_str()));
@@ -48,7 +50,7 @@ impl Family {
                 .first()
                 .is_some_and(|key| key.steps.last().is_some_and(|last| last == tree::FIRST))
         };
-        let is_whole = |one: &Operation| match one.index == self.create.index {
+        let updates_whole_object = |one: &Operation| match one.index == self.create.index {
             true => one.wording.verb == Some(Verb::Upsert) || one.method == Method::Put,
             false => self.is_plain_update(one),
         };
@@ -56,10 +58,11 @@ impl Family {
             let words = self.extra_words(one);
             one.body().any(|input| self.is_named_by(input, &words))
         };
-        let (mut family, has_whole) = (self.clone(), self.updates.iter().any(is_whole));
-        family
-            .updates
-            .retain(|one| has_whole && !is_bulk(one) && (is_whole(one) || sets_argument(one)));
+        let (mut family, has_whole_update) =
+            (self.clone(), self.updates.iter().any(updates_whole_object));
+        family.updates.retain(|one| {
+            has_whole_update && !is_bulk(one) && (updates_whole_object(one) || sets_argument(one))
+        });
         family
             .deletes
             .retain(|one| self.extra_words(one).is_empty() || takes_keys(one));
@@ -76,10 +79,10 @@ impl Family {
     /// The lists and single-object reads with the fewest extra path words, GETs first.
     fn reads_among(&self, near: &[&Operation]) -> Vec<Operation> {
         let rank = |one: &Operation| {
-            let further = self.extra_words(one).len();
-            let is_near = further == 0 || further == 1 && !self.is_below_object(one);
+            let extra_count = self.extra_words(one).len();
+            let is_near = extra_count == 0 || extra_count == 1 && !self.is_below_object(one);
             (one.wording.verb == Some(Verb::Read) && is_near)
-                .then_some((one.method != Method::Get, further))
+                .then_some((one.method != Method::Get, extra_count))
         };
         let lists = best(near, |one| rank(one).filter(|_| self.may_list(one)));
         let mut reads = best(near, |one| {
@@ -129,7 +132,7 @@ impl Family {
 
     /// How likely `operation` is the update of the whole object; 0 is best.
     fn update_rank(&self, operation: &Operation) -> Option<u8> {
-        let (verb, further) = (operation.wording.verb, self.extra_words(operation).len());
+        let (verb, extra_count) = (operation.wording.verb, self.extra_words(operation).len());
         let own = operation.body().filter(|one| !self.may_name_key(&one.name));
         let is_shared = |one: &&Input| self.create.body().any(|own| own.name == one.name);
         let shared = own.clone().filter(is_shared).count();
@@ -141,7 +144,7 @@ impl Family {
                 (verb == Some(Verb::Upsert) || self.own_parameter().is_some()).then_some(2)
             }
             () if self.is_plain_update(operation) => Some(u8::from(!says_update(operation))),
-            () if further != 1 || operation.method == Method::Get => None,
+            () if extra_count != 1 || operation.method == Method::Get => None,
             () if verb == Some(Verb::Update) && !self.is_below_object(operation) => {
                 takes_little_else.then_some(3)
             }
@@ -149,7 +152,7 @@ impl Family {
         }
     }
 
-    /// The deletes to try. Beside a plain "delete", even an unusable one, a verb like "retire" means something else.
+    /// The deletes to try. If there is a plain "delete", even an unusable one, a verb like "retire" is no delete.
     fn deletes_among(&self, near: &[&Operation]) -> Vec<Operation> {
         let is_of_object = |one: &Operation| {
             let words = self.extra_words(one);
@@ -216,7 +219,7 @@ fn says_update(operation: &Operation) -> bool {
     }
 }
 
-/// The operations with the lowest rank. Beside a plainly named operation, one with an unusual word does something else.
+/// The operations with the lowest rank: if one is plainly named, one with an unusual word does something else.
 fn best<R: Ord>(all: &[&Operation], rank: impl Fn(&Operation) -> Option<R>) -> Vec<Operation> {
     let lowest = all.iter().filter_map(|one| rank(one)).min();
     let best = all

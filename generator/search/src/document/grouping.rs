@@ -9,7 +9,7 @@ use gen_model::naming::Verb;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::fold;
 
-/// The families of the operations that `is_allowed` admits by their index.
+/// Groups each create with its candidate reads, updates and deletes, among the indexes that pass `is_allowed`.
 pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
     let indexed = api.operations.iter().enumerate();
     let usable = indexed.filter(|(index, one)| is_plain(one) && is_allowed(*index));
@@ -35,9 +35,9 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
             .push(operation);
     }
     let creates = creates(&by_topic);
-    // A lone write below an object sets one of its arguments, and starts no topic of its own.
+    // A topic with a single write, such as `PUT /pets/{id}/name`, sets an argument and is not a resource of its own.
     let is_lone = |topic: &&Topic| by_topic[*topic].len() == 1;
-    let taken: BTreeSet<_> = creates
+    let resource_topics: BTreeSet<_> = creates
         .iter()
         .map(|(topic, _)| topic)
         .filter(|one| !is_lone(one))
@@ -45,7 +45,10 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
     let family = |(own, create): &(Topic, &Operation)| {
         let near = by_topic.iter().filter(|(other, _)| {
             *other == own
-                || other.is_superset(own) && !taken.iter().any(|one| is_between(own, one, other))
+                || other.is_superset(own)
+                    && !resource_topics
+                        .iter()
+                        .any(|one| is_between(own, one, other))
         });
         let near = Vec::from_iter(near.flat_map(|(_, all)| all.iter().copied()));
         Family::of(create, own, &near)
@@ -59,6 +62,7 @@ fn topic(operation: &Operation) -> Topic<'_> {
     operation.wording.topic.iter().map(String::as_str).collect()
 }
 
+/// Whether `other` belongs to a more specific topic than `own`, as `team member role` does to `team member`.
 fn is_between(own: &Topic, middle: &Topic, other: &Topic) -> bool {
     middle != own && middle.is_superset(own) && other.is_superset(middle)
 }
@@ -123,6 +127,7 @@ fn unknown_create<'a>(
 /// The rank of a write that creates only if nothing else does.
 const LAST_RESORT: u8 = 3;
 
+/// How likely `operation` is a create; 0 is best.
 fn create_rank(operation: &Operation) -> Option<u8> {
     let is_keyed = operation.wording.last_parameter.is_some();
     let rank = match (operation.wording.verb, operation.method) {

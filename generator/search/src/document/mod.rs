@@ -50,7 +50,7 @@ impl Operation {
 
     /// The response value with this folded name; of several, the one with most siblings.
     pub(crate) fn returns(&self, name: &str) -> Option<&Input> {
-        let beside = |one: &&Input| {
+        let sibling_count = |one: &&Input| {
             let all = self
                 .returned
                 .iter()
@@ -61,7 +61,7 @@ impl Operation {
         self.returned
             .iter()
             .filter(|one| one.name == name)
-            .max_by_key(beside)
+            .max_by_key(sibling_count)
     }
 
     /// Makes a body property the main object if it is named after the resource and holds half of the body's values,
@@ -93,7 +93,8 @@ impl Operation {
         self.inputs.iter().filter(|one| one.is_in(BODY))
     }
 
-    /// The main object's path if only scalars lie outside it, as in an envelope; otherwise the body's root.
+    /// The path of the resource's object in the request: the main object if only scalars lie outside it, as in `{"pet":
+    /// {…}, "dry_run": true}`; otherwise the body's root.
     pub(crate) fn content(&self) -> Steps {
         let main_object = self.main_object();
         let is_option =

@@ -51,6 +51,7 @@ fn is_verb_at(api: &Api, start: &str, verb: Verb) -> bool {
 }
 
 impl Wording {
+    /// Splits the path into verbs and topic, then settles the verb from the path, the method and the summary.
     pub fn of(api: &Api, operation: &Operation) -> Self {
         let (mut verbs, mut topic, mut last_parameter) = (Vec::new(), Vec::new(), None);
         let (mut objects, mut end) = (Vec::new(), 0);
@@ -74,22 +75,24 @@ impl Wording {
                         .take_while(|word| word != "by")
                         .map(|word| naming::singular(&word)),
                 );
-                let (own, mut others): (Vec<_>, Vec<_>) =
+                let (segment_verbs, mut others): (Vec<_>, Vec<_>) =
                     words(segment).into_iter().partition(is_verb);
                 others.retain(|word| !FILLERS.contains(&word.as_str()));
                 last_parameter.take_if(|_| !others.is_empty());
                 topic.extend(others.iter().map(|word| naming::singular(word)));
-                verbs.extend(own);
+                verbs.extend(segment_verbs);
             }
         }
-        let stated = stated(operation);
+        let title_verb = title_verb(operation);
         let verb = match (verb_among(&verbs), operation.method) {
-            (_, Method::Get) => stated.or(Some(Verb::Read)).filter(|one| *one == Verb::Read),
+            (_, Method::Get) => title_verb
+                .or(Some(Verb::Read))
+                .filter(|one| *one == Verb::Read),
             (_, Method::Delete) => Some(Verb::Delete),
-            (Some(Verb::Read), _) if stated.is_some_and(|one| one != Verb::Read) => {
+            (Some(Verb::Read), _) if title_verb.is_some_and(|one| one != Verb::Read) => {
                 Some(Verb::Other)
             }
-            (None, method) => stated.filter(|one| suits(*one, method)),
+            (None, method) => title_verb.filter(|one| suits(*one, method)),
             (verb, _) => verb,
         };
         Self {
@@ -102,7 +105,7 @@ impl Wording {
 }
 
 /// The verb that begins the summary, or else the id.
-fn stated(operation: &Operation) -> Option<Verb> {
+fn title_verb(operation: &Operation) -> Option<Verb> {
     let leading = |text: &str| {
         let words = Vec::from_iter(words(text).iter().map(|word| naming::singular(word)));
         let is_alternative = words.get(1).is_some_and(|word| word == "or");

@@ -20,7 +20,7 @@ impl TestObject<'_> {
     pub fn keys(&self) -> Vec<Key> {
         let (response, readings) = (&self.creation.response, self.readings());
         let mut all = self.sent_keys();
-        match self.sighting(&response.body, None) {
+        match self.find_object(&response.body, None) {
             Some(found) => {
                 all.extend(self.keys_in(found.object, |_| Origin::Returned));
                 // The id may stand beside the object.
@@ -30,7 +30,7 @@ impl TestObject<'_> {
         }
         all.extend(self.header_keys());
         for reading in &readings {
-            let shown = self.keys_in(reading.sighting.object, |_| Origin::Shown);
+            let shown = self.keys_in(reading.found.object, |_| Origin::Shown);
             all.extend(
                 shown
                     .into_iter()
@@ -45,7 +45,7 @@ impl TestObject<'_> {
             {
                 let shown = readings
                     .iter()
-                    .find_map(|one| self.path_of(&key.value, one.sighting.object));
+                    .find_map(|one| self.path_of(&key.value, one.found.object));
                 if let (Some(steps), false) = (shown, matches!(key.origin, Origin::Sent(_))) {
                     tree::name(&steps).clone_into(&mut key.name);
                 }
@@ -84,9 +84,9 @@ impl TestObject<'_> {
         matches!(steps, [name] if self.family.is_key_name(&fold(name)))
     }
 
-    /// Whether a write with `key` in `input` cannot reach another object. Another object may have the same short value
-    /// as a different kind of key. So a short key needs a read that found the object by it, or a matching name, and no
-    /// read that refutes it.
+    /// Whether a write with `key` in `input` cannot reach another object. A short key such as `7` may be this object's
+    /// number and another object's id. So it is safe only if a read found the object by it or its name matches the
+    /// input's, and no read contradicts that.
     pub fn is_safe(&self, input: &Input, key: &Key) -> bool {
         let stem = |name: &str| self.family.stem(&fold(name));
         let reads = self.record.all(Purpose::Find);
@@ -110,6 +110,7 @@ impl TestObject<'_> {
                 && (self.is_named_like(input, key) || reads.any(|(read, _)| found_object(read)))
     }
 
+    /// The tracers of the create request that may be a key: those that are required or named like one.
     fn sent_keys(&self) -> Vec<Key> {
         let is_required = |steps: &Steps| {
             let mut inputs = self.family.create.inputs.iter();
@@ -127,12 +128,7 @@ impl TestObject<'_> {
                 steps[0] != BODY,
             )
         });
-        let key = |(steps, value): (Steps, &Json)| Key {
-            value: value.clone(),
-            name: tree::name(&steps).to_owned(),
-            origin: Origin::Sent(steps),
-        };
-        all.into_iter().take(1 + MOST_OTHERS).map(key).collect()
+        keys(all, Origin::Sent)
     }
 
     /// The ids in `object`, and other distinctive values that the server generated for it.

@@ -39,7 +39,7 @@ pub struct FoundObject<'a> {
 pub struct Reading<'a> {
     pub call: &'a Call,
     pub response: &'a Response,
-    pub sighting: FoundObject<'a>,
+    pub found: FoundObject<'a>,
     /// How many of the create's tracers the response has that the request did not send.
     pub shown: usize,
 }
@@ -47,7 +47,7 @@ pub struct Reading<'a> {
 impl Reading<'_> {
     /// The path of the list, if the object is one of its elements.
     pub fn list(&self) -> Option<&[String]> {
-        let (_, list) = self.sighting.envelope.split_last()?;
+        let (_, list) = self.found.envelope.split_last()?;
         self.call.key.is_none().then_some(list)
     }
 }
@@ -80,7 +80,7 @@ impl<'a> TestObject<'a> {
 
     /// Finds the object in a response: among the JSON objects that contain all its tracers and `key`, the one with most
     /// of the create's properties, and then the innermost.
-    pub fn sighting(&self, body: &'a Json, key: Option<&Json>) -> Option<FoundObject<'a>> {
+    pub fn find_object(&self, body: &'a Json, key: Option<&Json>) -> Option<FoundObject<'a>> {
         let tracers = self.tracers(body);
         let (first, _) = tracers.iter().max_by_key(|(steps, _)| steps.len())?;
         // A link only contains a tracer, and is not one of the object's values.
@@ -90,15 +90,15 @@ impl<'a> TestObject<'a> {
             .map(|(_, one)| *one)
             .filter(|one| was_sent(one));
         let anchors = Vec::from_iter(sent.chain(key.filter(|key| tree::among(body)(key))));
-        let around = tracers.iter().map(|(steps, _)| steps).chain([first]);
+        let ancestors = tracers.iter().map(|(steps, _)| steps).chain([first]);
         let mut seen = HashSet::new();
-        let around = around.flat_map(|steps| (0..steps.len()).map(|end| &steps[..end]));
-        let around = Vec::from_iter(around.rev().filter(|steps| seen.insert(*steps)));
-        let whole = around.into_iter().rev().filter(|steps| {
+        let ancestors = ancestors.flat_map(|steps| (0..steps.len()).map(|end| &steps[..end]));
+        let ancestors = Vec::from_iter(ancestors.rev().filter(|steps| seen.insert(*steps)));
+        let containers = ancestors.into_iter().rev().filter(|steps| {
             let node = tree::get(body, steps);
             node.is_object() && anchors.iter().copied().all(tree::among(node))
         });
-        let mut envelope = whole
+        let mut envelope = containers
             .max_by_key(|steps| (self.argument_count(tree::get(body, steps)), steps.len()))?
             .to_vec();
         envelope.extend(
@@ -112,9 +112,9 @@ impl<'a> TestObject<'a> {
     /// How many of the node's members are named like arguments of the create.
     fn argument_count(&self, node: &Json) -> usize {
         let inputs = &self.family.create.inputs;
-        let home = self.family.create.content();
+        let object_path = self.family.create.content();
         let first_step = |input: &Input| {
-            let own = input.steps.strip_prefix(&home[..]);
+            let own = input.steps.strip_prefix(&object_path[..]);
             Some(fold(own.unwrap_or(&input.steps[1..]).first()?))
         };
         let arguments: HashSet<String> = inputs.iter().filter_map(first_step).collect();
@@ -140,22 +140,22 @@ impl<'a> TestObject<'a> {
             .then(|| name.clone())
     }
 
-    /// The object in the response to `call`, if it is there.
+    /// Finds the test object in the response to a read or a list.
     pub fn reading(&self, call: &'a Call, response: &'a Response) -> Option<Reading<'a>> {
         let body = Some(&response.body).filter(|_| response.is_success())?;
-        let sighting = match call.key() {
+        let found = match call.key() {
             None => self.element(body)?,
-            Some(key) => (self.sighting(body, Some(&key.value)))
+            Some(key) => (self.find_object(body, Some(&key.value)))
                 .or_else(|| self.object_without_tracers(call, body))
                 .filter(|one| is_alone(body, &one.envelope))?,
         };
-        let (is_shown, is_asked) = (tree::among(sighting.object), tree::among(&call.request));
+        let (is_shown, is_asked) = (tree::among(found.object), tree::among(&call.request));
         let is_new = |(_, tracer): &&(Steps, &Json)| is_shown(tracer) && !is_asked(tracer);
         let shown = self.tracers(self.sent()).iter().filter(is_new).count();
         Some(Reading {
             call,
             response,
-            sighting,
+            found,
             shown,
         })
     }
@@ -203,7 +203,7 @@ impl<'a> TestObject<'a> {
         let found = self.record.all(Purpose::Find);
         let mut all =
             Vec::from_iter(found.filter_map(|one| self.reading(&one.call, &one.response)));
-        // A list has each object, so it repeats the key; a read of one object need not.
+        // A key that is a tracer counts as returned: a list has to repeat it, but a read by that key need not.
         let shown = |one: &Reading| {
             one.shown + usize::from(one.call.key().is_some_and(|key| self.is_tracer(&key.value)))
         };

@@ -40,8 +40,7 @@ impl<'a> TestObject<'a> {
             let earlier = all[..at]
                 .iter()
                 .rfind(|one| one.call.repeats(&check.call))?;
-            let seen =
-                |one: &'a Observation| Some(self.reading(&one.call, &one.response)?.sighting);
+            let seen = |one: &'a Observation| Some(self.reading(&one.call, &one.response)?.found);
             Some(Effect {
                 write,
                 before: seen(earlier)?.object,
@@ -58,7 +57,7 @@ impl<'a> TestObject<'a> {
             .collect()
     }
 
-    /// The folded names of the values that an update has stored.
+    /// The names, in lower case and without separators, of the sent values that an update has stored.
     pub fn stored(&self, effect: &Effect) -> BTreeSet<String> {
         let after = effect.after.as_ref().map_or(&Json::Null, |one| one.object);
         let mut changed = tree::leaves(after);
@@ -86,14 +85,15 @@ impl<'a> TestObject<'a> {
         self.tracers(effect.before).iter().filter(is_lost).count()
     }
 
-    /// Classifies the result of a delete.
+    /// Classifies a delete by the read that followed it. A changed counter or timestamp does not count as a soft
+    /// delete, unless it was unset before.
     pub fn delete_result(&self, effect: &Effect) -> DeleteResult {
         let Some(after) = &effect.after else {
             // These statuses say nothing about the object.
-            let is_silent = matches!(effect.check.response.status, 0 | 401 | 429 | 502..);
+            let is_inconclusive = matches!(effect.check.response.status, 0 | 401 | 429 | 502..);
             let is_failed_list =
                 effect.check.call.key.is_none() && !effect.check.response.is_success();
-            return if is_silent || is_failed_list {
+            return if is_inconclusive || is_failed_list {
                 DeleteResult::Unchanged
             } else {
                 DeleteResult::Gone

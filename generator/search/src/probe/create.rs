@@ -21,10 +21,12 @@ pub(super) fn tracer(input: &Input, number: usize, marker: &str) -> Option<Json>
 }
 
 impl<S: Server> Prober<'_, S> {
+    /// Sends variants of `sample` until the server accepts one, and logs each. If all are rejected, asks the caller for
+    /// a corrected sample and starts again.
     pub(super) async fn create(&mut self, mut sample: Sample) -> Option<()> {
         loop {
             let mut rejection = None;
-            for (request, is_plain) in self.variants(&sample.request) {
+            for (request, is_minimal) in self.variants(&sample.request) {
                 let is_tried = self
                     .record
                     .all(Purpose::Create)
@@ -47,7 +49,7 @@ impl<S: Server> Prober<'_, S> {
                 if !may_retry || self.record.observations.len() == MAX_CREATES {
                     return None;
                 }
-                if is_plain || rejection.is_none() {
+                if is_minimal || rejection.is_none() {
                     rejection = Some(creation.response);
                 }
             }
@@ -57,12 +59,12 @@ impl<S: Server> Prober<'_, S> {
 
     /// The create requests to try in order, each with whether it is the minimal one.
     fn variants(&self, sample: &Json) -> [(Json, bool); 4] {
-        let plain = self.with_matching_names(self.with_tracers(sample, Self::is_needed), false);
-        let named = self.with_matching_names(plain.clone(), true);
+        let minimal = self.with_matching_names(self.with_tracers(sample, Self::is_needed), false);
+        let named = self.with_matching_names(minimal.clone(), true);
         let is_free =
             |prober: &Self, input: &Input| prober.server.may_set(tree::name(&input.steps));
-        let rich = self.with_tracers(&plain, is_free);
-        let mut without_id = plain.clone();
+        let rich = self.with_tracers(&minimal, is_free);
+        let mut without_id = minimal.clone();
         for input in self
             .family
             .create
@@ -73,13 +75,12 @@ impl<S: Server> Prober<'_, S> {
         }
         [
             (rich, false),
-            (plain, true),
+            (minimal, true),
             (self.with_tracers(&named, is_free), false),
             (without_id, false),
         ]
     }
 
-    /// Whether `input` is required, or is the object's name.
     fn is_needed(&self, input: &Input) -> bool {
         let is_name =
             tfsdk_conventions::id::TITLES.contains(&self.family.stem(&input.name).as_str());
@@ -90,15 +91,15 @@ impl<S: Server> Prober<'_, S> {
     /// Adds tracers for the chosen strings at the top of the body and of its main object.
     fn with_tracers(&self, request: &Json, is_chosen: impl Fn(&Self, &Input) -> bool) -> Json {
         let (create, mut request) = (&self.family.create, request.clone());
-        let home = create.main_object();
-        let is_near = |one: &Input| one.parent() == home || one.parent() == [BODY];
-        let open = create.body().enumerate().filter(|(_, one)| {
+        let object_path = create.main_object();
+        let is_near = |one: &Input| one.parent() == object_path || one.parent() == [BODY];
+        let unset_inputs = create.body().enumerate().filter(|(_, one)| {
             let property = tree::get(&request, one.property());
             let is_unset = property.is_null() || property.as_array().is_some_and(Vec::is_empty);
             is_near(one) && is_unset && is_chosen(self, one)
         });
-        let traced =
-            open.filter_map(|(number, one)| Some((one, tracer(one, number, &self.record.marker)?)));
+        let traced = unset_inputs
+            .filter_map(|(number, one)| Some((one, tracer(one, number, &self.record.marker)?)));
         for (input, value) in Vec::from_iter(traced.take(MAX_TRACERS)) {
             tree::put(&mut request, &input.steps, value);
         }

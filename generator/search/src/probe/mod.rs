@@ -94,6 +94,7 @@ struct Prober<'a, S> {
 }
 
 impl<S: Server> Prober<'_, S> {
+    /// Creates, finds, optionally updates, and deletes one object, logging each request. `None` if a step fails.
     async fn lifecycle(&mut self, sample: Sample, updates: bool) -> Option<()> {
         self.create(sample).await?;
         self.find().await?;

@@ -36,6 +36,7 @@ impl<S: Server> Prober<'_, S> {
         }
     }
 
+    /// Sends `operation` with each value that may be the object's key, and logs the responses.
     async fn find_by_keys(&mut self, operation: &Operation) -> Option<()> {
         let subject = self.subject()?;
         // A server may ignore a filter, so an operation that lists the object stays a list.

@@ -12,9 +12,8 @@ use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_conventions::fold;
 
-/// How long a read may take to show an accepted write.
+/// How long a read may take to show an accepted update, and a delete.
 const LAG: Duration = Duration::from_secs(1);
-/// How long a read may take to show an accepted delete.
 const DELETE_LAG: Duration = Duration::from_secs(4);
 const MAX_UPDATES: usize = 12;
 const MAX_KEYS: usize = 3;
@@ -27,6 +26,7 @@ enum Change {
 }
 
 impl<S: Server> Prober<'_, S> {
+    /// Tries each candidate update, with one key after another until a read shows the change.
     pub(super) async fn update(&mut self) -> Option<()> {
         for operation in self.family.updates.iter().take(MAX_UPDATES) {
             'keys: for (key, proof) in self.proven_keys(operation)? {
@@ -44,6 +44,7 @@ impl<S: Server> Prober<'_, S> {
         Some(())
     }
 
+    /// Tries each candidate delete with each key, until a read shows that the object is gone.
     pub(super) async fn delete(&mut self) -> Option<()> {
         for operation in &self.family.deletes {
             for (key, proof) in self.proven_keys(operation)? {
@@ -67,7 +68,7 @@ impl<S: Server> Prober<'_, S> {
         let is_used = |key: &Key| {
             let mut all = readings.iter();
             all.any(|one| {
-                found_by(one, key) || subject.path_of(&key.value, one.sighting.object).is_some()
+                found_by(one, key) || subject.path_of(&key.value, one.found.object).is_some()
             })
         };
         let is_ignored = |input: &&Input| {
@@ -97,7 +98,7 @@ impl<S: Server> Prober<'_, S> {
         keys.retain(|key| subject.is_safe(input, key));
         keys.sort_by_key(|key| (!subject.is_named_like(input, key), !is_read(key)));
         let proven = |key: Key| {
-            let shows = |one: &&Reading| subject.path_of(&key.value, one.sighting.object).is_some();
+            let shows = |one: &&Reading| subject.path_of(&key.value, one.found.object).is_some();
             let reading = (readings.iter().find(|one| found_by(one, &key)))
                 .or_else(|| readings.iter().find(shows))
                 .or(readings
@@ -108,10 +109,7 @@ impl<S: Server> Prober<'_, S> {
                     && !found_by(reading, &key)
                     && !shows(&reading),
                 call: reading.call.clone(),
-                envelope: reading
-                    .list()
-                    .unwrap_or(&reading.sighting.envelope)
-                    .to_vec(),
+                envelope: reading.list().unwrap_or(&reading.found.envelope).to_vec(),
             };
             Some(((input.steps.clone(), key), proof))
         };
@@ -169,7 +167,7 @@ impl<S: Server> Prober<'_, S> {
         change: Change,
     ) -> Option<Call> {
         let subject = self.subject()?;
-        let object = subject.readings().first()?.sighting.object;
+        let object = subject.readings().first()?.found.object;
         let mut call = Call::new(self.family, operation, subject.sent(), Some(key.clone()));
         if operation.index == self.family.create.index {
             call.request = subject.sent().clone();
@@ -222,7 +220,7 @@ impl<S: Server> Prober<'_, S> {
                 has_changed = true;
             }
         }
-        // An update that can change nothing but the name is at least shown to be accepted.
+        // If there is no value to change, one unchanged request still shows that the server accepts the update.
         let is_no_op = change == Change::Others
             && (self.family.is_plain_update(operation)
                 || operation.index == self.family.create.index)
@@ -244,17 +242,11 @@ impl<S: Server> Prober<'_, S> {
 
 /// The values that address the object, which an update must not change.
 fn identifying_values(subject: &TestObject) -> Vec<Json> {
-    let led = subject
-        .readings()
-        .into_iter()
-        .filter_map(|one| one.call.key().cloned());
-    subject
-        .keys()
-        .into_iter()
-        .take(1)
-        .chain(led)
-        .map(|key| key.value)
-        .collect()
+    let mut keys = subject.keys();
+    keys.truncate(1);
+    let readings = subject.readings();
+    keys.extend(readings.iter().filter_map(|one| one.call.key().cloned()));
+    keys.into_iter().map(|key| key.value).collect()
 }
 
 /// Whether the create has returned the key together with the marker.

@@ -22,13 +22,15 @@ pub struct Layout {
 }
 
 impl Layout {
+    /// Finds the object in the operation's response schema, and for each sent field and key the nearest matching
+    /// property.
     pub fn of(api: &Api, family: &Family, operation: &Operation) -> Self {
         let all = document::shown(api, &api.operations[operation.index]);
-        let home = family.create.main_object();
+        let object_path = family.create.main_object();
         let near = family
             .create
             .body()
-            .filter(|one| home.starts_with(one.parent()));
+            .filter(|one| object_path.starts_with(one.parent()));
         let fields = BTreeSet::from_iter(near.map(|one| field(family, &one.name)));
         let is_key = |one: &Input| one.may_be_key() && family.is_key_name(&one.name);
         let name = |one: &Input| field(family, &one.name);
@@ -117,7 +119,6 @@ fn may_be_referenced_object(family: &Family, all: &[Input], place: &[String]) ->
     ids.count() > 1 && name != family.noun() && !envelope::is_generic(&name)
 }
 
-/// How many steps lie between two places.
 fn distance(one: &[String], other: &[String]) -> usize {
     let shared = one
         .iter()

@@ -13,18 +13,18 @@ pub fn for_resource(overrides: &Json, resource: &Resource) -> Json {
         let Some(given) = overrides.get_mut(step).and_then(Json::as_object_mut) else {
             continue;
         };
-        let mut open = Vec::from_iter(std::mem::take(given));
+        let mut remaining = Vec::from_iter(std::mem::take(given));
         // A value under the present name wins.
-        open.sort_by_key(|(name, _)| resource.attributes.find(name).is_some());
-        while let Some((name, value)) = open.pop() {
+        remaining.sort_by_key(|(name, _)| resource.attributes.find(name).is_some());
+        while let Some((name, value)) = remaining.pop() {
             let (root, rest) = name.split_once('.').unwrap_or((&name, ""));
             let is_envelope =
                 (resource.operations.create.wraps.split('/')).any(|key| fold(key) == fold(root));
             match (current_name(resource, &name), value) {
                 (None, value) if is_envelope && !rest.is_empty() => {
-                    open.push((rest.to_owned(), value))
+                    remaining.push((rest.to_owned(), value))
                 }
-                (None, Json::Object(members)) if is_envelope => open.extend(members),
+                (None, Json::Object(members)) if is_envelope => remaining.extend(members),
                 (new, value) => drop(given.entry(new.unwrap_or(&name)).or_insert(value)),
             }
         }

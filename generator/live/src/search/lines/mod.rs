@@ -40,10 +40,11 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// The entries for where `analysis` differs from the search's result; with `is_whole`, for all operations.
-    pub fn needed(&self, analysis: &Analysis, is_whole: bool) -> Vec<Fix> {
+    /// Returns the entries that `analysis` lacks to match the search's result; with `all_operations`, those for all
+    /// operations.
+    pub fn needed(&self, analysis: &Analysis, all_operations: bool) -> Vec<Fix> {
         let resource = analysis.model.resources.get(self.type_name);
-        let resource = resource.filter(|_| !is_whole);
+        let resource = resource.filter(|_| !all_operations);
         let (structure, operations) = (self.structure, resource.map(|one| &one.operations));
         // The search has not tried an update of another kind, such as a JSON Patch.
         let update = operations.and_then(|all| all.update.as_ref());
@@ -81,9 +82,9 @@ impl<'a> Lines<'a> {
             {
                 let mut fix = self.request(name, step);
                 // The mapping may name the operation, and lack its key.
-                let is_stated = modelled.is_some() && self.is_stated(name);
+                let is_in_mapping = modelled.is_some() && self.is_in_mapping(name);
                 fix.entries
-                    .retain(|(keys, _)| !is_stated || keys[1] != "call");
+                    .retain(|(keys, _)| !is_in_mapping || keys[1] != "call");
                 fixes.extend(Some(fix).filter(|fix| !fix.entries.is_empty()));
             }
             fixes.extend(self.envelope(name, step, modelled));
@@ -102,7 +103,7 @@ impl<'a> Lines<'a> {
         fixes
     }
 
-    fn is_stated(&self, step: &str) -> bool {
+    fn is_in_mapping(&self, step: &str) -> bool {
         let entry = self
             .analysis
             .mapping
@@ -244,15 +245,12 @@ impl<'a> Lines<'a> {
         let sent = requests.map(|one| tree::leaves(&one[BODY])).concat();
         let mut shown = tree::leaves(&step.object);
         shown.retain(|(_, value)| value.is_string() && sent.iter().any(|(_, one)| one == value));
-        let mut arguments = resource
+        let arguments = resource
             .attributes
             .iter()
             .filter(|(_, one)| one.presence != Presence::Computed);
-        let read = Vec::from_iter(
-            arguments
-                .by_ref()
-                .flat_map(|(name, _)| tree::leaves(&values[name.as_str()])),
-        );
+        let read =
+            Vec::from_iter(arguments.flat_map(|(name, _)| tree::leaves(&values[name.as_str()])));
         !shown.is_empty()
             && shown
                 .iter()
