@@ -30,3 +30,9 @@ pub mod source {
     pub use crate::remote::{Limits, Remote};
     pub use gen_model::source::*;
 }
+
+fn runtime() -> std::io::Result<tokio::runtime::Runtime> {
+    tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+}

@@ -45,10 +45,7 @@ fn by_operation(model: &Provider) -> Map<String, Value> {
         let moves = [of_parameters(resource), of_object(&resource.attributes)].concat();
         let create = &resource.operations.create;
         if !moves.is_empty() {
-            all.insert(
-                format!("{} {}", create.method.as_str(), create.path),
-                moves.into(),
-            );
+            all.insert(mock_steps::name(create), moves.into());
         }
     }
     all
@@ -88,7 +85,7 @@ fn of_object(attributes: &AttributeMap) -> Vec<Value> {
     moves
 }
 
-/// Whether a convention or a projection decides where it is read.
+/// Whether responses may have the attribute under another name, by a naming convention or a `/*/` projection.
 fn is_paired(attribute: &Attribute) -> bool {
     attribute.wire.contains("/*/") || attribute.is_conventional()
 }

@@ -33,14 +33,14 @@ fn of_resource(resource: &Resource) -> Vec<(String, Value)> {
             .iter()
             .any(|one| one.is_among(&resource.reasons))
     };
-    let shown = read.unwrap_or(&operations.create);
+    let source_call = read.unwrap_or(&operations.create);
     let steps = steps.into_iter().filter_map(|(step, fact, call)| {
         let call = call.filter(|_| is_described(fact))?;
         let description = json!({
             "step": step,
             "create": name(&operations.create),
-            "read": name(shown),
-            "object": shown.unwraps,
+            "read": name(source_call),
+            "object": source_call.unwraps,
             "values": values(resource, call),
             "keys": keys(resource, call, step == "create"),
         });
@@ -49,11 +49,11 @@ fn of_resource(resource: &Resource) -> Vec<(String, Value)> {
     steps.collect()
 }
 
-fn name(call: &Operation) -> String {
+pub fn name(call: &Operation) -> String {
     format!("{} {}", call.method.as_str(), call.path)
 }
 
-fn pointer(place: &str) -> String {
+pub fn pointer(place: &str) -> String {
     match place.is_empty() || place.starts_with('/') {
         true => place.to_owned(),
         false => Pointer::root().child(place).to_string(),

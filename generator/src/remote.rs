@@ -62,9 +62,7 @@ impl Remote {
     /// # Errors
     /// The operating system refuses a runtime.
     pub fn new(limits: Limits) -> std::io::Result<Self> {
-        let runtime = tokio::runtime::Builder::new_current_thread()
-            .enable_all()
-            .build()?;
+        let runtime = crate::runtime()?;
         Ok(Self {
             limits,
             runtime: Some(runtime),

@@ -19,14 +19,14 @@ impl FromIterator<String> for OldTypes {
 }
 
 impl OldTypes {
-    /// Removes the types that both providers have, unless the mapping takes them over, and the entries of those
-    /// resources.
+    /// Removes from `model` the types that both providers have, unless the mapping takes them over, and records them as
+    /// skipped. Also removes their entries from `mapping`, and reports a `takes_over` that matches nothing.
     pub fn remove_from(&self, model: &mut Provider, mapping: &mut Mapping, sink: &mut Sink) {
         let beside = mapping.provider.hooks.beside.iter();
-        let listed = Vec::from_iter(beside.flat_map(|one| &one.takes_over));
+        let moves = Vec::from_iter(beside.flat_map(|one| &one.takes_over));
         let mut movable = Vec::new();
         let mut stays = |address: String| {
-            let stays = self.0.contains(&address) && listed.iter().all(|one| one.value != address);
+            let stays = self.0.contains(&address) && moves.iter().all(|one| one.value != address);
             movable.extend(self.0.get(&address));
             stays
         };
@@ -36,7 +36,7 @@ impl OldTypes {
         remove(resources, "", skipped, |name, one| {
             self.0.contains(&name) && one.state.takes_over.is_none()
         });
-        // Hooks are compiled with their resource.
+        // A data source that uses a removed resource's hooks goes too: hooks are compiled with their resource.
         remove(&mut model.data_sources, "data.", skipped, |address, one| {
             stays(address) || !one.hooks_of.is_empty() && !resources.contains_key(&one.hooks_of)
         });
@@ -75,7 +75,7 @@ impl OldTypes {
                 || others.contains(&true)
                 || name == Page::INDEX
         });
-        for entry in listed.iter().filter(|one| !movable.contains(&&one.value)) {
+        for entry in moves.iter().filter(|one| !movable.contains(&&one.value)) {
             let message = format!(
                 "`{}` is not a data source, ephemeral resource or action that both providers have",
                 entry.value

@@ -37,7 +37,6 @@ pub enum Detail {
     Minimal,
 }
 
-/// The position of a value in the object.
 #[derive(Default)]
 struct Position {
     path: String,

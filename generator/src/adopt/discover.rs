@@ -56,7 +56,8 @@ impl Inventory {
         }
     }
 
-    /// Lists one type. Failed requests are noted in `adoption`. The error is why the type cannot be listed at all.
+    /// Lists the objects of one type in each parent, and keeps them for listing its children. Failed requests are noted
+    /// in `adoption`. The error is why the type cannot be listed at all.
     pub async fn list(
         &mut self,
         core: &mut Core,
@@ -126,13 +127,13 @@ impl Inventory {
             .into_iter()
             .map(|(identity, (label, Scope { mut keys, parent }))| {
                 keys.extend(identity_keys(resource, &identity));
-                let own = own_name(resource, &keys, label);
-                let own = if super::secret::is_in_text(&own) {
+                let base = object_name(resource, &keys, label);
+                let base = if super::secret::is_in_text(&base) {
                     ""
                 } else {
-                    &own
+                    &base
                 };
-                let name = names.unique(&format!("{parent} {own}"));
+                let name = names.unique(&format!("{parent} {base}"));
                 Found {
                     address: Address::managed(type_name, &name),
                     name,
@@ -147,9 +148,11 @@ impl Inventory {
             .or_insert(found.collect()))
     }
 
+    /// The parents in which to list the type: those found earlier, combined with the values of `--set`. If values are
+    /// missing, records the needed options in `self.needed` and fails.
     fn scopes(&mut self, routes: &Routes<'_>, type_name: &str) -> Result<Vec<Scope>, String> {
         let resource = &routes.model.resources[type_name];
-        let (mut open, mut scopes) = (route::scope(resource), vec![Scope::default()]);
+        let (mut unfilled, mut scopes) = (route::scope(resource), vec![Scope::default()]);
         let mut missing = Vec::new();
         let is_listable = |name| self.found.contains_key(name) || self.needed.contains_key(name);
         if let Some(parent) = routes
@@ -157,7 +160,7 @@ impl Inventory {
             .into_iter()
             .find(|one| is_listable(one.type_name))
         {
-            // Once the parent has what it needs, its list supplies the rest of its path.
+            // Ask only for the parent's missing options: its list then supplies the rest of its path.
             missing.extend(
                 self.needed
                     .get(parent.type_name)
@@ -169,10 +172,10 @@ impl Inventory {
                 .found
                 .get(parent.type_name)
                 .map_or(&[][..], Vec::as_slice);
-            open.drain(..parent.attributes.len());
+            unfilled.drain(..parent.attributes.len());
             let inside = |one: &Found| {
-                let keys = parent.attributes.iter().filter_map(|(own, theirs)| {
-                    Some(((*own).to_owned(), one.keys.get(*theirs)?.clone()))
+                let keys = parent.attributes.iter().filter_map(|(name, key)| {
+                    Some(((*name).to_owned(), one.keys.get(*key)?.clone()))
                 });
                 Scope {
                     keys: keys.collect(),
@@ -200,7 +203,7 @@ impl Inventory {
         if scopes.is_empty() && missing.is_empty() {
             return Ok(scopes);
         }
-        for name in open {
+        for name in unfilled {
             let values = given(routes, resource, name);
             if values.is_empty() {
                 missing.push(format!("--set {name}=VALUE"));
@@ -281,7 +284,7 @@ fn is_suspect(resource: &Resource, path: &str) -> bool {
 }
 
 /// A name for the object: its display name if that adds to the ids, otherwise the ids that are not the parents'.
-fn own_name(resource: &Resource, keys: &Keys, label: String) -> String {
+fn object_name(resource: &Resource, keys: &Keys, label: String) -> String {
     let words = |text| str::split(text, |one: char| !one.is_ascii_alphanumeric());
     let known: Vec<_> = keys.values().map(String::as_str).flat_map(words).collect();
     let is_secret = id::DISPLAYED.iter().any(|name| is_suspect(resource, name));
@@ -289,11 +292,11 @@ fn own_name(resource: &Resource, keys: &Keys, label: String) -> String {
         return label;
     }
     let parents = route::scope(resource);
-    let own = resource
+    let ids = resource
         .import
         .iter()
         .filter(|name| !parents.contains(&name.as_str()));
-    own.filter_map(|name| keys.get(name).cloned())
+    ids.filter_map(|name| keys.get(name).cloned())
         .collect::<Vec<_>>()
         .join(" ")
 }

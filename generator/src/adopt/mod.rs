@@ -79,7 +79,8 @@ impl Adoption {
     }
 }
 
-/// Reads the server that the provider's environment variables point to.
+/// Lists and imports the selected objects, from the server that the provider's environment variables point to. Returns
+/// the text of the `.tf` files and notes on what is missing; it writes nothing.
 pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoption, Problem> {
     let model = route::with_all_lists(model);
     let wanted = wanted(&model, selection.types)?;
@@ -113,7 +114,7 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                 .await
             {
                 Ok(None) => {}
-                Ok(Some((configuration, doubt))) => {
+                Ok(Some((configuration, plan_problem))) => {
                     output.add(
                         (type_name, &model.resources[type_name]),
                         one,
@@ -122,8 +123,8 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                     adoption
                         .variables
                         .extend(configuration.variables.into_iter().map(|one| one.name));
-                    if let Some(doubt) = doubt {
-                        adoption.note(Severity::Review, &address, doubt);
+                    if let Some(plan_problem) = plan_problem {
+                        adoption.note(Severity::Review, &address, plan_problem);
                     }
                     let suspected = configuration.suspected.iter().map(|path| {
                         let line = sensitivity(&model, type_name, path, true);
@@ -160,19 +161,19 @@ fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>
     if types.is_empty() {
         return Ok(all().collect());
     }
-    let resolve = |given: &String| {
-        let prefixed = format!("{}_{given}", model.name);
+    let resolve = |requested: &String| {
+        let prefixed = format!("{}_{requested}", model.name);
         all()
-            .find(|name| name == given || *name == prefixed)
+            .find(|name| name == requested || *name == prefixed)
             .ok_or_else(|| Problem {
-                sentence: format!("there is no resource type `{given}`"),
+                sentence: format!("there is no resource type `{requested}`"),
                 help: suggestion(nearest(all(), &prefixed)),
             })
     };
     types.iter().map(resolve).collect()
 }
 
-/// The line that says whether the attribute at `path` is a secret.
+/// The mapping line that marks the attribute at `path` as sensitive or not.
 fn sensitivity(model: &Provider, type_name: &str, path: &str, is_secret: bool) -> Suggestion {
     let resource = model.entry_of(type_name);
     let address = String::from_iter(path.split(['[', ']']).step_by(2));

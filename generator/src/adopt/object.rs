@@ -20,7 +20,8 @@ pub struct Importer {
 }
 
 impl Importer {
-    /// Returns the configuration, and why its plan is not empty, if so. `None` for a singleton that does not exist.
+    /// Imports `found`, builds its configuration and remembers its id for its children. Also returns why the plan is
+    /// not empty, if so. `None` for a singleton that does not exist.
     pub async fn import(
         &mut self,
         core: &mut Core,
@@ -48,17 +49,17 @@ impl Importer {
             &mut self.variables,
         );
         let mut configuration = builder.build(resource, &state, Detail::Full);
-        let mut doubt = why_plan_changes(core, &address, &configuration).await;
-        if doubt.is_some() {
+        let mut plan_problem = why_plan_changes(core, &address, &configuration).await;
+        if plan_problem.is_some() {
             // Servers fill in values that their own document forbids in a request.
             let minimal = builder.build(resource, &state, Detail::Minimal);
             if why_plan_changes(core, &address, &minimal).await.is_none() {
-                (configuration, doubt) = (minimal, None);
+                (configuration, plan_problem) = (minimal, None);
             }
         }
         core.set_state(&address, None);
         self.ids.extend(reference(resource, found));
-        Ok(Some((configuration, doubt)))
+        Ok(Some((configuration, plan_problem)))
     }
 
     /// The attributes that name a parent: a reference if it is imported too, otherwise its id.

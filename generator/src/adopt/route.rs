@@ -30,7 +30,7 @@ pub fn with_all_lists(model: &Provider) -> Provider {
     model
 }
 
-/// The runtime completes a listed object only with the parents that are in a path or are keys.
+/// Marks parents in the list's query as keys: the runtime copies only keys and path parameters into a listed object.
 fn mark_parents_in_query(resource: &mut Resource) {
     let Some(list) = &resource.operations.list else {
         return;
@@ -81,17 +81,17 @@ fn ends_in_parameter(operation: &Operation) -> bool {
 pub fn item(resource: &Resource) -> Option<Prefix<'_>> {
     let operations = &resource.operations;
     let all = [&operations.read, &operations.delete, &operations.update];
-    let own = all
+    let operation = all
         .into_iter()
         .flatten()
         .find(|one| one.among.is_empty() && ends_in_parameter(one));
-    let path = prefixes(own?).pop()?;
+    let path = prefixes(operation?).pop()?;
     // A resource that is written through its parent's path has an id that the path lacks.
-    let is_own = resource
+    let has_all_ids = resource
         .import
         .iter()
         .all(|name| path.attributes.contains(&name.as_str()));
-    is_own.then_some(path)
+    has_all_ids.then_some(path)
 }
 
 /// The operation that finds the type's objects: its list, or a read whose path does not end in an id.
@@ -119,7 +119,7 @@ pub fn scope(resource: &Resource) -> Vec<&str> {
     scope
 }
 
-/// The ids that neither a list nor a parent supplies. With any, a read at a fixed path is not a singleton's.
+/// The ids that neither a list nor a parent supplies. If there are any, the type is not a singleton.
 pub fn unlisted_keys(resource: &Resource) -> Vec<&str> {
     let Some(read) = request(resource).filter(|_| resource.operations.list.is_none()) else {
         return Vec::new();

@@ -104,7 +104,7 @@ fn takes_secret(option: &str, value: &str) -> bool {
 
 /// A token in place of the user (`https://TOKEN@host`), or a key or signature in the query.
 fn has_key_in_url(text: &str) -> bool {
-    /// Names of users are shorter.
+    /// User names are shorter than this.
     const SHORTEST_TOKEN: usize = 16;
     let mut urls = text
         .split("://")

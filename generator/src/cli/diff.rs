@@ -43,6 +43,8 @@ pub struct DiffArguments {
     input: InputArguments,
 }
 
+/// Prints the changes in the requested format, then the types that an old provider still serves, if one runs beside the
+/// new provider (`--beside`). Returns the exit code.
 pub fn diff(arguments: &DiffArguments) -> u8 {
     let input = &arguments.input;
     let (changes, new) = match changes(arguments) {
@@ -82,22 +84,23 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
     if breaking == 0 { DONE } else { DIFFERS }
 }
 
-struct Later {
+/// The new side of the comparison: its model, and the old provider of `--beside`, if any.
+struct NewSide {
     model: Provider,
     old: Option<OldProvider>,
 }
 
-/// The error is the exit code.
-fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, Later), u8> {
+/// Loads both sides and compares them. Without OLD, the `--beside` provider is the old side. Fails with an exit code.
+fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, NewSide), u8> {
     let input = &arguments.input;
-    let earlier = arguments
+    let old_side = arguments
         .old
         .as_ref()
-        .map(|path| earlier(path, input).ok_or(WRONG));
-    match earlier.transpose()? {
-        Some(Earlier::Model(old)) => {
+        .map(|path| load_old(path, input).ok_or(WRONG));
+    match old_side.transpose()? {
+        Some(OldSide::Model(old)) => {
             let lock = Lock::preview(*old);
-            let new = later(arguments, &lock).ok_or(WRONG)?;
+            let new = load_new(arguments, &lock).ok_or(WRONG)?;
             let previous = lock.previous().ok_or(WRONG)?;
             let moves = new
                 .old
@@ -108,8 +111,8 @@ fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, Later), u8> {
                 new,
             ))
         }
-        Some(Earlier::Schema(sources, number)) => {
-            let new = later(arguments, &input::lock(input)).ok_or(WRONG)?;
+        Some(OldSide::Schema(sources, number)) => {
+            let new = load_new(arguments, &input::lock(input)).ok_or(WRONG)?;
             let old = provider_schema::read(&sources.file(number).tree, number, |name| {
                 name == new.model.name
             });
@@ -124,7 +127,7 @@ fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, Later), u8> {
             Ok((changes, new))
         }
         None => {
-            let new = later(arguments, &input::lock(input)).ok_or(WRONG)?;
+            let new = load_new(arguments, &input::lock(input)).ok_or(WRONG)?;
             let old = new.old.as_ref().ok_or_else(|| nothing_to_compare(input))?;
             Ok((old.changes(&new.model), new))
         }
@@ -142,29 +145,30 @@ fn nothing_to_compare(input: &InputArguments) -> u8 {
     USAGE
 }
 
-fn earlier(path: &Path, input: &InputArguments) -> Option<Earlier> {
+fn load_old(path: &Path, input: &InputArguments) -> Option<OldSide> {
     read(
         path,
         input,
         |sources, number, sink| match provider_schema::is_schema_file(&sources.file(number).tree) {
-            true => Some(Earlier::Schema(Box::new(sources.clone()), number)),
-            false => Some(Earlier::Model(
+            true => Some(OldSide::Schema(Box::new(sources.clone()), number)),
+            false => Some(OldSide::Model(
                 replay::read(sources, number, sink).ok()?.into(),
             )),
         },
     )
 }
 
-fn later(arguments: &DiffArguments, lock: &Lock) -> Option<Later> {
+/// Reads the model file NEW, or else builds the model from the OpenAPI document as regenerating with `lock` would.
+fn load_new(arguments: &DiffArguments, lock: &Lock) -> Option<NewSide> {
     let input = &arguments.input;
     let Some(path) = &arguments.new else {
         let input::Understood { model, old, .. } = input::understand(input, lock, &mut Vec::new())?;
-        return Some(Later { model, old });
+        return Some(NewSide { model, old });
     };
     let model = read(path, input, |sources, number, sink| {
         replay::read(sources, number, sink).ok()
     })?;
-    Some(Later { model, old: None })
+    Some(NewSide { model, old: None })
 }
 
 /// Lists the types that the old provider of `--beside` still serves, each after a `bullet`.
@@ -197,9 +201,10 @@ fn remaining_text(remaining: &[Remaining], bullet: &str) -> String {
     text
 }
 
-enum Earlier {
+enum OldSide {
     Model(Box<Provider>),
-    /// Read later, because the new provider's name selects one of the file's providers.
+    /// The output of `terraform providers schema -json`. Read later: the new provider's name selects one of its
+    /// providers.
     Schema(Box<Sources>, usize),
 }
 

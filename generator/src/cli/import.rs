@@ -86,10 +86,7 @@ fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> 
         parents: &arguments.set,
         limit: arguments.limit,
     };
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build();
-    let runtime = runtime.map_err(|error| Problem::bug(&error.to_string()))?;
+    let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
     let _progress = Progress::start("reading the server");
     let adoption = runtime.block_on(adopt::adopt(model, selection))?;
     files::create_all(&arguments.out, &adoption.files)?;

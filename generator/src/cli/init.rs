@@ -56,6 +56,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     init(arguments).unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
 }
 
+/// Drafts the mapping in stages (provider, resources, attributes, advice), then saves or prints it.
 fn init(arguments: &Arguments) -> Result<u8, Problem> {
     let input = &arguments.input;
     input::check_new_name(input)?;
@@ -141,17 +142,17 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     let Some((analysis, _)) = trial.analyse_until_valid(&mut draft)? else {
         return Ok(WRONG);
     };
-    let mut stated = None;
+    let mut stainless_steps = None;
     match (&predecessor, &stainless) {
         (Some(old), _) => draft.add_predecessor(old, &analysis),
         (_, Some(config)) => match config.add_resources(&mut draft, &analysis) {
-            Ok(steps) => stated = Some((config, steps)),
+            Ok(steps) => stainless_steps = Some((config, steps)),
             Err(diagnostic) => return fail(diagnostic),
         },
         _ => draft.add_resources(origin, &analysis),
     }
     drop(analysis);
-    if let Some((config, steps)) = stated {
+    if let Some((config, steps)) = stainless_steps {
         let Some((analysis, _)) = trial.analyse_until_valid(&mut draft)? else {
             // These notes explain why nothing is left to generate.
             let notes = draft.not_carried.iter();
@@ -179,9 +180,9 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     }
     // The draft has its own comments on deletes and secrets.
     let mut warnings = Sink::default();
-    let is_news =
+    let is_not_in_draft =
         |one: &&Diagnostic| one.severity == Severity::Warning && one.code != Code::NoDelete;
-    for warning in sink.diagnostics().iter().filter(is_news) {
+    for warning in sink.diagnostics().iter().filter(is_not_in_draft) {
         warnings.push(warning.clone());
     }
     report::diagnostics(&warnings, &analysis.api.sources, input);

@@ -27,12 +27,12 @@ pub struct Understood {
 }
 
 fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String> {
-    let given = inputs.mapping.is_some_and(|number| {
+    let is_named_in_mapping = inputs.mapping.is_some_and(|number| {
         let file = sources.file(number);
         let provider = file.tree.get("provider");
         provider.and_then(|entry| entry.get("name")).is_some()
     });
-    if given || inputs.name.is_some() || inputs.lock.previous().is_some() {
+    if is_named_in_mapping || inputs.name.is_some() || inputs.lock.previous().is_some() {
         return None;
     }
     let short = |text: &str| view::plain(text).chars().take(60).collect::<String>();
@@ -44,7 +44,8 @@ fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String>
     })
 }
 
-/// Builds the model, keeping the decisions in `lock`, the previous model. `read` gets the paths that were tried.
+/// Builds the model, keeping the decisions in `lock`, the previous model. Adds the paths that it tried to `read`, for
+/// `--watch`. `None` after errors, which it has printed.
 pub fn understand(
     input: &InputArguments,
     lock: &Lock,
@@ -82,7 +83,7 @@ pub fn check_new_name(input: &InputArguments) -> Result<(), Problem> {
     }
 }
 
-/// A note, so that existing providers still generate with `--strict`.
+/// The diagnostic for an underscore in `name`. It is only a note, so that existing providers pass `--strict`.
 fn underscore_note(name: &str) -> Option<Diagnostic> {
     let (local, _) = name.split_once('_')?;
     let message = format!("Terraform does not allow underscores in a provider's name: `{name}`");

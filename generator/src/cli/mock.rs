@@ -150,9 +150,7 @@ fn serve(
             normalise: arguments.normalise,
         },
     };
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build()?;
+    let runtime = crate::runtime()?;
     runtime.block_on(async {
         let mock = Mock::start(Document::new(document)?, options).await?;
         report::out(&match as_json {

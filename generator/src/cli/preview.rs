@@ -66,10 +66,7 @@ impl Served {
 
 pub fn run(arguments: Arguments) -> u8 {
     let format = arguments.input.format;
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build();
-    let outcome = runtime.and_then(|runtime| {
+    let outcome = crate::runtime().and_then(|runtime| {
         let outcome = runtime.block_on(serve(arguments));
         // The watcher never ends by itself.
         runtime.shutdown_background();
@@ -135,7 +132,7 @@ struct Loader {
 }
 
 impl Loader {
-    /// Returns whether the input was good.
+    /// Builds the model and serves it to new connections. Returns false, and keeps the last provider, after an error.
     fn load(&mut self, read: &mut Vec<PathBuf>) -> bool {
         let input = &self.input;
         let mut current = self.current.blocking_lock();

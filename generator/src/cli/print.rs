@@ -5,7 +5,7 @@ use super::input::{self, Understood};
 use super::{DONE, WRONG, report};
 use crate::{mapping, source};
 
-/// `gen model`
+/// Prints the model as YAML or JSON.
 pub fn model(arguments: &ModelArguments) -> u8 {
     let Some(Understood {
         model, complete, ..
@@ -33,13 +33,13 @@ pub fn model(arguments: &ModelArguments) -> u8 {
     report::enforce_strict(&arguments.input, complete, DONE)
 }
 
-/// `gen schema`
+/// Prints the JSON Schema of the mapping.
 pub fn schema() -> u8 {
     report::out(&schema_text());
     DONE
 }
 
-/// `gen completions`
+/// Prints the completion script for a shell.
 pub fn completions(arguments: &CompletionArguments) -> u8 {
     let mut script = Vec::new();
     let mut command = super::command();

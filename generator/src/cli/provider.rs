@@ -33,6 +33,7 @@ pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
     })
 }
 
+/// Builds the model, reports breaking changes against `lock`, and outputs the crate. Adds the paths to watch to `read`.
 fn generate_once(
     arguments: &ProviderArguments,
     commit: Option<&str>,
@@ -226,7 +227,7 @@ fn next_steps(model: &Provider, folder: &Path, stubs: &[String]) -> String {
     )
 }
 
-/// Returns the paths of the stubs that still need code.
+/// Renders all files into `destination` and prints warnings. Returns the paths of the stubs that still need code.
 fn render_all(
     arguments: &ProviderArguments,
     folder: &Path,

@@ -80,14 +80,14 @@ pub fn replayed(path: &Path, input: &InputArguments, lock: &Lock) -> Option<Unde
     })
 }
 
-/// A model has no document, so the tests keep the one in the model's crate, or else in the output folder.
+/// The OpenAPI document for the generated tests under `--model`: the copy in the model's crate, or else in `out`.
 pub fn test_document(model: &Path, out: &Path) -> Option<String> {
-    let own = if model.is_dir() {
+    let model_crate = if model.is_dir() {
         model
     } else {
         model.parent()?
     };
-    [own, out]
+    [model_crate, out]
         .into_iter()
         .filter_map(|folder| std::fs::read_to_string(folder.join(tfsdk_acceptance::DOCUMENT)).ok())
         .find(|text| crate::files::has_marker(text))

@@ -54,7 +54,7 @@ pub fn diagnostics(sink: &Sink, sources: &Sources, input: &InputArguments) {
 
 /// Prints the warnings about lines of the mapping, unless all diagnostics have been printed.
 pub fn mapping_warnings(sink: &Sink, sources: &Sources, input: &InputArguments) {
-    let mut own = Sink::default();
+    let mut warnings = Sink::default();
     for one in sink
         .diagnostics()
         .iter()
@@ -65,10 +65,10 @@ pub fn mapping_warnings(sink: &Sink, sources: &Sources, input: &InputArguments) 
             Code::MappingKey | Code::MappingValue | Code::MappingUnmatched | Code::RuleUnmatched
         );
         if is_about_line && one.severity == Severity::Warning {
-            own.push(one.clone());
+            warnings.push(one.clone());
         }
     }
-    diagnostics(&own, sources, input);
+    diagnostics(&warnings, sources, input);
 }
 
 /// Prints the hosts from which documents were fetched.
@@ -85,8 +85,8 @@ pub fn note(message: &str, format: Format) {
     err(&match format {
         Format::Text | Format::Markdown | Format::Html => format!("{message}\n"),
         Format::Json => {
-            let said = serde_json::json!({ "severity": "note", "message": message });
-            visible_json(&said.to_string()) + "\n"
+            let line = serde_json::json!({ "severity": "note", "message": message });
+            visible_json(&line.to_string()) + "\n"
         }
     });
 }
@@ -202,8 +202,8 @@ pub fn problem(problem: &Problem, format: Format) -> u8 {
 /// Prints an error or warning that has no place in a document.
 pub fn message(severity: &str, problem: &Problem, format: Format) {
     err(&if format == Format::Json {
-        let said = serde_json::json!({"severity": severity, "message": problem.sentence, "help": problem.help});
-        visible_json(&said.to_string()) + "\n"
+        let line = serde_json::json!({"severity": severity, "message": problem.sentence, "help": problem.help});
+        visible_json(&line.to_string()) + "\n"
     } else {
         format!("{severity}: {}\n", harmless(&problem.to_string()))
     });

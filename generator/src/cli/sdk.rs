@@ -85,7 +85,7 @@ fn locate(option: &str, folder: &Path) -> Result<Sdk, Problem> {
     }
 }
 
-/// The revision is required: generated code fits only the SDK of the generator that wrote it.
+/// Parses `URL#REVISION`. The revision is required: generated code fits only the SDK of the generator that wrote it.
 fn git(option: &str) -> Result<Sdk, Problem> {
     match option.split_once('#') {
         Some((url, revision)) if !revision.is_empty() => Ok(Sdk::Git {

@@ -11,9 +11,9 @@ use std::time::{Duration, Instant, SystemTime};
 
 const INTERVAL: Duration = Duration::from_millis(20);
 
-/// `run` adds the paths that it tried to read, also when it fails.
+/// Calls `run` now and after every change. `run` adds the paths that it tried to read, also when it fails.
 pub fn repeat(format: Format, mut run: impl FnMut(&mut Vec<PathBuf>)) -> ! {
-    // It only grows: a run that fails early does not reach all files.
+    // Never forget a path: a run that fails early does not reach all files.
     let mut watched = BTreeSet::new();
     loop {
         let (start, mut read) = (Instant::now(), Vec::new());

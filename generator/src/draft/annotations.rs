@@ -42,8 +42,8 @@ impl<'a> Annotations<'a> {
         Some(converted)
     }
 
-    /// Notes the extensions of `family` that neither the draft nor `extensions:` gives an effect.
-    /// `equivalents` has parts of their names, with the key of the mapping that does the same.
+    /// Adds to `draft.not_carried` each extension of `family` (a prefix such as `x-speakeasy`) that has no effect.
+    /// `equivalents` pairs parts of their names with the mapping key to suggest instead.
     pub fn finish(self, draft: &mut Draft, family: &str, equivalents: &[(&str, &str)]) {
         self.finish_by(draft, family, equivalents, |one| {
             match is_known_extension(&one.name) {

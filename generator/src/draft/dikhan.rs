@@ -23,6 +23,7 @@ const EQUIVALENTS: &[(&str, &str)] = &[
     ("refresh-token", "provider.auth"),
 ];
 
+/// Adds the resources with their waits and timeouts to `draft`, and notes the annotations that have no effect.
 pub fn import(draft: &mut Draft, analysis: &Analysis) {
     let mut annotations = Annotations::new(&analysis.api);
     regions(
@@ -96,15 +97,9 @@ fn waits(
     resource: &Resource,
     annotations: &mut Annotations<'_>,
 ) {
-    let own = &resource.operations;
     let mut waits = Vec::new();
-    for (step, call) in [
-        ("create", Some(&own.create)),
-        ("read", own.read.as_ref()),
-        ("update", own.update.as_ref()),
-        ("delete", own.delete.as_ref()),
-    ] {
-        let Some(operation) = call.and_then(|call| analysis.documented(call)) else {
+    for (step, call) in super::operations(resource).filter(|(step, _)| *step != "list") {
+        let Some(operation) = analysis.documented(call) else {
             continue;
         };
         if let Some(timeout) =

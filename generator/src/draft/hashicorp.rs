@@ -15,6 +15,7 @@ pub fn provider(root: &mut Node, config: &Tree) {
     }
 }
 
+/// Adds the resources and data sources of `config` to `draft`, and notes the keys that have no equivalent.
 pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
     let Draft {
         root, not_carried, ..
@@ -28,33 +29,33 @@ pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
         not_carried,
     );
     note_unknown_keys(config.get("provider"), "provider.", &["name"], not_carried);
-    for (name, own) in members(config, "resources") {
+    for (name, settings) in members(config, "resources") {
         let place = format!("resources.{name}.");
         note_unknown_keys(
-            Some(own),
+            Some(settings),
             &place,
             &["create", "read", "update", "delete", "schema"],
             not_carried,
         );
         let entry = root.entry("resources").entry(name);
-        operations(entry, analysis, own, &place, not_carried);
+        operations(entry, analysis, settings, &place, not_carried);
         entry.entry("data_sources").raw("false");
-        schema(entry, own, true, &place, not_carried);
+        schema(entry, settings, true, &place, not_carried);
     }
-    for (name, own) in members(config, "data_sources") {
+    for (name, settings) in members(config, "data_sources") {
         let place = format!("data_sources.{name}.");
-        note_unknown_keys(Some(own), &place, &["read", "schema"], not_carried);
-        let Some(read) = call(own, "read") else {
+        note_unknown_keys(Some(settings), &place, &["read", "schema"], not_carried);
+        let Some(read) = call(settings, "read") else {
             not_carried.push(format!("`{place}read` needs a `path` and a `method`"));
             continue;
         };
         let entry = root.entry("data_sources").entry(name);
-        if own.get("schema").is_none() {
+        if settings.get("schema").is_none() {
             entry.text(&read);
             continue;
         }
         entry.entry("call").text(&read);
-        schema(entry, own, false, &place, not_carried);
+        schema(entry, settings, false, &place, not_carried);
     }
 }
 
@@ -62,12 +63,12 @@ pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
 fn operations(
     entry: &mut Node,
     analysis: &Analysis,
-    own: &Tree,
+    settings: &Tree,
     place: &str,
     not_carried: &mut Vec<String>,
 ) {
     let spelled = |operation| analysis.documented(operation).map(|found| found.call());
-    let read = call(own, "read");
+    let read = call(settings, "read");
     let mut resources = analysis.model.resources.values();
     let inferred = resources.find(|resource| {
         read.is_some() && resource.operations.read.as_ref().and_then(spelled) == read
@@ -82,11 +83,11 @@ fn operations(
         ("update", found.and_then(|found| found.update.as_ref())),
         ("delete", found.and_then(|found| found.delete.as_ref())),
     ] {
-        match (call(own, step), found.and_then(spelled)) {
-            (Some(stated), found) if Some(&stated) != found.as_ref() => {
-                entry.entry(step).text(&stated)
+        match (call(settings, step), found.and_then(spelled)) {
+            (Some(configured), found) if Some(&configured) != found.as_ref() => {
+                entry.entry(step).text(&configured)
             }
-            (None, _) if own.get(step).is_some() || ["create", "read"].contains(&step) => {
+            (None, _) if settings.get(step).is_some() || ["create", "read"].contains(&step) => {
                 not_carried.push(format!("`{place}{step}` needs a `path` and a `method`"));
             }
             // That tool generates schemas only: an absent step does not mean that there is none.
@@ -98,12 +99,12 @@ fn operations(
 
 fn schema(
     entry: &mut Node,
-    own: &Tree,
+    settings: &Tree,
     is_resource: bool,
     place: &str,
     not_carried: &mut Vec<String>,
 ) {
-    let Some(schema) = own.get("schema") else {
+    let Some(schema) = settings.get("schema") else {
         return;
     };
     note_unknown_keys(
@@ -120,7 +121,7 @@ fn schema(
         &["aliases", "overrides"],
         not_carried,
     );
-    let id = call(own, "read")
+    let id = call(settings, "read")
         .filter(|read| read.ends_with('}'))
         .and_then(|read| infer::parameters(&read).pop());
     for (parameter, alias) in members(attributes, "aliases") {
@@ -168,8 +169,8 @@ fn address(dotted: &str) -> String {
     names.collect::<Vec<_>>().join(".")
 }
 
-fn call(own: &Tree, step: &str) -> Option<String> {
-    let text = |key| own.get(step)?.get(key)?.as_str();
+fn call(settings: &Tree, step: &str) -> Option<String> {
+    let text = |key| settings.get(step)?.get(key)?.as_str();
     Some(format!(
         "{} {}",
         text("method")?.to_ascii_uppercase(),

@@ -14,6 +14,7 @@ pub(crate) use predecessor::beside::resembling;
 pub(crate) use stainless::Config as Stainless;
 
 use crate::diagnostic::{Severity, Sink, Target};
+use crate::model::{Operation, Resource};
 use crate::report::{Analysis, Coverage};
 use crate::source::{Pointer, Tree};
 use node::Node;
@@ -136,4 +137,17 @@ pub fn detect(analysis: &Analysis) -> Option<&'static str> {
     ]
     .into_iter()
     .find_map(|(prefix, tool)| has(prefix).then_some(tool))
+}
+
+const STEPS: [&str; 5] = ["create", "read", "update", "delete", "list"];
+
+/// The operations that `resource` has, each with its mapping key.
+fn operations(resource: &Resource) -> impl Iterator<Item = (&'static str, &Operation)> {
+    let all = &resource.operations;
+    let optional = [&all.read, &all.update, &all.delete, &all.list].map(Option::as_ref);
+    let calls = [Some(&all.create)].into_iter().chain(optional);
+    STEPS
+        .into_iter()
+        .zip(calls)
+        .filter_map(|(step, call)| Some((step, call?)))
 }

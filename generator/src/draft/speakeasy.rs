@@ -37,6 +37,7 @@ const EQUIVALENTS: &[(&str, &str)] = &[
     ("computed", "computed"),
 ];
 
+/// Adds the annotated entities to `draft` as resources, actions and ephemeral resources, and notes lost annotations.
 pub fn import(draft: &mut Draft, analysis: &Analysis) {
     let mut annotations = Annotations::new(&analysis.api);
     let root = annotations.root();
@@ -97,7 +98,8 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
     annotations.finish_by(draft, FAMILY, EQUIVALENTS, |one| judge.effect(one));
 }
 
-/// Speakeasy makes an argument of each parameter of an entity's operations, and calls no other operation.
+/// Makes `entry` behave like Speakeasy, which offers every parameter as an argument and calls only annotated
+/// operations.
 fn operations(entry: &mut Node, analysis: &Analysis, resource: &Resource) {
     let (api, calls) = (&analysis.api, &resource.operations);
     let annotated = |call| {

@@ -19,7 +19,8 @@ pub struct Remaining {
     pub differences: Option<usize>,
 }
 
-/// All changes from `earlier` to the provider that `model` and `beside` are together.
+/// The changes from `earlier` to the combined provider: `model`, with the old provider `beside` serving all other
+/// types.
 pub fn compare_beside(
     mut earlier: ProviderSchema,
     beside: &ProviderSchema,
@@ -49,15 +50,15 @@ pub fn compare_beside(
     compare_served(&earlier, &new, model)
 }
 
-/// What `old` serves beside `model`, the nearest to a match first. `whole` has all types that could be generated, and
-/// `resembling` those that may be an old one under another name, by its address.
+/// Lists the types that `old` still serves, the closest match first. `full_model` has all types that could be
+/// generated, and `resembling` maps an old type's address to a generated type of another name.
 pub fn remaining(
     old: &ProviderSchema,
     model: &Provider,
-    whole: &Provider,
+    full_model: &Provider,
     resembling: &BTreeMap<String, String>,
 ) -> Vec<Remaining> {
-    let possible = served::schema(whole);
+    let possible = served::schema(full_model);
     let mut all = Vec::new();
     for ((prefix, kind, types), (.., possible)) in old.kinds().into_iter().zip(possible.kinds()) {
         for (name, schema) in types.iter().filter(|(name, _)| !serves(model, kind, name)) {
@@ -69,7 +70,7 @@ pub fn remaining(
                 .into_iter()
                 .chain(other)
                 .find_map(|name| possible.get_key_value(name));
-            let resource = |name| whole.resources.get(name).filter(|_| prefix.is_empty());
+            let resource = |name| full_model.resources.get(name).filter(|_| prefix.is_empty());
             all.push(Remaining {
                 kind,
                 name: name.clone(),

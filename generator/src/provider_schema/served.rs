@@ -17,7 +17,7 @@ pub fn arguments(model: &model::Provider) -> Members {
     members(&provider(model).schema().block)
 }
 
-/// Hand-written types are missing.
+/// The served schema of `model`, without its hand-written types.
 pub(super) fn schema(model: &model::Provider) -> ProviderSchema {
     let provider = provider(model);
     macro_rules! types {

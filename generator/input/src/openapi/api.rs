@@ -65,9 +65,9 @@ pub struct Api {
     pub security: Option<Vec<Vec<String>>>,
     /// Sorted by path and method.
     pub operations: Vec<Operation>,
-    /// The document's path, for each one in which the mapping has put a constant in place of a parameter.
+    /// Maps a path in which the mapping has replaced a parameter by a constant to the document's original path.
     pub narrowed: BTreeMap<String, String>,
-    /// How many of the last operations have such a path. No further types are inferred from them.
+    /// How many operations at the end of `operations` have a `narrowed` path. No further types are inferred from them.
     pub withheld: usize,
     /// The `HEAD`, `OPTIONS` and `TRACE` operations, such as `HEAD /beds`.
     pub bodiless: Vec<String>,
@@ -254,7 +254,7 @@ impl Api {
         }
     }
 
-    /// Whether the place stands for any of several schemas.
+    /// Whether `position` is a synthetic one that combines its schemas like `anyOf`.
     pub fn is_any_of(&self, position: &Position) -> bool {
         self.parts(position)
             .is_some_and(|joined| joined.kind == JoinKind::One)

@@ -101,7 +101,7 @@ fn frame(api: &Api) -> Value {
     document
 }
 
-/// Unlike `json!`, it does not copy the values.
+/// Builds a JSON object. Unlike `json!`, it does not copy the values.
 fn object<const N: usize>(members: [(&str, Value); N]) -> Value {
     let mut object = Map::new();
     for (name, value) in members {
@@ -187,6 +187,7 @@ impl Bundler<'_> {
         entries.collect()
     }
 
+    /// The local `$ref` for `target`. On first use, gives the schema a unique name and queues it for copying.
     fn reference(&mut self, target: Position) -> Value {
         let name = self.names.entry(target).or_insert_with_key(|target| {
             let mut name = target

@@ -154,10 +154,9 @@ pub fn translate(families: &Families, schema: &mut Schema, node: &Tree) {
             ..Scalars::default()
         });
     }
-    if has_flag(&["x-kubernetes-preserve-unknown-fields"]) && schema.properties().is_empty() {
-        schema.shape = Shape::Any;
-    }
-    if has_flag(&["x-kubernetes-embedded-resource"]) && schema.properties().is_empty() {
+    let is_free_form = has_flag(&["x-kubernetes-preserve-unknown-fields"])
+        || has_flag(&["x-kubernetes-embedded-resource"]);
+    if is_free_form && schema.properties().is_empty() {
         schema.shape = Shape::Any;
     }
     dependencies::read(families, schema, node);

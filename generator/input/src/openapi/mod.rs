@@ -33,7 +33,7 @@ pub use schema::scalar::Scalars;
 pub use schema::{Additional, Object, Property, Schema, Shape};
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::source::Sources;
+use crate::source::{Position, Sources};
 use std::collections::BTreeMap;
 
 /// Reads the document in `sources` that has the number `file`.
@@ -41,9 +41,8 @@ pub fn load(sources: Sources, file: usize, sink: &mut Sink) -> Option<Api> {
     load_all(sources, &[file], Families::new(), sink)
 }
 
-/// Reads several documents as one API, which has the first one's title and servers.
-///
-/// Of vendor extensions, `families` are understood.
+/// Reads the documents with the numbers `files` as one API, with the first one's title and servers. `families` are the
+/// groups of vendor extensions to understand, such as `x-speakeasy-*`. `None` if a file is not an OpenAPI document.
 pub fn load_all(
     sources: Sources,
     files: &[usize],
@@ -53,7 +52,8 @@ pub fn load_all(
     load_prefixed(sources, files, &BTreeMap::new(), families, sink)
 }
 
-/// The same, with a prefix before all paths of some documents.
+/// Like [`load_all`], but puts `prefixes[&file]`, such as `/v2`, before each path of that document. Problems go to
+/// `sink`.
 pub fn load_prefixed(
     sources: Sources,
     files: &[usize],
@@ -95,7 +95,7 @@ pub fn load_prefixed(
     Some(api)
 }
 
-/// Reports duplicate keys and replaced spaces.
+/// Reports a file's duplicate keys, and the unusual space characters that the parser replaced.
 fn lint_syntax(sources: &Sources, file: usize, sink: &mut Sink) {
     if let Some(note) = sources.replaced_spaces(file) {
         sink.push(note);
@@ -108,5 +108,12 @@ fn lint_syntax(sources: &Sources, file: usize, sink: &mut Sink) {
         .help("remove one of the two")
     }) {
         sink.push(message);
+    }
+}
+
+fn root_of(file: usize) -> Position {
+    Position {
+        file,
+        ..Position::default()
     }
 }

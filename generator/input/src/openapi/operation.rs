@@ -14,7 +14,7 @@ use super::api::{Location, MediaType, Method, Operation, Parameter, RequestBody,
 use super::document::{security, server};
 use super::{Api, extension, reference};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
-use crate::source::{Pointer, Position, Tree};
+use crate::source::{Position, Tree};
 use openapiv3::{ParameterData, ParameterSchemaOrContent, ReferenceOr, StatusCode};
 
 const METHODS: [(&str, Method); 5] = [
@@ -28,13 +28,10 @@ const METHODS: [(&str, Method); 5] = [
 /// Methods that a provider has no use for.
 const BODILESS: [&str; 3] = ["head", "options", "trace"];
 
-/// Fills in [`Api::operations`].
+/// Appends the operations of the current document, `api.file`, to `api`. Invalid ones are reported and skipped.
 pub fn read(api: &mut Api, sink: &mut Sink) {
     let source = api.sources.file(api.file);
-    let paths = Position {
-        file: api.file,
-        pointer: Pointer::parse("/paths"),
-    };
+    let paths = super::root_of(api.file).child("paths");
     let mut operations = Vec::new();
     let mut bodiless = Vec::new();
     for (path, _) in source
@@ -151,7 +148,6 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
     api.bodiless.extend(bodiless);
 }
 
-/// Reports method keys that are not in lower case.
 fn report_uppercase_methods(item: &Position, node: &Tree, sink: &mut Sink) {
     for (key, _) in node.members() {
         let lower = key.to_ascii_lowercase();
@@ -185,7 +181,6 @@ fn has_whole_parameters(path: &str) -> bool {
     name.is_none()
 }
 
-/// The names of the operation's declared path parameters.
 fn declared(operation: &Operation) -> impl Iterator<Item = &str> {
     let parameters = operation.parameters.iter();
     parameters

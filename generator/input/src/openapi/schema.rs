@@ -127,6 +127,13 @@ impl Additional {
 }
 
 impl Schema {
+    fn any_at(position: Position) -> Self {
+        Self {
+            position,
+            ..Self::default()
+        }
+    }
+
     /// Its name under `components/schemas` or `definitions`; `None` for an inline schema.
     pub fn name(&self) -> Option<String> {
         let pointer = self.position.pointer.as_str();
@@ -150,35 +157,33 @@ impl Schema {
     }
 }
 
-/// Reads the schema at `position`. `open` is the stack of schemas being read, by which cycles are detected.
-pub fn read(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
+/// Converts the schema at `position`, or copies it from the cache. Warnings go to `api.found`. `stack` is the stack
+/// of schemas being read, by which cycles are detected.
+pub fn read(api: &Api, position: &Position, stack: &mut Vec<Position>) -> Schema {
     match api.cached(position) {
         Some(known) => Schema::clone(&known),
-        None => read_uncached(api, position, open),
+        None => read_uncached(api, position, stack),
     }
 }
 
-pub(super) fn read_uncached(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
+pub(super) fn read_uncached(api: &Api, position: &Position, stack: &mut Vec<Position>) -> Schema {
     let (steps, cuts) = (api.work.steps.get(), api.work.cuts.get());
-    if open.len() >= MAX_DEPTH || steps >= MAX_STEPS {
+    if stack.len() >= MAX_DEPTH || steps >= MAX_STEPS {
         api.work.cuts.set(cuts + 1);
         api.found.borrow_mut().push(
             Diagnostic::warning(
                 Code::Malformed,
                 "the compositions of this schema nest too deep, so the innermost are ignored",
             )
-            .at(open.first().unwrap_or(position), "read from here")
+            .at(stack.first().unwrap_or(position), "read from here")
             .help(format!("use at most {MAX_DEPTH} levels of `allOf`, `oneOf` and `anyOf`, with {MAX_STEPS} schemas in all")),
         );
-        return Schema {
-            position: position.clone(),
-            ..Schema::default()
-        };
+        return Schema::any_at(position.clone());
     }
     api.work.steps.set(steps + 1);
     let schema = match api.parts(position) {
-        Some(joined) => all_of::joined(api, &joined, open),
-        None => convert(api, position, open),
+        Some(joined) => all_of::joined(api, &joined, stack),
+        None => convert(api, position, stack),
     };
     // Cache only large compositions: a leaf is as quickly read as copied.
     if api.work.cuts.get() == cuts && api.work.steps.get() > steps + 8 {
@@ -187,13 +192,11 @@ pub(super) fn read_uncached(api: &Api, position: &Position, open: &mut Vec<Posit
     schema
 }
 
-fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
+/// Converts the JSON node at `position`: follows its `$ref`, or reads its keywords and then merges its compositions.
+fn convert(api: &Api, position: &Position, stack: &mut Vec<Position>) -> Schema {
     let file = api.sources.file(position.file);
     let Some(node) = file.at(&position.pointer) else {
-        return Schema {
-            position: position.clone(),
-            ..Schema::default()
-        };
+        return Schema::any_at(position.clone());
     };
     lint::schema(api, position, node);
     if let Some(next) = reference::step(api, position, node) {
@@ -202,32 +205,26 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
             Ok((next, end))
         });
         return match target {
-            Ok((next, target)) if !open.contains(&target) => {
+            Ok((next, target)) if !stack.contains(&target) => {
                 if next == target {
                     lint::target(api, position, node, &target);
                 }
                 // Follow one reference at a time: each may have sibling keywords.
-                let mut schema = read(api, &next, open);
-                ref_siblings::read(api, &mut schema, position, node, open);
+                let mut schema = read(api, &next, stack);
+                ref_siblings::read(api, &mut schema, position, node, stack);
                 extension::translate(&api.families, &mut schema, node);
                 schema
             }
             Ok((_, target)) => {
                 api.work.cuts.set(api.work.cuts.get() + 1);
-                all_of::report_cycle(api, position, &target, open);
-                Schema {
-                    position: target,
-                    ..Schema::default()
-                }
+                all_of::report_cycle(api, position, &target, stack);
+                Schema::any_at(target)
             }
             Err(diagnostic) => {
                 let diagnostic = reference::with_consequence(*diagnostic, reference::ANY_VALUE);
                 api.found.borrow_mut().push(diagnostic);
-                let mut schema = Schema {
-                    position: position.clone(),
-                    ..Schema::default()
-                };
-                ref_siblings::read(api, &mut schema, position, node, open);
+                let mut schema = Schema::any_at(position.clone());
+                ref_siblings::read(api, &mut schema, position, node, stack);
                 extension::translate(&api.families, &mut schema, node);
                 schema
             }
@@ -236,7 +233,7 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
     if let Tree::Array(list) = node {
         return form_data::read(api, position, list);
     }
-    open.push(position.clone());
+    stack.push(position.clone());
     let mut schema = own_keywords(position, node);
     properties::follow(api, &mut schema, node);
     unsatisfiable::read(&mut schema, node);
@@ -248,14 +245,14 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
     enumeration::normalise(&mut schema, node, &mut api.found.borrow_mut());
     extension::translate(&api.families, &mut schema, node);
     remove_ignored(api, &mut schema, node);
-    all_of::all_of(api, &mut schema, node, open);
+    all_of::all_of(api, &mut schema, node, stack);
     if node.get("allOf").is_some() {
         lint::bounds(&mut schema, node, &mut api.found.borrow_mut());
     }
-    union::read(api, &mut schema, node, open);
-    inheritance::read(api, &mut schema, node, open);
-    conditional::read(api, &mut schema, node, open);
-    open.pop();
+    union::read(api, &mut schema, node, stack);
+    inheritance::read(api, &mut schema, node, stack);
+    conditional::read(api, &mut schema, node, stack);
+    stack.pop();
     schema
 }
 
@@ -264,8 +261,8 @@ fn remove_ignored(api: &Api, schema: &mut Schema, node: &Tree) {
     if let (false, Shape::Object(object)) = (api.families.is_empty(), &mut schema.shape) {
         let properties = node.get("properties");
         let stays = |name: &String| {
-            let own = properties.and_then(|all| all.get(name));
-            !own.is_some_and(|own| extension::is_ignored(&api.families, own))
+            let declared = properties.and_then(|all| all.get(name));
+            !declared.is_some_and(|declared| extension::is_ignored(&api.families, declared))
         };
         object.properties.retain(|property| stays(&property.name));
         object.required.retain(stays);
@@ -299,9 +296,9 @@ pub(super) fn own_keywords(position: &Position, node: &Tree) -> Schema {
     values.retain(|value| *value != Tree::Null);
     let only_null = null_value && values.is_empty() || null_type && types.is_empty();
     let shape = shape(position, node, &types, &values);
-    let whole = shape == Shape::Integer;
-    let minimum = bound(node, "minimum", "exclusiveMinimum", whole, 1);
-    let maximum = bound(node, "maximum", "exclusiveMaximum", whole, -1);
+    let is_integer = shape == Shape::Integer;
+    let minimum = bound(node, "minimum", "exclusiveMinimum", is_integer, 1);
+    let maximum = bound(node, "maximum", "exclusiveMaximum", is_integer, -1);
     Schema {
         position: position.clone(),
         nullable: flag("nullable") || flag("x-nullable") || null_type || null_value,

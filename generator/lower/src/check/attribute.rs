@@ -17,6 +17,7 @@ pub(super) enum Owner {
     Action,
 }
 
+/// Checks `attributes` and their nested attributes, and adds errors to `findings`. `place` is their owner's address.
 pub(super) fn check(place: &str, attributes: &AttributeMap, owner: Owner, findings: &mut Findings) {
     if owner != Owner::DataSource {
         super::overlap::check(place, attributes, findings);
@@ -48,11 +49,11 @@ fn check_attribute(place: &str, attribute: &Attribute, owner: Owner, findings: &
     }
     if owner == Owner::Resource {
         super::change::check(place, attribute, findings);
-        let ruled = attribute.plan != PlanRule::AsConfigured;
-        if computed && !ruled {
+        let has_plan_rule = attribute.plan != PlanRule::AsConfigured;
+        if computed && !has_plan_rule {
             findings.add(place, "computed", "a computed attribute needs a plan rule");
         }
-        if !computed && ruled {
+        if !computed && has_plan_rule {
             findings.add(
                 place,
                 "stable",
@@ -77,8 +78,8 @@ fn check_attribute(place: &str, attribute: &Attribute, owner: Owner, findings: &
             attribute.presence,
             Presence::Required | Presence::Optional | Presence::OptionalComputed
         );
-        let only_new = configured && attribute.sent == Sent::OnCreate;
-        if only_new && !attribute.replaces && !attribute.write_only {
+        let is_create_only = configured && attribute.sent == Sent::OnCreate;
+        if is_create_only && !attribute.replaces && !attribute.write_only {
             findings.add(
                 place,
                 "replace",
@@ -105,9 +106,9 @@ fn check_attribute(place: &str, attribute: &Attribute, owner: Owner, findings: &
         findings.add(place, "clear", "it is required, so it is never removed");
     }
     if let Some(default) = &attribute.default {
-        let may = [Presence::OptionalComputed, Presence::Constant];
+        let allowed = [Presence::OptionalComputed, Presence::Constant];
         let filled = owner == Owner::Action && attribute.presence == Presence::Optional;
-        if !may.contains(&attribute.presence) && !filled {
+        if !allowed.contains(&attribute.presence) && !filled {
             findings.add(
                 place,
                 "default",

@@ -73,19 +73,20 @@ impl<'a> Findings<'a> {
     }
 
     pub(super) fn has_entry(&self, type_name: &str) -> bool {
-        let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
+        let short = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
         let mut entries = self.origins.mapping.resources.iter();
-        // The resources of an entry's variants begin with its name.
-        entries
-            .any(|(name, entry)| name == own || entry.variants.is_some() && own.starts_with(name))
+        // An entry with `variants` produces resources whose names begin with the entry's name.
+        entries.any(|(name, entry)| {
+            name == short || entry.variants.is_some() && short.starts_with(name)
+        })
     }
 
-    /// Whether a placeholder of the mapping has `address`, and no entry explains why the attribute is missing.
+    /// Whether a placeholder in the mapping uses `address`, and no entry (such as `ignore`) explains why it is missing.
     pub(super) fn is_misspelled(&self, type_name: &str, address: &str) -> bool {
-        let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
+        let short_name = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
         let mapping = self.origins.mapping;
         let has_entry =
-            (mapping.resources.get(own)).is_some_and(|one| entry(one, address).is_some());
+            (mapping.resources.get(short_name)).is_some_and(|one| entry(one, address).is_some());
         !has_entry
             && mapping
                 .calls()
@@ -95,8 +96,8 @@ impl<'a> Findings<'a> {
     /// Whether the mapping gives the attribute a `const` value.
     pub(super) fn has_constant(&self, subject: &str) -> bool {
         let found = subject.split_once('.').and_then(|(type_name, address)| {
-            let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
-            entry(self.origins.mapping.resources.get(own)?, address)
+            let short_name = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
+            entry(self.origins.mapping.resources.get(short_name)?, address)
         });
         found.is_some_and(|(_, entry)| entry.constant.is_some())
     }
@@ -115,11 +116,11 @@ impl<'a> Findings<'a> {
             Some((type_name, address)) => (type_name, Some(address)),
             None => (subject, None),
         };
-        let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
+        let short_name = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
 
         let message = match address {
-            Some(address) => format!("`{address}` of `{own}`: {what}"),
-            None => format!("`{own}`: {what}"),
+            Some(address) => format!("`{address}` of `{short_name}`: {what}"),
+            None => format!("`{short_name}`: {what}"),
         };
         let diagnostic = Diagnostic::error(Code::ModelInvariant, message);
         if let Some(tree) = self.file {
@@ -131,7 +132,7 @@ impl<'a> Findings<'a> {
                 fix.unwrap_or("correct the marked field, or write the file again with `gen model`"),
             ));
         }
-        let resource = self.origins.mapping.resources.get(own);
+        let resource = self.origins.mapping.resources.get(short_name);
         let entry = resource
             .zip(address)
             .and_then(|(resource, address)| entry(resource, address));
@@ -141,11 +142,11 @@ impl<'a> Findings<'a> {
                 .help(help_for_entry(name, key)),
             (None, Some(resource), _) => diagnostic
                 .at(&resource.position.child(key), "configured here")
-                .help(help_without_entry(own, address, key)),
+                .help(help_without_entry(short_name, address, key)),
             (None, None, Some(main_operation)) => diagnostic
                 .at(main_operation, "generated from this operation")
-                .help(help_without_entry(own, address, key)),
-            (None, None, None) => diagnostic.help(help_without_entry(own, address, key)),
+                .help(help_without_entry(short_name, address, key)),
+            (None, None, None) => diagnostic.help(help_without_entry(short_name, address, key)),
         };
         if let Some(fix) = fix {
             diagnostic = diagnostic.help(fix);
@@ -176,7 +177,6 @@ fn entry<'m>(
         .map(|(name, entry)| (name.as_str(), entry))
 }
 
-/// The help for an attribute that has a mapping entry.
 fn help_for_entry(name: &str, key: &str) -> String {
     match key {
         "replace" => format!(
@@ -190,7 +190,6 @@ fn help_for_entry(name: &str, key: &str) -> String {
     }
 }
 
-/// The help where the mapping has no entry for the attribute.
 fn help_without_entry(resource: &str, address: Option<&str>, key: &str) -> String {
     match address {
         Some(address) => format!(
@@ -206,7 +205,7 @@ fn help_without_entry(resource: &str, address: Option<&str>, key: &str) -> Strin
     }
 }
 
-/// A type in words, for messages.
+/// Describes a type for a message: `a list, each element a string`.
 pub(super) fn type_words(kind: &Kind) -> String {
     match kind {
         Kind::String => "a string".to_owned(),

@@ -7,6 +7,8 @@ use crate::model::{
     Attribute, Fact, Kind, Method, Presence, Resource, Returned, Topic, crosses_parents,
 };
 
+/// Adds an error to `findings` if the inferred create may change other objects, or an inferred update or delete is
+/// below another parent.
 pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     // A stored model must keep opening as it did when it was released.
     if findings.file.is_some() || findings.has_entry(name) {
@@ -48,18 +50,18 @@ pub(crate) fn changes_others(resource: &Resource) -> Option<&'static str> {
     let mut addressed = create.path_parameters.values().chain(in_query);
     if create.method == Method::Post
         || resource.element.is_some()
-        || addressed.any(|own| own == name)
+        || addressed.any(|attribute| attribute == name)
     {
         return None;
     }
     if create.method == Method::Put && create.wraps.split('/').any(|step| step == "0") {
         return Some("puts a list of one in place of the collection");
     }
-    let selects = |(own, one): (&String, &Attribute)| {
+    let selects = |(attribute, one): (&String, &Attribute)| {
         matches!(one.kind, Kind::List(_) | Kind::Set(_))
             && one.presence != Presence::Computed
             && one.returned == Returned::Never
-            && (*own == format!("{name}s") || one.wire == *name)
+            && (*attribute == format!("{name}s") || one.wire == *name)
     };
     match resource.attributes.find(name)?.presence {
         Presence::Computed if create.method == Method::Patch => {

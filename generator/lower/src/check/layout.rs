@@ -87,7 +87,7 @@ fn check_nesting(attribute: &Attribute, nesting: Nesting) -> Result<(), Fault> {
     Err((why.to_owned(), Some(fix.to_owned())))
 }
 
-/// Whether Terraform allows everything below `address` in such a block.
+/// Checks that Terraform allows every attribute below `address` in a block with this nesting.
 fn has_allowed_members(
     all: &BTreeMap<String, &Attribute>,
     address: &str,

@@ -100,11 +100,11 @@ fn check_type_name(provider: &Provider, name: &str, findings: &mut Findings) {
     if !naming::is_type_name(name) {
         findings.add(name, "at", "this is not a valid Terraform name");
     }
-    let own = name
+    let has_prefix = name
         .strip_prefix(provider.name.as_str())
         .and_then(|rest| rest.strip_prefix('_'))
         .is_some_and(|rest| !rest.is_empty());
-    if !own {
+    if !has_prefix {
         findings.add(name, "at", "it does not start with the provider's name");
     }
 }
@@ -233,7 +233,6 @@ fn check_data_source(name: &str, data_source: &DataSource, findings: &mut Findin
     }
 }
 
-/// Reports top-level attributes with a name that Terraform reserves.
 fn check_reserved_names(name: &str, attributes: &AttributeMap, findings: &mut Findings) {
     for reserved in attributes.keys().filter(|key| naming::is_reserved(key)) {
         findings.add(

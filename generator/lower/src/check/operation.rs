@@ -8,6 +8,8 @@ use crate::model::{
 };
 use tfsdk_conventions::placeholder;
 
+/// Adds to `findings` each reference of `operation` that does not resolve in `attributes`. `owner` is the type's name,
+/// and `key` the mapping key of the operation, such as `create`.
 pub(super) fn check(
     owner: &str,
     key: &str,

@@ -17,12 +17,12 @@ const HEADINGS: [&str; 6] = [
     "### Security",
 ];
 
-/// The section alone.
+/// The `[Unreleased]` section for `changes`, without the rest of the file.
 pub fn section(changes: &[Change]) -> String {
     merged(Some(UNRELEASED), changes)
 }
 
-/// `changelog`, or a new one, with the entries that its unreleased section lacks.
+/// Adds `changes` to the unreleased section of `changelog`, or of a new one, and skips entries that it already has.
 pub fn merged(changelog: Option<&str>, changes: &[Change]) -> String {
     let text = changelog.unwrap_or(HEAD);
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
@@ -35,10 +35,10 @@ pub fn merged(changelog: Option<&str>, changes: &[Change]) -> String {
     }
     for (rank, heading) in HEADINGS.into_iter().enumerate() {
         let release = &lines[..next(&lines, start + 1, ends_release)];
-        let own = changes
+        let under_heading = changes
             .iter()
             .filter(|change| heading_of(change.rule) == heading);
-        let mut entries: Vec<_> = own
+        let mut entries: Vec<_> = under_heading
             .filter_map(entry)
             .filter(|entry| !release[start..].contains(entry))
             .collect();

@@ -44,7 +44,8 @@ pub(super) enum Remedy {
     Move { from: String, to: String },
 }
 
-/// The steps from `stored`, which are the attributes of `old` after the stated steps, to `new`.
+/// Derives the steps that turn `stored` into the attributes of `new`, and lists what no step can handle. `stored` is
+/// the attributes of `old` after the mapping's own upgrade steps.
 pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Derived {
     let mut derived = Derived::default();
     let mut stored = stored.clone();
@@ -86,16 +87,16 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
 }
 
 impl Derived {
-    /// Derives an object's steps. `at` is its path in the new schema, `was` in the old; both end with a dot.
-    fn object(&mut self, old: &Attributes, new: &Attributes, at: &str, was: &str) {
+    /// Adds an object's steps. `new_at` and `old_at` are its paths in the two schemas; both end with a dot.
+    fn object(&mut self, old: &Attributes, new: &Attributes, new_at: &str, old_at: &str) {
         if equivalence::attributes(old, new) {
             return;
         }
-        let old = self.across_levels(old, new, at);
+        let old = self.across_levels(old, new, new_at);
         let pairs = pairs::attributes(&old, new);
         for (name, removed) in &pairs.removed {
             if !is_only_in_state(removed, self.in_unreturned) {
-                self.steps.push(Migration::Drop(format!("{at}{name}")));
+                self.steps.push(Migration::Drop(format!("{new_at}{name}")));
                 continue;
             }
             let alike = pairs.added.iter().filter(|(_, one)| {
@@ -105,45 +106,47 @@ impl Derived {
             });
             let successor = nearest(alike.map(|(name, _)| *name), name);
             self.losses.push(Loss {
-                path: format!("{was}{name}"),
-                successor: successor.map(|name| format!("{was}{name}")),
+                path: format!("{old_at}{name}"),
+                successor: successor.map(|name| format!("{old_at}{name}")),
             });
         }
         let names = pairs.kept.iter().map(|((from, _), (to, _))| (*from, *to));
         self.rename(
             &names.filter(|(from, to)| from != to).collect::<Vec<_>>(),
-            at,
+            new_at,
         );
         for ((from, old), (to, new)) in pairs.kept {
             let outer = self.in_unreturned;
             self.in_unreturned |= old.returned == Returned::Never;
-            self.attribute(old, new, &format!("{at}{to}"), &format!("{was}{from}"));
+            let (to, from) = (format!("{new_at}{to}"), format!("{old_at}{from}"));
+            self.attribute(old, new, &to, &from);
             self.in_unreturned = outer;
         }
     }
 
-    fn rename(&mut self, names: &[(&str, &str)], at: &str) {
+    fn rename(&mut self, names: &[(&str, &str)], new_at: &str) {
         let mut parked = Vec::new();
         for (from, to) in names {
             let is_occupied = names.iter().any(|(other, _)| other == to);
-            let mut target = format!("{at}{to}");
+            let mut target = format!("{new_at}{to}");
             if is_occupied {
-                let to = std::mem::replace(&mut target, format!("{at}{PARKED}{to}"));
+                let to = std::mem::replace(&mut target, format!("{new_at}{PARKED}{to}"));
                 parked.push(Migration::Move {
                     from: target.clone(),
                     to,
                 });
             }
             self.steps.push(Migration::Move {
-                from: format!("{at}{from}"),
+                from: format!("{new_at}{from}"),
                 to: target,
             });
         }
         self.steps.extend(parked);
     }
 
-    /// Follows properties that the mapping lifts out of a nested object, or no longer does.
-    fn across_levels(&mut self, old: &Attributes, new: &Attributes, at: &str) -> Attributes {
+    /// Adds moves for properties that the mapping now lifts out of a nested object, or no longer lifts. Returns `old`
+    /// after those moves.
+    fn across_levels(&mut self, old: &Attributes, new: &Attributes, new_at: &str) -> Attributes {
         let mut moved = old.clone();
         let pairs = pairs::attributes(old, new);
         for (name, one) in pairs
@@ -152,45 +155,45 @@ impl Derived {
             .filter(|(name, _)| !old.contains_key(**name))
         {
             if let (Some(from), None) = (nested(old, &one.wire), nested(new, &one.wire)) {
-                self.relocate(&mut moved, at, &from, name);
+                self.relocate(&mut moved, new_at, &from, name);
             }
         }
         for (name, one) in &pairs.removed {
             if let (None, Some(to)) = (nested(old, &one.wire), nested(new, &one.wire)) {
-                self.relocate(&mut moved, at, name, &to);
+                self.relocate(&mut moved, new_at, name, &to);
             }
         }
         moved
     }
 
-    fn relocate(&mut self, object: &mut Attributes, at: &str, from: &str, to: &str) {
-        let step = |at: &str| Migration::Move {
-            from: format!("{at}{from}"),
-            to: format!("{at}{to}"),
+    fn relocate(&mut self, object: &mut Attributes, new_at: &str, from: &str, to: &str) {
+        let step = |new_at: &str| Migration::Move {
+            from: format!("{new_at}{from}"),
+            to: format!("{new_at}{to}"),
         };
         if let Ok(moved) = simulate::apply_step(object, &step("")) {
             *object = moved;
-            self.steps.push(step(at));
+            self.steps.push(step(new_at));
         }
     }
 
-    fn attribute(&mut self, old: &Attribute, new: &Attribute, at: &str, was: &str) {
+    fn attribute(&mut self, old: &Attribute, new: &Attribute, new_at: &str, old_at: &str) {
         let before = self.steps.len();
         let (mut from, mut to) = (&old.kind, &new.kind);
         match (element(from), element(to)) {
             (None, Some(inner)) => {
-                self.steps.push(Migration::Wrap(at.to_owned()));
+                self.steps.push(Migration::Wrap(new_at.to_owned()));
                 to = inner;
             }
             (Some(inner), None) => {
-                self.steps.push(Migration::Unwrap(at.to_owned()));
+                self.steps.push(Migration::Unwrap(new_at.to_owned()));
                 from = inner;
             }
             _ => {}
         }
         // JSON text may hold a whole list, so it is not the single element of one.
         let is_ambiguous = self.steps.len() > before && *from == Kind::Json;
-        if !is_ambiguous && self.kind(from, to, at, was) {
+        if !is_ambiguous && self.kind(from, to, new_at, old_at) {
             return;
         }
         self.steps.truncate(before);
@@ -200,36 +203,36 @@ impl Derived {
                 .any(|one| is_only_in_state(one, self.in_unreturned))
         {
             return self.losses.push(Loss {
-                path: was.to_owned(),
+                path: old_at.to_owned(),
                 successor: None,
             });
         }
         if old.write_only || new.presence == Presence::Computed && new.returned == Returned::Always
         {
             // Nothing is lost: it was never stored, or the next refresh reads it again.
-            return self.steps.push(Migration::Drop(at.to_owned()));
+            return self.steps.push(Migration::Drop(new_at.to_owned()));
         }
         let (from, to) = (type_name(&old.kind), type_name(&new.kind));
         self.obstacles.push(Obstacle {
-            what: format!("`{was}` changes from {from} to {to}"),
-            remedy: Some(Remedy::Drop(was.to_string())),
+            what: format!("`{old_at}` changes from {from} to {to}"),
+            remedy: Some(Remedy::Drop(old_at.to_string())),
         });
     }
 
     /// Derives the steps for a change of type. Returns whether stored values can be converted.
-    fn kind(&mut self, old: &Kind, new: &Kind, at: &str, was: &str) -> bool {
+    fn kind(&mut self, old: &Kind, new: &Kind, new_at: &str, old_at: &str) -> bool {
         use Kind::{Boolean, Integer, Json, List, Map, Number, Object, Scalar, Set};
         let conversion: fn(String) -> Migration = match (old, new) {
             (Object(old), Object(new)) => {
-                self.object(old, new, &format!("{at}."), &format!("{was}."));
+                self.object(old, new, &format!("{new_at}."), &format!("{old_at}."));
                 return true;
             }
             (List(from) | Set(from), List(to) | Set(to)) => {
                 self.retyped |= matches!(old, List(_)) != matches!(new, List(_));
-                return self.kind(from, to, at, was);
+                return self.kind(from, to, new_at, old_at);
             }
             (Map(from), Map(to)) => {
-                return self.kind(from, to, &format!("{at}.*"), &format!("{was}.*"));
+                return self.kind(from, to, &format!("{new_at}.*"), &format!("{old_at}.*"));
             }
             (Kind::String | Scalar(_), Kind::String | Scalar(_))
             | (Integer | Number, Integer | Number) => return true,
@@ -240,7 +243,7 @@ impl Derived {
             _ => return old == new,
         };
         self.steps
-            .push(conversion(at.trim_end_matches(".*").to_owned()));
+            .push(conversion(new_at.trim_end_matches(".*").to_owned()));
         true
     }
 }

@@ -12,24 +12,25 @@ use crate::mapping::{Mapping, Placed, StateMapping};
 use crate::model::{Fact, Migration, Provider, Resource, Upgrade};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Completes `model` with what the mapping and the lock say about states.
+/// Sets each resource's import formats, identity, schema version, upgrades and former names in `model`. Reports the
+/// schema changes for which no upgrade can be derived.
 pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut Sink) {
     let prefix = format!("{}_", model.name);
-    let nothing = StateMapping::default();
-    for (name, own) in mapping
+    let empty = StateMapping::default();
+    for (name, entry) in mapping
         .resources
         .iter()
-        .filter(|(_, own)| own.state != nothing)
+        .filter(|(_, entry)| entry.state != empty)
     {
         match model.resources.get_mut(&format!("{prefix}{name}")) {
-            Some(resource) => state(resource, &own.state, &prefix),
+            Some(resource) => state(resource, &entry.state, &prefix),
             None if sink.has_errors() => {}
             None => sink.push(
                 Diagnostic::error(
                     Code::MappingUnmatched,
                     format!("there is no resource `{name}` that has state"),
                 )
-                .at(&own.position, "described here")
+                .at(&entry.position, "described here")
                 .help("remove `import`, `identity`, `schema_version`, `upgrades` and `moved_from`"),
             ),
         }
@@ -58,8 +59,8 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
         let names: BTreeSet<_> = names.filter(|one| *one != name).cloned().collect();
         resource.state.moved_from = names.into_iter().collect();
         let short = name.strip_prefix(&prefix).unwrap_or(name);
-        let own = mapping.resources.get(short);
-        let stated = own.map_or(&nothing, |own| &own.state);
+        let entry = mapping.resources.get(short);
+        let stated = entry.map_or(&empty, |entry| &entry.state);
         let version = resource
             .schema_version
             .max(old.schema_version.saturating_add(1));
@@ -75,8 +76,8 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
         let obstacles = obstacles.iter().map(|one| advice.underivable(one));
         let losses = losses.iter().map(|one| advice.undecided(one));
         for error in obstacles.chain(losses).filter(|_| !lock.is_preview) {
-            sink.push(match own {
-                Some(own) => error.at(&own.position, "the upgrade belongs here"),
+            sink.push(match entry {
+                Some(entry) => error.at(&entry.position, "the upgrade belongs here"),
                 None => error,
             });
         }
@@ -114,17 +115,17 @@ fn report_reused_names(previous: &Provider, model: &Provider, sink: &mut Sink) {
 }
 
 /// Copies the mapping's import formats, identity, former names and upgrades into `resource`.
-fn state(resource: &mut Resource, own: &StateMapping, prefix: &str) {
+fn state(resource: &mut Resource, entry: &StateMapping, prefix: &str) {
     let state = &mut resource.state;
-    state.import_formats.clone_from(&own.import);
-    state.identity.clone_from(&own.identity);
-    let formers: BTreeSet<_> = own
+    state.import_formats.clone_from(&entry.import);
+    state.identity.clone_from(&entry.identity);
+    let formers: BTreeSet<_> = entry
         .moved_from
         .iter()
         .map(|name| format!("{prefix}{name}"))
         .collect();
     state.moved_from = formers.into_iter().collect();
-    for (version, steps) in own.upgrades.iter().filter(|(_, steps)| !steps.is_empty()) {
+    for (version, steps) in entry.upgrades.iter().filter(|(_, steps)| !steps.is_empty()) {
         let stated = steps.iter().map(|step| step.value.clone()).collect();
         state.upgrades.push(Upgrade {
             version: *version,
@@ -132,26 +133,27 @@ fn state(resource: &mut Resource, own: &StateMapping, prefix: &str) {
             derived: Vec::new(),
         });
     }
-    resource.schema_version = own
+    resource.schema_version = entry
         .upgrades
         .keys()
         .copied()
-        .fold(own.schema_version, i64::max);
+        .fold(entry.schema_version, i64::max);
 }
 
-/// Carries the upgrades of `old` along, and derives those that lead to `version`, if any are needed.
+/// Sets the upgrades and schema version of `new`: keeps those of `old`, adds the mapping's, and derives the steps that
+/// lead to `version`, if any are needed. Returns the derived steps with the changes that remain undecided.
 fn upgrade(
     old: &Resource,
     new: &mut Resource,
-    own: &StateMapping,
+    entry: &StateMapping,
     version: i64,
     sink: &mut Sink,
 ) -> Derived {
-    let fresh = own
+    let fresh = entry
         .upgrades
         .iter()
         .filter(|(version, _)| **version > old.schema_version);
-    let is_stated = fresh.clone().next().is_some();
+    let has_mapped_upgrade = fresh.clone().next().is_some();
     let steps: Vec<_> = fresh.flat_map(|(_, steps)| steps).collect();
     let mut stored = old.attributes.clone();
     for step in &steps {
@@ -173,11 +175,11 @@ fn upgrade(
     // Stating an upgrade for this version accepts the obstacles that no step could resolve.
     derived
         .obstacles
-        .retain(|obstacle| !(is_stated && obstacle.remedy.is_none()));
+        .retain(|obstacle| !(has_mapped_upgrade && obstacle.remedy.is_none()));
 
     let earlier = old.state.upgrades.iter();
     let mut all: BTreeMap<_, _> = earlier.map(|one| (one.version, one.clone())).collect();
-    for (version, steps) in &own.upgrades {
+    for (version, steps) in &entry.upgrades {
         let upgrade = all.entry(*version).or_default();
         for step in steps.iter().filter(|_| *version <= old.schema_version) {
             let is_new = upgrade.steps().all(|known| *known != step.value);

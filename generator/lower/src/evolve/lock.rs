@@ -20,7 +20,7 @@ pub const AFRESH: &str =
 #[derive(Clone, Debug, Default)]
 pub struct Lock {
     place: Option<Place>,
-    /// Only the mapping version of the crate counts.
+    /// Set by `--no-lock`: only the crate's mapping version is read.
     is_ignored: bool,
     version: Option<Version>,
     model: Arc<OnceLock<Option<Provider>>>,
@@ -54,7 +54,7 @@ enum Place {
 struct Finder {
     find: Arc<Find>,
     /// The mapping's `provider.registry`.
-    stated: Arc<OnceLock<String>>,
+    address: Arc<OnceLock<String>>,
 }
 
 type Find = dyn Fn(&str, &str) -> Option<PathBuf> + Send + Sync + std::panic::RefUnwindSafe;
@@ -117,7 +117,7 @@ impl Lock {
     ) -> Self {
         let finder = Finder {
             find: Arc::new(find),
-            stated: Arc::default(),
+            address: Arc::default(),
         };
         Self {
             place: Some(Place::ByAddress(finder)),
@@ -125,13 +125,13 @@ impl Lock {
         }
     }
 
-    pub(crate) fn note_address(&self, stated: Option<&str>) {
-        if let (Some(Place::ByAddress(finder)), Some(stated)) = (&self.place, stated) {
-            finder.stated.get_or_init(|| stated.to_owned());
+    pub(crate) fn note_address(&self, address: Option<&str>) {
+        if let (Some(Place::ByAddress(finder)), Some(address)) = (&self.place, address) {
+            finder.address.get_or_init(|| address.to_owned());
         }
     }
 
-    /// Reads the model of the provider `name`, unless that was done.
+    /// Reads and caches the previous model of the provider `name`. `None` if there is none, or after errors in `sink`.
     pub fn open(&self, name: &str, sources: &Sources, sink: &mut Sink) -> Option<&Provider> {
         if self.model.get().is_none() {
             let model = self.file(name).filter(|_| !self.is_ignored).map(|path| {
@@ -141,7 +141,7 @@ impl Lock {
                     None => read(&path, sources, sink),
                 }
             });
-            // With `--watch` the next run must not take a broken lock for none.
+            // Do not cache a failure: with `--watch`, the next run must not mistake a broken lock for a missing one.
             let model = model.transpose().ok()?;
             self.model.get_or_init(|| model);
             if self.is_reused {
@@ -199,7 +199,7 @@ impl Lock {
         }
     }
 
-    /// No model, but the version for a mapping that states none.
+    /// A lock without a model, which supplies `version` to a mapping that has none.
     pub fn of_version(version: Version) -> Self {
         Self {
             version: Some(version),
@@ -223,11 +223,12 @@ impl Lock {
         let path = match self.place.as_ref()? {
             Place::Crate(folder) => folder.join("model.yaml"),
             Place::Below(folder) => folder.join(naming::package(name)).join("model.yaml"),
-            Place::ByAddress(Finder { find, stated }) => {
-                find(stated.get().unwrap_or(&naming::default_address(name)), name)?
-            }
+            Place::ByAddress(Finder { find, address }) => find(
+                address.get().unwrap_or(&naming::default_address(name)),
+                name,
+            )?,
         };
-        // Writing refuses links and folders, and says so.
+        // Ignore links and folders here: writing the crate reports them.
         path.symlink_metadata().ok()?.is_file().then_some(path)
     }
 

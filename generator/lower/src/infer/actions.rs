@@ -5,9 +5,10 @@ use crate::naming;
 use crate::openapi::{Api, Method, Shape};
 use std::collections::BTreeMap;
 
-/// The actions among the unused operations `open`, sorted by name. A name grows by path words until it is unique.
-pub fn actions(api: &Api, open: Vec<usize>) -> Vec<(String, usize)> {
-    let verbs = open
+/// Names the actions among the `unused` operations, sorted by name. A name starts as the last two words of the path,
+/// and grows until it is unique.
+pub fn actions(api: &Api, unused: Vec<usize>) -> Vec<(String, usize)> {
+    let verbs = unused
         .into_iter()
         .filter(|index| is_post_at_verb(api, *index));
     let spelled: Vec<(usize, Vec<String>)> = verbs

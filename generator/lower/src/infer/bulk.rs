@@ -33,7 +33,8 @@ fn is_list_of_scalars(api: &Api, schema: &Schema) -> bool {
     matches!(&schema.shape, Shape::Array(Some(element)) if is_single(&api.schema(element).shape))
 }
 
-/// For a request with variants for one object (`name`) and for several (`names`): the former, and the list's name.
+/// For a `oneOf` request with a variant for one object (`name`) and one for several (`names`), returns the
+/// single-object variant and the name of the other's list.
 pub fn single_variant(api: &Api, request: &Position) -> Option<(Position, String)> {
     let schema = api.schema(request);
     let Shape::Union(choice) = &schema.shape else {

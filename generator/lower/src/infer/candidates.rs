@@ -47,6 +47,7 @@ const JOBS: [&str; 12] = [
 /// With this many objects that can be deleted, a missing delete is by design and not an omission.
 const MANY_DELETES: usize = 8;
 
+/// The facts about the whole API against which each proposal is judged.
 struct Document<'a> {
     api: &'a Api,
     paths: &'a Paths<'a>,
@@ -117,6 +118,7 @@ pub fn is_candidate(proposal: &Proposal) -> bool {
 }
 
 impl Document<'_> {
+    /// The doubt that makes `proposal` a candidate, from the first rule that applies.
     fn doubt(&self, proposal: &Proposal) -> Option<Doubt> {
         let index = proposal.create.filter(|_| !is_candidate(proposal))?;
         let create = &self.api.operations[index];
@@ -204,8 +206,8 @@ impl Document<'_> {
         {
             return false;
         }
-        let own = key(path(self.api, proposal));
-        let Some((above, segment)) = own.rsplit_once('/') else {
+        let singleton_key = key(path(self.api, proposal));
+        let Some((above, segment)) = singleton_key.rsplit_once('/') else {
             return false;
         };
         let parent = self

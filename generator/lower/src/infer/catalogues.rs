@@ -37,7 +37,7 @@ pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
         let depth = list.path.trim_end_matches('/').split('/').count();
         Some((list, element(api, list)?, depth))
     }));
-    // Lists of one schema that lie deeper than another are views of that.
+    // Of several lists of one schema, only the one with the shortest path counts: the others are filtered views.
     let mut shallowest: HashMap<&Position, usize> = HashMap::new();
     for (_, element, depth) in listed.iter().flatten() {
         let known = shallowest.entry(element).or_insert(*depth);
@@ -72,38 +72,38 @@ fn is_plain_collection(list: &Operation) -> bool {
 /// Whether `list` works without arguments. A parent that most `creates` share, such as an account, does not count.
 fn needs_no_argument(api: &Api, list: &Operation, creates: &[String]) -> bool {
     let path = key(&list.path);
-    let is_shared = path.rfind("{}").is_none_or(|end| {
+    let has_common_parent = path.rfind("{}").is_none_or(|end| {
         let below = creates
             .iter()
             .filter(|one| one.starts_with(&path[..end + 2]));
         below.count() * 2 > creates.len()
     });
-    let asks = list.parameters.iter().any(|one| {
+    let requires_query = list.parameters.iter().any(|one| {
         one.required
             && one.location == Location::Query
             && !is_page_parameter(api, list, one)
             && !naming::fold(&one.name).ends_with("version")
     });
-    list.method == Method::Get && !list.deprecated && is_shared && !asks
+    list.method == Method::Get && !list.deprecated && has_common_parent && !requires_query
 }
 
 fn has_name(api: &Api, element: &Position, noun: &str) -> bool {
     let object = flat(api, element);
     let names = object.properties().iter();
     let names = Vec::from_iter(names.filter_map(|one| naming::attribute(&one.name).ok()));
-    unique_name(noun, |name| names.iter().any(|own| own == name)).is_some()
+    unique_name(noun, |name| names.iter().any(|property| property == name)).is_some()
 }
 
 /// The attribute by which users would look an object up. `has` tests whether the object has an attribute.
 pub fn unique_name(noun: &str, has: impl Fn(&str) -> bool) -> Option<String> {
-    let own = format!("{noun}_name");
+    let noun_name = format!("{noun}_name");
     // The `domain` of a domain is its name, but the `key` of a key is not.
     let itself = Some(noun).filter(|noun| !id::UNIQUE.contains(noun));
     let is_person = ["user", "member", "account"]
         .iter()
         .any(|one| noun.ends_with(one));
     let logins = ["username", "login", "email"];
-    let first = ["name", own.as_str(), "slug"]
+    let first = ["name", noun_name.as_str(), "slug"]
         .into_iter()
         .chain(logins.into_iter().filter(|_| is_person));
     let mut names = first

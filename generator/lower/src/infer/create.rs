@@ -26,7 +26,6 @@ const EVENTS: [&str; 9] = [
     "task",
 ];
 
-/// The context for finding one item's create.
 struct Search<'a> {
     api: &'a Api,
     item: &'a Group,
@@ -36,7 +35,7 @@ struct Search<'a> {
     object: BTreeSet<String>,
 }
 
-/// The possible creates of `item`, best first.
+/// Scores the operations that may create the object at `item`, best first. `around` has the operations at nearby paths.
 pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     let read = item.get(&Method::Get).map(|read| &api.operations[*read]);
     let object = read.map(|read| returned(api, read, &read.path));
@@ -189,10 +188,10 @@ impl Search<'_> {
         let (api, around) = (self.api, self.around);
         let others = around.elsewhere.iter().copied().filter(|index| {
             let other = &api.operations[*index];
-            let is_bound =
+            let has_usable_path =
                 can_bind(other, read) || around.uses_v2_rules && is_below_parent(other, read);
             around.post.is_none()
-                && is_bound
+                && has_usable_path
                 && takes_object(api, *index)
                 && (is_plural_of(other, read)
                     || self.returns_object(*index)
@@ -234,13 +233,13 @@ impl Search<'_> {
         }
         let taken = RequestFields::of(self.api, index);
         let shared = taken.fields().intersection(&self.object).count();
-        let has_own = [Method::Put, Method::Post].iter().any(|method| {
+        let item_has_create = [Method::Put, Method::Post].iter().any(|method| {
             let on_item = self
                 .on_item(*method)
                 .map(|on_item| &self.api.operations[on_item]);
             on_item.is_some_and(wording::creates)
         });
-        !has_own && shared > 1 && shared * 2 >= taken.fields().len()
+        !item_has_create && shared > 1 && shared * 2 >= taken.fields().len()
     }
 }
 
@@ -248,8 +247,8 @@ impl Search<'_> {
 /// `/widgets/{id}`.
 fn is_below_parent(create: &Operation, read: &Operation) -> bool {
     let shared = super::shared_parameters(&create.path, &read.path);
-    let (on_item, known) = (parameters(&create.path), parameters(&read.path));
-    shared + 1 == known.len() && on_item.len() > shared
+    let (create_parameters, read_parameters) = (parameters(&create.path), parameters(&read.path));
+    shared + 1 == read_parameters.len() && create_parameters.len() > shared
 }
 
 /// Whether the only parent of `create` is the first part of the item's key: `/orgs/{org}/repos` for
@@ -263,8 +262,8 @@ pub fn names_owner(create: &Operation, read: &Operation) -> bool {
         "scope",
         "account",
     ];
-    let (on_item, known) = (parameters(&create.path), parameters(&read.path));
-    matches!((&on_item[..], &known[..]), ([_], [owner, _]) if OWNERS.contains(&naming::fold(owner).as_str()))
+    let (create_parameters, read_parameters) = (parameters(&create.path), parameters(&read.path));
+    matches!((&create_parameters[..], &read_parameters[..]), ([_], [owner, _]) if OWNERS.contains(&naming::fold(owner).as_str()))
         && key(&read.path).ends_with("/{}/{}")
         && !key(&create.path).ends_with("{}")
         && super::shared_parameters(&create.path, &read.path) == 0
@@ -294,24 +293,26 @@ fn is_plural_of(create: &Operation, read: &Operation) -> bool {
 
 /// `POST /models/import` beside `GET /models/{id}`.
 fn imports_into(create: &Operation, read: &Operation) -> bool {
-    let (on_item, item) = (key(&create.path), key(&read.path));
-    on_item.rsplit_once('/').is_some_and(|(collection, verb)| {
+    let (path, item) = (key(&create.path), key(&read.path));
+    path.rsplit_once('/').is_some_and(|(collection, verb)| {
         verbs::IMPORT_SEGMENTS.contains(&verb) && item == format!("{collection}/{{}}")
     })
 }
 
-/// Whether each parameter of the create is either the read's at the same place or has a name of its own.
+/// Whether the create's path parameters can become attributes: each is shared with the read's path, or has a name that
+/// the read does not use.
 fn can_bind(create: &Operation, read: &Operation) -> bool {
     let shared = super::shared_parameters(&create.path, &read.path);
-    let (on_item, known) = (parameters(&create.path), parameters(&read.path));
-    shared < known.len()
-        && on_item
+    let (create_parameters, read_parameters) = (parameters(&create.path), parameters(&read.path));
+    shared < read_parameters.len()
+        && create_parameters
             .iter()
             .skip(shared)
-            .all(|name| !known.contains(name))
+            .all(|name| !read_parameters.contains(name))
 }
 
-/// A request without a body that links two objects and can be undone.
+/// The PUT or POST without a body that links two objects, such as `PUT /teams/{id}/members/{user}`, if a DELETE undoes
+/// it.
 fn association(api: &Api, item: &Group) -> Option<usize> {
     item.get(&Method::Delete)?;
     // A path that takes every method is a proxy.
@@ -323,7 +324,7 @@ fn association(api: &Api, item: &Group) -> Option<usize> {
         .into_iter()
         .filter_map(|method| item.get(&method).copied())
         .find(|index| api.operations[*index].request.is_none())
-        // Then the DELETE removes the object itself, and no link to it.
+        // If the request only updates, the DELETE removes the object itself rather than a link to it.
         .filter(|index| !only_updates(&api.operations[*index]))
 }
 

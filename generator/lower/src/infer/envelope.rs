@@ -79,10 +79,8 @@ pub fn unwrap_part(api: &Api, schema: &Position, object: &Inside<'_>) -> (String
 
 /// The property around the object in a request, and its schema.
 pub fn wrap(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Position) {
-    match wrapper_property(api, schema, object, Siblings::Nothing) {
-        Some((name, inner)) => (name, inner),
-        None => (String::new(), schema.clone()),
-    }
+    wrapper_property(api, schema, object, Siblings::Nothing)
+        .unwrap_or_else(|| (String::new(), schema.clone()))
 }
 
 /// Whether `name` is an update mask, which lists the properties that an update changes.
@@ -104,7 +102,7 @@ fn wrapper_property(
     api: &Api,
     schema: &Position,
     object: &Inside<'_>,
-    beside: Siblings,
+    rule: Siblings,
 ) -> Option<(String, Position)> {
     let noun = object.noun;
     let outer = api.schema(schema);
@@ -126,18 +124,18 @@ fn wrapper_property(
         return Some((marked.name.clone(), marked.schema.clone()));
     }
     if let Some(payload) =
-        beside_status_code(api, properties).filter(|_| beside == Siblings::Reports)
+        payload_with_status_code(api, properties).filter(|_| rule == Siblings::Reports)
     {
         return Some((payload.name.clone(), payload.schema.clone()));
     }
     let is_short = |name: &str| api.has_short_reports && is_short_report(name);
-    let reports = |name: &str| beside == Siblings::Reports && (is_report(name) || is_short(name));
+    let reports = |name: &str| rule == Siblings::Reports && (is_report(name) || is_short(name));
     let is_the_object = |one: &Property| {
         fold(&one.name) == fold(noun) && object.schemas.contains(&api.schema(&one.schema).position)
     };
-    let mut main = properties.iter().filter(|property| {
+    let main = properties.iter().filter(|property| {
         let name = property.name.as_str();
-        match beside {
+        match rule {
             // A required sibling rules out an envelope: wrapping would omit it from the request.
             Siblings::Nothing
                 if property.required
@@ -146,7 +144,7 @@ fn wrapper_property(
             {
                 return true;
             }
-            // The version of the response's format.
+            // Beside the object, `version` is the version of the response's format and not a field.
             Siblings::Reports
                 if name == "version"
                     && name != noun
@@ -159,21 +157,19 @@ fn wrapper_property(
         }
         !is_metadata(name) && !is_mask(name) && (!reports(name) || fold(name) == fold(noun))
     });
-    let (only, None) = (main.next()?, main.next()) else {
-        return None;
-    };
+    let only = sole(main)?;
     let named = fold(&only.name) == fold(noun) || is_generic(&only.name);
     let inner = api.schema(&only.schema);
-    let known = object.schemas.contains(&inner.position);
+    let has_object_schema = object.schemas.contains(&inner.position);
     // In a request, a free-form map named like the object is an ordinary field.
     let is_object = match &inner.shape {
         Shape::Object(object) => {
-            beside == Siblings::Reports || !object.properties.is_empty() || object.choice.is_some()
+            rule == Siblings::Reports || !object.properties.is_empty() || object.choice.is_some()
         }
-        Shape::Union(_) => known,
+        Shape::Union(_) => has_object_schema,
         _ => false,
     };
-    let found = (named || known || is_short_noun(api, only, noun)) && is_object;
+    let found = (named || has_object_schema || is_short_noun(api, only, noun)) && is_object;
     found.then(|| (only.name.clone(), only.schema.clone()))
 }
 
@@ -192,15 +188,13 @@ pub fn is_short_noun(api: &Api, property: &Property, noun: &str) -> bool {
 }
 
 /// The payload of a response that otherwise has only a status code and reports. It may be called `metadata`.
-fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a Property> {
+fn payload_with_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a Property> {
     let is_code = |property: &Property| fold(&property.name) == "statuscode";
-    let mut others = properties.iter().filter(|property| {
+    let others = properties.iter().filter(|property| {
         let name = property.name.as_str();
         !is_code(property) && name != "type" && !is_report(name)
     });
-    let (only, None) = (others.next()?, others.next()) else {
-        return None;
-    };
+    let only = sole(others)?;
     let is_named = only.name == "metadata" || is_generic(&only.name);
     let is_object = || !api.schema(&only.schema).properties().is_empty();
     (is_named && properties.iter().any(is_code) && is_object()).then_some(only)
@@ -213,15 +207,12 @@ pub fn possible(api: &Api, schema: &Position, noun: &str) -> Option<Property> {
         let properties = outer.properties().iter();
         properties.filter(|one| matches!(api.schema(&one.schema).shape, Shape::Object(_)))
     };
-    let only =
-        |mut found: Box<dyn Iterator<Item = &Property> + '_>| match (found.next(), found.next()) {
-            (Some(only), None) => Some(only.clone()),
-            _ => None,
-        };
+
     let named = |name: &str| fold(name) == fold(noun) || is_generic(name);
-    let beside = |name: &str| is_metadata(name) || is_report(name);
-    only(Box::new(objects().filter(|one| named(&one.name))))
-        .or_else(|| only(Box::new(objects().filter(|one| !beside(&one.name)))))
+    let is_incidental = |name: &str| is_metadata(name) || is_report(name);
+    sole(objects().filter(|one| named(&one.name)))
+        .or_else(|| sole(objects().filter(|one| !is_incidental(&one.name))))
+        .cloned()
 }
 
 /// The pointer to the array in a list response, and the schema of its elements.
@@ -237,12 +228,7 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
     match &outer.shape {
         Shape::Array(Some(element)) => Some((String::new(), element.clone())),
         Shape::Object(object) => {
-            let arrays: Vec<_> = (object.properties.iter())
-                .filter_map(|property| match &api.schema(&property.schema).shape {
-                    Shape::Array(Some(element)) => Some((&property.name, element.clone())),
-                    _ => None,
-                })
-                .collect();
+            let arrays: Vec<_> = array_properties(api, &object.properties).collect();
             let pointer = |(name, element): &(&String, Position)| {
                 Some((json_pointer::of(&[name]), element.clone()))
             };
@@ -255,26 +241,15 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
                     let (name, inner) =
                         wrapper_property(api, schema, &"".into(), Siblings::Reports)?;
                     let inner = api.schema(&inner);
-                    let mut arrays = inner.properties().iter().filter_map(|property| {
-                        match &api.schema(&property.schema).shape {
-                            Shape::Array(Some(element)) => Some((&property.name, element.clone())),
-                            _ => None,
-                        }
-                    });
-                    let (only, None) = (arrays.next()?, arrays.next()) else {
-                        return None;
-                    };
+                    let only = sole(array_properties(api, inner.properties()))?;
                     Some((format!("/{name}/{}", only.0), only.1))
                 }
                 // Of several arrays, take the only array of objects; the others hold names or notes.
                 several => {
-                    let mut several = several.iter().filter(|(_, element)| {
+                    let several = several.iter().filter(|(_, element)| {
                         matches!(super::flat(api, element).shape, Shape::Object(_))
                     });
-                    let (only, None) = (several.next()?, several.next()) else {
-                        return None;
-                    };
-                    pointer(only)
+                    pointer(sole(several)?)
                 }
             }
         }
@@ -290,4 +265,19 @@ fn is_payload_named_like_metadata(object: &Object, arrays: &[(&String, Position)
     let reports = |name: &str| ["success", "errors", "error"].contains(&name);
     let mut names = object.properties.iter().map(|one| one.name.as_str());
     LISTED.contains(&name.as_str()) && names.all(|name| known(name) && !reports(name))
+}
+
+fn array_properties<'a>(
+    api: &Api,
+    all: &'a [Property],
+) -> impl Iterator<Item = (&'a String, Position)> {
+    all.iter()
+        .filter_map(|one| match &api.schema(&one.schema).shape {
+            Shape::Array(Some(element)) => Some((&one.name, element.clone())),
+            _ => None,
+        })
+}
+
+fn sole<T>(mut all: impl Iterator<Item = T>) -> Option<T> {
+    all.next().filter(|_| all.next().is_none())
 }

@@ -4,7 +4,7 @@ use crate::openapi::Additional;
 use crate::openapi::{Api, Property, Schema, Shape};
 use crate::source::{Pointer, Position};
 
-/// `result` and `/data/item` as JSON Pointers.
+/// Turns a property name into a JSON Pointer: `result` becomes `/result`. A pointer is returned unchanged.
 pub fn normalize(name: &str) -> String {
     match name.is_empty() || name.starts_with('/') {
         true => name.to_owned(),

@@ -15,10 +15,9 @@ pub fn choice(schema: &Schema) -> Option<&Choice> {
 /// The schema of `additionalProperties`.
 pub fn map_value(api: &Api, schema: &Rc<Schema>) -> Option<Rc<Schema>> {
     match &schema.shape {
-        Shape::Object(object) => match &object.additional {
-            Additional::Schema(value) => Some(api.schema(value)),
-            _ => None,
-        },
+        Shape::Object(object) if let Additional::Schema(value) = &object.additional => {
+            Some(api.schema(value))
+        }
         _ => None,
     }
 }

@@ -6,8 +6,9 @@ use crate::model::{Sign, Wait};
 use crate::openapi::{Api, Method, Operation, Schema};
 use tfsdk_conventions::status::{TASK_NOUNS, is_documented_failure, is_succeeded};
 
-/// Fills `blank` with how to poll the task that `call` starts, and returns the reason too.
-pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> {
+/// The wait for the task that `call` starts, and the reason for it. Settings that are not inferred come from
+/// `base`.
+pub fn wait(api: &Api, call: &Operation, base: Wait) -> Option<(Wait, String)> {
     let response = api.schema(call.success()?);
     // If the response has its own id, a `job` is a property of the object, not a task.
     let noun = TASK_NOUNS
@@ -31,20 +32,21 @@ pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> 
         Some(inner) => (api.schema(&inner.schema), format!("{noun}.")),
         None => (polled, String::new()),
     };
-    let blank = Wait {
+    let base = Wait {
         sign: Sign::Path(format!("{collection}/{{{noun}.id}}")),
-        ..blank
+        ..base
     };
     let because = format!(
         "`{}` returns `{noun}`, whose state `{}` reads",
         call.call(),
         poll.call()
     );
-    Some((with_states(api, &polled, &envelope, blank)?, because))
+    Some((with_states(api, &polled, &envelope, base)?, because))
 }
 
-/// Fills `blank` with the states that `polled` documents, if one of them means success.
-pub(super) fn with_states(api: &Api, polled: &Schema, envelope: &str, blank: Wait) -> Option<Wait> {
+/// `base` with the status field and the final states that the task's schema `polled` documents. `None` if no state
+/// means success. `envelope` is the prefix of its fields, such as `action.`.
+pub(super) fn with_states(api: &Api, polled: &Schema, envelope: &str, base: Wait) -> Option<Wait> {
     let status = polled.property("status").or(polled.property("state"))?;
     let states = keywords::enum_values(api, &status.schema);
     let among = |is_meant: fn(&str) -> bool| -> Vec<String> {
@@ -64,7 +66,7 @@ pub(super) fn with_states(api: &Api, polled: &Schema, envelope: &str, blank: Wai
         message: error
             .map(|_| format!("{envelope}error.message"))
             .unwrap_or_default(),
-        ..blank
+        ..base
     };
     (!wait.done.is_empty()).then_some(wait)
 }

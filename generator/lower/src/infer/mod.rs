@@ -162,7 +162,7 @@ pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
     proposals
 }
 
-/// The `proposals` of mapping version 2 as the evidence would complete them.
+/// Returns the `proposals` of mapping version 2 after the `evidence` pass. Existing proposals keep their names.
 pub(crate) fn with_evidence(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
     let mut all = proposals.to_vec();
     evidence::complete(api, &mut all);
@@ -181,14 +181,15 @@ pub(crate) fn with_evidence(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> 
     all
 }
 
-/// Whether `proposal` has a create, a way to address its object, and no doubt that holds it back.
+/// Whether `proposal` has a create, a way to address its object, and no low-confidence doubt.
 pub(crate) fn is_resource(proposal: &Proposal) -> bool {
-    let is_reached =
+    let is_addressable =
         proposal.read.or(proposal.delete).is_some() || proposal.list.and(proposal.update).is_some();
-    proposal.create.is_some() && is_reached && !candidates::is_candidate(proposal)
+    proposal.create.is_some() && is_addressable && !candidates::is_candidate(proposal)
 }
 
-/// Names and checks the proposals whose creates are in `added`, and drops the non-resources whose operations they took.
+/// Finishes the proposals that the third pass found, whose creates are in `added`: gives them selectors, doubts and
+/// unique names. Removes each non-resource whose main operation they now use.
 pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], provider: &str) {
     let is_added = |one: &Proposal| one.create.is_some_and(|create| added.contains(&create));
     let claimed: HashSet<usize> = proposals

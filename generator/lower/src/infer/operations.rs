@@ -8,11 +8,10 @@ use super::score::{self, Scored};
 use super::{Form, Proposal, create, is_single, reason, safety, wording};
 use crate::model::Reason;
 use crate::openapi::{Api, Location, Method, Shape};
-use std::collections::BTreeSet;
 
 /// The proposal for an item path, from its own operations and those of its collection.
 pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
-    let own = |method| item.get(&method).copied();
+    let at = |method| item.get(&method).copied();
     let path = &api.operations[*item.values().next()?].path;
     let mut reasons = vec![reason(
         "group.item",
@@ -21,9 +20,9 @@ pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
     let creates = create::ranked(api, item, around);
     let create = score::winner(api, &creates, &mut reasons);
     let reads = [
-        (own(Method::Get), "read.get_item", 10, "GET on the item"),
+        (at(Method::Get), "read.get_item", 10, "GET on the item"),
         (
-            own(Method::Get).and(around.list),
+            at(Method::Get).and(around.list),
             "read.list",
             6,
             "a search of the list",
@@ -33,7 +32,7 @@ pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
     read.or(create)?;
     let update = create.and_then(|create| update(api, item, around, create, &mut reasons));
     let deletes = [
-        (own(Method::Delete), "delete.item", 10, "DELETE on the item"),
+        (at(Method::Delete), "delete.item", 10, "DELETE on the item"),
         (
             around.delete_verb,
             "delete.verb",
@@ -68,11 +67,11 @@ fn best(api: &Api, rows: &[Row], reasons: &mut Vec<Reason>) -> Option<usize> {
 
 /// The proposal for a singleton: an object that is read and written at the same fixed path.
 pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> {
-    let own = |method| group.get(&method).copied();
-    let read = own(Method::Get).filter(|read| returns_object(api, *read))?;
+    let at = |method| group.get(&method).copied();
+    let read = at(Method::Get).filter(|read| returns_object(api, *read))?;
     let [post, put, patch] = [Method::Post, Method::Put, Method::Patch]
-        .map(|method| own(method).filter(|index| takes_object(api, *index)));
-    let adds = own(Method::Post).is_some()
+        .map(|method| at(method).filter(|index| takes_object(api, *index)));
+    let adds = at(Method::Post).is_some()
         && !post.is_some_and(|post| returns_posted_fields(api, read, post));
     if adds || has_items && lists_objects(api, read) {
         return None;
@@ -82,27 +81,27 @@ pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> 
         "one object is read and written at a fixed path",
     )];
     // A singleton without a DELETE always exists, so a POST is the least likely way to write it.
-    let posted = if own(Method::Delete).is_some() { 10 } else { 4 };
-    let writes = |rule, posted| {
+    let post_points = if at(Method::Delete).is_some() { 10 } else { 4 };
+    let writes = |rule, post_points| {
         [
-            (post, rule, posted, "POST on the singleton"),
+            (post, rule, post_points, "POST on the singleton"),
             (put, rule, 8, "PUT on the singleton"),
             (patch, rule, 5, "PATCH on the singleton"),
         ]
     };
     let reads = [(Some(read), "read.singleton", 10, "GET on the singleton")];
     let deletes = [(
-        own(Method::Delete),
+        at(Method::Delete),
         "delete.singleton",
         10,
         "DELETE on the singleton",
     )];
     // A second POST may be refused; replacing is safe where there is a DELETE.
-    let updates = &writes("update.singleton", 4)[usize::from(own(Method::Delete).is_some())..];
+    let updates = &writes("update.singleton", 4)[usize::from(at(Method::Delete).is_some())..];
     Some(Proposal {
         create: Some(best(
             api,
-            &writes("create.singleton", posted),
+            &writes("create.singleton", post_points),
             &mut reasons,
         )?),
         read: best(api, &reads, &mut reasons),
@@ -172,16 +171,17 @@ fn update(
     let created = RequestFields::of(api, create);
     let wanted = created.fields();
     let noun = super::names::noun_of(&api.operations[*item.values().next()?].path);
-    let own = |method| item.get(&method).copied();
+    let at = |method| item.get(&method).copied();
     let rows = [
-        (own(Method::Patch), 9, "PATCH on the item"),
-        (own(Method::Put), 8, "PUT on the item"),
-        (own(Method::Post), 6, "POST on the item"),
+        (at(Method::Patch), 9, "PATCH on the item"),
+        (at(Method::Put), 8, "PUT on the item"),
+        (at(Method::Post), 6, "POST on the item"),
         (around.update_verb, 5, "POST on an action path of the item"),
     ];
     let rows = rows.into_iter().filter_map(|(index, points, because)| {
         let index = index?;
-        let covered = match takes_commands(api, index, wanted) {
+        let patch = super::commands(api, &api.operations[index], |name| wanted.contains(name));
+        let covered = match patch.is_some() {
             // A JSON Patch can change every field.
             true => wanted.len(),
             false => {
@@ -199,7 +199,7 @@ fn update(
             && operation.method == Method::Post
             && wording::upserts(operation);
         let scored = Scored::new(index, "update.covers_create", points, &because);
-        // The path has the key, so a body is no better for repeating it.
+        // The key is in the path, so an update whose body omits it counts as accepting it.
         let keys = super::parameters(&operation.path);
         let taken = RequestFields::of(api, index);
         let lacks_key = |name: &&String| {
@@ -225,10 +225,9 @@ fn update(
     }
     let covered = rows.iter().map(|(covered, _)| *covered).max()?;
     let rows = rows.into_iter();
-    let mut ranked =
-        score::ranked(rows.map(|(own, one)| {
-            one.with(own < covered, -5, "another operation accepts more fields")
-        }));
+    let mut ranked = score::ranked(rows.map(|(count, one)| {
+        one.with(count < covered, -5, "another operation accepts more fields")
+    }));
     if covered == 0 && !wanted.is_empty() {
         let operation = &api.operations[ranked[0].index];
         let body = api.schema(operation.body()?.schema.as_ref()?);
@@ -243,10 +242,6 @@ fn update(
         ranked[0].rule = "update.free_form";
     }
     score::winner(api, &ranked, reasons)
-}
-
-fn takes_commands(api: &Api, index: usize, wanted: &BTreeSet<String>) -> bool {
-    super::commands(api, &api.operations[index], |name| wanted.contains(name)).is_some()
 }
 
 fn returns_object(api: &Api, index: usize) -> bool {

@@ -61,7 +61,7 @@ const BACKWARDS: &[&str] = &["before", "pagebefore", "endingbefore", "previous"]
 /// Names so common that they count only beside another pagination parameter.
 const COMMON: &[&str] = &["size", "top", "count", "start", "next", "skip", "marker"];
 
-/// A position and its page sizes, whose names or types are too vague to count alone.
+/// Parameters for the page's position, each with its possible size parameters. They are too vague to count alone.
 const PAIRS: &[(&str, &[&str])] = &[
     ("first", &["max"]),
     ("firstresult", &["maxresults"]),
@@ -156,7 +156,7 @@ pub fn is_page_parameter(api: &Api, operation: &Operation, parameter: &Parameter
     !listed(COMMON) || others()
 }
 
-/// The pagination of `operation`, if the document is unambiguous.
+/// Infers the pagination of the list `operation`, with the reason. `None` if the document is ambiguous or has none.
 pub fn paging(api: &Api, operation: &Operation) -> Option<(Paging, Reason)> {
     if operation.method != Method::Get {
         return None;
@@ -168,11 +168,11 @@ pub fn paging(api: &Api, operation: &Operation) -> Option<(Paging, Reason)> {
         response,
     };
     let (pages, rule, because) = list.pages()?;
-    let counts = matches!(pages, Pages::PageNumber { .. } | Pages::Offset { .. });
+    let is_counted = matches!(pages, Pages::PageNumber { .. } | Pages::Offset { .. });
     let paging = Paging {
-        size: list.size(counts),
+        size: list.size(is_counted),
         more: list.more().unwrap_or_default(),
-        total: match counts {
+        total: match is_counted {
             true => list.property(TOTALS, is_number).unwrap_or_default(),
             false => String::new(),
         },
@@ -224,7 +224,6 @@ pub fn paging_by_pair(api: &Api, operation: &Operation) -> Option<(Paging, Reaso
     Some((paging, Reason { rule, because }))
 }
 
-/// A list operation and the schema of its response.
 struct ListOperation<'a> {
     api: &'a Api,
     operation: &'a Operation,
@@ -268,8 +267,8 @@ impl ListOperation<'_> {
         let responses = self.operation.responses.iter();
         let mut headers = responses.flat_map(|response| &response.headers);
         let cursor = self.parameter(CURSORS, |_| true);
-        let turned = [(cursor, NEXT_CURSORS), (number.clone(), &["nextpage"][..])];
-        for (parameter, names) in turned {
+        let header_names = [(cursor, NEXT_CURSORS), (number.clone(), &["nextpage"][..])];
+        for (parameter, names) in header_names {
             let named = |header: &&String| {
                 let name = fold(header);
                 names.contains(&name.strip_prefix('x').unwrap_or(&name)) && name != "x"
@@ -351,11 +350,7 @@ impl ListOperation<'_> {
     /// The parameter's first value: its default, or else its minimum.
     fn start(&self, parameter: &str) -> Option<u64> {
         let schema = self.schema(parameter)?;
-        let default = match &schema.default {
-            Some(Tree::Number(digits)) => digits.parse().ok(),
-            _ => None,
-        };
-        default.or_else(|| schema.minimum.as_deref()?.parse().ok())
+        default_number(&schema).or_else(|| schema.minimum.as_deref()?.parse().ok())
     }
 
     /// The number of the first page; `None` if the document gives a start above 1.
@@ -363,26 +358,25 @@ impl ListOperation<'_> {
         Some(self.start(parameter).unwrap_or(1)).filter(|first| *first <= 1)
     }
 
-    fn size(&self, counts: bool) -> Option<Size> {
+    fn size(&self, is_counted: bool) -> Option<Size> {
         let parameter = self.parameter(SIZES, |schema| schema.is_none_or(is_number))?;
-        self.size_by(parameter, counts)
+        self.size_by(parameter, is_counted)
     }
 
-    fn size_by(&self, parameter: String, counts: bool) -> Option<Size> {
+    /// The page size to request through `parameter`, from its maximum or default. `is_counted` means paging by number
+    /// or offset.
+    fn size_by(&self, parameter: String, is_counted: bool) -> Option<Size> {
         let schema = self.schema(&parameter);
-        let most: Option<u64> = schema
+        let maximum: Option<u64> = schema
             .as_ref()
             .and_then(|schema| schema.maximum.as_deref()?.parse().ok());
-        let default = schema.as_ref().and_then(|schema| match &schema.default {
-            Some(Tree::Number(digits)) => digits.parse().ok(),
-            _ => None,
-        });
+        let default = schema.as_deref().and_then(default_number);
         let mut parameters = self.operation.parameters.iter();
         let required = parameters.any(|list| list.name == parameter && list.required);
-        let length = match (most, default) {
-            (Some(most), default) => Some(most.min(MAX_PAGE_SIZE.max(default.unwrap_or(0)))),
+        let length = match (maximum, default) {
+            (Some(maximum), default) => Some(maximum.min(MAX_PAGE_SIZE.max(default.unwrap_or(0)))),
             // Send the default explicitly, so that a shorter page is known to be the last.
-            (None, Some(default)) => counts.then_some(default),
+            (None, Some(default)) => is_counted.then_some(default),
             (None, None) => None,
         };
         let length = length
@@ -459,12 +453,19 @@ fn is_url(api: &Api, schema: &Schema) -> bool {
         .as_ref()
         .and_then(Tree::as_str)
         .unwrap_or_default();
-    let shown = ["http://", "https://", "/", "?"]
+    let has_url_example = ["http://", "https://", "/", "?"]
         .iter()
         .any(|start| example.starts_with(start));
     let words = schema.description.to_ascii_lowercase();
     let is_described = words
         .split(|character: char| !character.is_alphanumeric())
         .any(|word| matches!(word, "url" | "uri" | "link" | "href"));
-    schema.format.starts_with("uri") || schema.format == "url" || shown || is_described
+    schema.format.starts_with("uri") || schema.format == "url" || has_url_example || is_described
+}
+
+fn default_number(schema: &Schema) -> Option<u64> {
+    match &schema.default {
+        Some(Tree::Number(digits)) => digits.parse().ok(),
+        _ => None,
+    }
 }

@@ -35,7 +35,7 @@ pub fn parameters(path: &str) -> Vec<String> {
     names
 }
 
-/// The segments that are no parameters.
+/// The segments that are not parameters.
 pub fn fixed_segments(path: &str) -> Vec<&str> {
     let path = path.split('#').next().unwrap_or(path);
     path.split('/')
@@ -55,7 +55,8 @@ pub fn shared_parameters(one: &str, other: &str) -> usize {
         .sum()
 }
 
-/// The collection of an item, unless that path could be an item itself; otherwise the path as it is.
+/// The path by which a mapping entry selects an item: `/pets` for `/pets/{id}`. `/records/{name}/{type}` stays as it
+/// is, because `/records/{name}` could be another item.
 pub fn selector(path: &str) -> &str {
     match path.trim_end_matches('/').rsplit_once('/') {
         Some((above, last)) if is_parameter(last) && !above.is_empty() && !above.ends_with('}') => {

@@ -8,7 +8,7 @@ use crate::openapi::{Api, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 
-/// A noun with more stray creates than this is too general to match an item.
+/// A *stray* create is one that is not the POST on an item's collection. A noun with more is too general to match.
 const MAX_STRAYS: usize = 8;
 
 /// The operations of one path.
@@ -41,7 +41,7 @@ pub struct Paths<'a> {
     /// Possible creates other than a POST on a collection with items, by noun.
     strays: BTreeMap<String, Vec<usize>>,
     pub uses_v2_rules: bool,
-    /// Keys with a format suffix, and the keys without it that stand for them.
+    /// Maps a key with a format suffix, such as `/pets.json`, to the key without it.
     stems: BTreeMap<String, String>,
     /// The operations whose paths have a fragment, by key.
     fragments: BTreeMap<String, Vec<usize>>,
@@ -80,7 +80,7 @@ impl<'a> Paths<'a> {
             }
             let group = self.by_key.entry(key).or_default();
             let known = group.entry(operation.method).or_insert(index);
-            // Of two spellings of one path, the one with more schemas counts.
+            // Of two spellings of one path, keep the operation that documents more schemas.
             let schemas = |one: &Operation| (one.success().is_some(), one.body().is_some());
             if schemas(operation) > schemas(&api.operations[*known]) {
                 *known = index;
@@ -118,7 +118,8 @@ impl<'a> Paths<'a> {
         strays.retain(|_, all| all.len() <= MAX_STRAYS);
     }
 
-    /// The item's operations and those near it, once for each `#fragment` that has its own create and read.
+    /// Splits the item at `key` into one group of operations for each `#fragment` that has its own create and read, as
+    /// in `/pets/{id}#cat`. Usually there is no fragment, and the result is `item` with its nearby operations.
     pub fn variants(&self, key: &str, item: &Group) -> Vec<(Group, Around<'_>)> {
         let around = self.around(key);
         let above = key.strip_suffix("/{}").unwrap_or(key);
@@ -127,23 +128,23 @@ impl<'a> Paths<'a> {
         let variant = |name: &str| {
             // An operation without a fragment serves all variants.
             let of = |key: &str, method: Method| {
-                let mut own = all(key).filter(|index| fragment_of(*index) == Some(name));
-                let own = own.find(|index| self.api.operations[*index].method == method);
-                own.or(self
+                let mut group = all(key).filter(|index| fragment_of(*index) == Some(name));
+                let group = group.find(|index| self.api.operations[*index].method == method);
+                group.or(self
                     .at(key, method)
                     .filter(|index| fragment_of(*index).is_none()))
             };
-            let is_own = |index: &usize| fragment_of(*index).is_some();
-            of(key, Method::Get).filter(is_own)?;
+            let has_fragment = |index: &usize| fragment_of(*index).is_some();
+            of(key, Method::Get).filter(has_fragment)?;
             let around = Around {
-                post: Some(of(above, Method::Post).filter(is_own)?),
-                list: of(above, Method::Get).filter(is_own),
+                post: Some(of(above, Method::Post).filter(has_fragment)?),
+                list: of(above, Method::Get).filter(has_fragment),
                 ..around
             };
-            let own = item
+            let group = item
                 .keys()
                 .filter_map(|method| Some((*method, of(key, *method)?)));
-            Some((own.collect::<Group>(), around))
+            Some((group.collect::<Group>(), around))
         };
         let names: BTreeSet<&str> = all(key).filter_map(fragment_of).collect();
         let mut variants: Vec<_> = names.into_iter().filter_map(variant).collect();
@@ -151,7 +152,7 @@ impl<'a> Paths<'a> {
             |index: Option<usize>| index.is_some_and(|index| fragment_of(index).is_none());
         if is_plain(around.post) && is_plain(item.get(&Method::Get).copied()) || variants.len() < 2
         {
-            variants.retain(|(own, _)| own.get(&Method::Get) != item.get(&Method::Get));
+            variants.retain(|(group, _)| group.get(&Method::Get) != item.get(&Method::Get));
             variants.insert(0, (item.clone(), around));
         }
         variants

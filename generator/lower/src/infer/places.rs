@@ -62,7 +62,7 @@ pub fn fields(api: &Api, request: &Position) -> BTreeSet<String> {
     others.map(|one| fold(&one.name)).collect()
 }
 
-/// The objects below `root` that have some of the fields `sent`: those with most first, and then the outermost.
+/// The objects below `root` that have some of the request's fields (`sent`): most fields first, then the outermost.
 pub fn below(api: &Api, root: &Place, sent: &BTreeSet<String>) -> Vec<Place> {
     let mut found = Vec::new();
     collect(api, root, sent, &mut found);
@@ -94,7 +94,8 @@ fn collect(api: &Api, outer: &Place, sent: &BTreeSet<String>, found: &mut Vec<Pl
     }
 }
 
-fn properties(object: &Schema) -> impl Iterator<Item = &Property> {
+/// The properties of `object`, and then those of its variants.
+pub(super) fn properties(object: &Schema) -> impl Iterator<Item = &Property> {
     let choice = keywords::choice(object).into_iter();
     let of_variants = choice.flat_map(|choice| &choice.properties);
     object.properties().iter().chain(of_variants)

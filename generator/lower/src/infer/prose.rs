@@ -5,7 +5,7 @@ fn mentions(description: &str, phrases: &[&str]) -> bool {
     phrases.iter().any(|phrase| text.contains(phrase))
 }
 
-/// Only a whole sentence counts: "mounts the volume read-only" describes an argument.
+/// Whether the text calls the property read-only. Only a whole sentence counts, not "mounts the volume read-only".
 pub fn is_read_only(description: &str) -> bool {
     const SUBJECTS: [&str; 4] = [
         "this field is ",
@@ -83,8 +83,8 @@ pub fn is_server_owned(description: &str) -> bool {
 }
 
 fn has_word(description: &str, words: &[&str]) -> bool {
-    let mut own = description.split(|one: char| !one.is_alphanumeric());
-    own.any(|one| words.iter().any(|word| word.eq_ignore_ascii_case(one)))
+    let mut parts = description.split(|one: char| !one.is_alphanumeric());
+    parts.any(|one| words.iter().any(|word| word.eq_ignore_ascii_case(one)))
 }
 
 pub fn is_unordered(description: &str) -> bool {
@@ -115,7 +115,7 @@ pub fn mentions_order(description: &str) -> bool {
     has_word(&description.replace("n order to", ""), &WORDS)
 }
 
-/// "Cannot be changed" does not count: it often means that the client cannot.
+/// Whether the text says that the value never changes. "Cannot be changed" often means only that the client cannot.
 pub fn is_immutable(description: &str) -> bool {
     // "On immutable kinds, …" is about other objects.
     let is_general = |sentence: &&str| {

@@ -7,8 +7,9 @@ use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
 use tfsdk_conventions::{id, status::TASK_NOUNS};
 
-/// Fills `blank` with how to poll the task of `call`, and returns the reason too. `object` is the read's schema.
-pub fn wait(api: &Api, call: &Operation, object: &Schema, blank: Wait) -> Option<(Wait, String)> {
+/// The wait for the task whose id `call` returns, and the reason for it. `object` is the read's schema, and settings
+/// that are not inferred come from `base`.
+pub fn wait(api: &Api, call: &Operation, object: &Schema, base: Wait) -> Option<(Wait, String)> {
     let response = api.schema(call.success()?);
     let (id, poll) = TASK_NOUNS.iter().find_map(|noun| {
         let id = task_id(api, call, &response, object, noun)?;
@@ -18,9 +19,9 @@ pub fn wait(api: &Api, call: &Operation, object: &Schema, blank: Wait) -> Option
     let sign = Sign::Path(format!("{collection}{{{id}}}{}", last.split_once('}')?.1));
     let polled = api.schema(poll.success()?);
     polled.property("status").or(polled.property("state"))?;
-    let blank = Wait { sign, ..blank };
+    let base = Wait { sign, ..base };
     // Without documented states, the runtime recognises the usual ones.
-    let wait = long_running::with_states(api, &polled, "", blank.clone()).unwrap_or(blank);
+    let wait = long_running::with_states(api, &polled, "", base.clone()).unwrap_or(base);
     let because = format!(
         "`{}` returns `{id}`, whose state `{}` reads",
         call.call(),
@@ -29,7 +30,8 @@ pub fn wait(api: &Api, call: &Operation, object: &Schema, blank: Wait) -> Option
     Some((wait, because))
 }
 
-/// The property with the task's id. One that the object has too refers to a parent, or to earlier work.
+/// The response property with the task's id. A property that the object has too does not count: it refers to a parent
+/// or to earlier work.
 fn task_id(
     api: &Api,
     call: &Operation,
@@ -69,13 +71,13 @@ fn task_id(
 
 /// The GET of one task whose collection is nearest to `call`.
 fn poll_of<'a>(api: &'a Api, call: &Operation, noun: &str) -> Option<&'a Operation> {
-    let own = key(&call.path);
-    // Parents would have to be filled from attributes.
-    let fixed = own.split('{').next().unwrap_or_default();
+    let start = key(&call.path);
+    // Look only before the first path parameter: a poll below a parent would need values from attributes.
+    let fixed = start.split('{').next().unwrap_or_default();
     let bases = fixed.rmatch_indices('/').map(|(end, _)| &fixed[..end]);
     let collections = bases.flat_map(|base| ["s", ""].map(|end| format!("{base}/{noun}{end}")));
     collections
-        .filter(|collection| own != *collection && !own.starts_with(&format!("{collection}/")))
+        .filter(|collection| start != *collection && !start.starts_with(&format!("{collection}/")))
         .find_map(|collection| {
             let is_poll = |one: &&Operation| {
                 let path = key(&one.path);

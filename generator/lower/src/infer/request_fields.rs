@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 /// The property names of a request body.
 #[derive(Debug)]
 pub struct RequestFields {
-    whole: BTreeSet<String>,
+    top_level: BTreeSet<String>,
     /// The properties of the body's only property, if that is an object and so may be an envelope.
     inside: Option<BTreeSet<String>>,
     /// The fields of the elements, where the body is a batch: `{items: [{…}]}`.
@@ -30,7 +30,7 @@ impl RequestFields {
             }
         }
         Self {
-            whole: fields.iter().map(|one| one.name().to_owned()).collect(),
+            top_level: fields.iter().map(|one| one.name().to_owned()).collect(),
             inside,
             batched,
         }
@@ -43,16 +43,16 @@ impl RequestFields {
 
     /// The fields of the object, without an envelope.
     pub fn fields(&self) -> &BTreeSet<String> {
-        self.inside.as_ref().unwrap_or(&self.whole)
+        self.inside.as_ref().unwrap_or(&self.top_level)
     }
 
-    /// How many fields of a create this update takes. A lone object that is one of several fields of the
-    /// create is that field, and no envelope.
+    /// Counts the fields of `create` that this update takes. If the update's only property is one of several fields of
+    /// the create, it counts as that field and not as an envelope.
     pub fn shares(&self, create: &Self) -> usize {
         let both = |a: &BTreeSet<String>, b: &BTreeSet<String>| a.intersection(b).count();
         match create.inside {
             Some(_) => both(self.fields(), create.fields()),
-            None => match both(&self.whole, &create.whole) {
+            None => match both(&self.top_level, &create.top_level) {
                 0 => both(self.fields(), create.fields()).max(both(self.fields(), &create.batched)),
                 shared => shared,
             },

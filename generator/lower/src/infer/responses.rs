@@ -1,13 +1,13 @@
 //! Locates the resource's object where no plain envelope has it: in pages, batches and undocumented responses.
 
-use super::{json_pointer, keywords};
+use super::{json_pointer, places};
 use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use crate::{infer, naming};
 use std::collections::BTreeSet;
 
-/// Where the response to a write has the object. In `{certificate: {…}, action: {…}}`, an object with the
-/// resource's name cannot be the text that `read` has under that name, so it is the resource.
+/// The JSON Pointer to the object in a write's response. Besides plain envelopes, it handles `{certificate: {…},
+/// action: {…}}` where the read's `certificate` is a string: the object of that name must then be the resource itself.
 pub fn of_write(
     api: &Api,
     response: &Position,
@@ -25,10 +25,7 @@ pub fn of_write(
     if let Some(inner) = outer.properties().iter().find(is_object) {
         return json_pointer::normalize(&inner.name);
     }
-    let of_variants = keywords::choice(read)
-        .into_iter()
-        .flat_map(|choice| &choice.properties);
-    let known: Vec<_> = read.properties().iter().chain(of_variants).collect();
+    let known: Vec<_> = places::properties(read).collect();
     let shared = |schema: &Position| {
         let schema = api.schema(schema);
         known
@@ -74,8 +71,8 @@ pub fn is_empty_envelope(api: &Api, answer: &Position, read: &Operation, pointer
         return false;
     };
     let sorted = |schema| BTreeSet::from_iter(json_pointer::names(api, schema, "/"));
-    let mut beside = sorted(envelope);
-    beside.remove(pointer) && !beside.is_empty() && beside == sorted(answer)
+    let mut siblings = sorted(envelope);
+    siblings.remove(pointer) && !siblings.is_empty() && siblings == sorted(answer)
 }
 
 /// Of several arrays in a response, the one that is named like the collection.

@@ -16,15 +16,15 @@ pub fn doubt(
     proposal: &Proposal,
     create: usize,
 ) -> Option<(&'static str, &'static str)> {
-    let (operation, own) = (&api.operations[create], path(api, proposal));
-    let key = paths.key(own);
+    let (operation, object_path) = (&api.operations[create], path(api, proposal));
+    let key = paths.key(object_path);
     let is_setting = proposal.form == Form::Singleton || proposal.is(Fact::Association);
     let is_permanent = proposal.delete.is_none()
         && paths
             .below(&key)
             .is_none_or(|items| !items.contains_key(&Method::Delete))
         && !proposal.is(Fact::WholeSet);
-    if is_setting && is_personal(operation, own) {
+    if is_setting && is_personal(operation, object_path) {
         Some((
             "create.personal",
             "changes a preference of the authenticated user",
@@ -42,14 +42,14 @@ pub fn doubt(
             "create.switch",
             "switches on a setting of another object, and takes no values",
         ))
-    } else if is_permanent && operation.path == own && is_command(api, proposal, create) {
+    } else if is_permanent && operation.path == object_path && is_command(api, proposal, create) {
         Some((
             Fact::Command.rule(),
             "takes instructions that the read does not return",
         ))
     } else if is_permanent
         && proposal.form == Form::Item
-        && operation.path == own
+        && operation.path == object_path
         && wording::only_updates(operation)
     {
         Some((
@@ -66,9 +66,9 @@ pub fn doubt(
 /// Whether the path is the authenticated user's own: `/user/blocks/{name}`, `/profile`, or a subscription.
 pub(super) fn is_personal(create: &Operation, path: &str) -> bool {
     let mut segments = path.split('/').take_while(|one| !one.contains('{'));
-    let own = segments.find(|one| ["user", "me", "profile"].contains(one));
+    let segment = segments.find(|one| ["user", "me", "profile"].contains(one));
     let noun = names::noun_of(path);
-    own.is_some_and(|own| !path.contains(&format!("/{own}/{{")))
+    segment.is_some_and(|segment| !path.contains(&format!("/{segment}/{{")))
         || create.summary.contains("authenticated user")
         || noun.ends_with("subscription") && create.method == Method::Put
 }
@@ -87,12 +87,12 @@ fn is_command(api: &Api, proposal: &Proposal, create: usize) -> bool {
         return false;
     };
     let response = super::flat(api, response);
-    let echo = api.operations[create]
+    let reply = api.operations[create]
         .success()
-        .map(|own| super::flat(api, own));
-    // A "set" that returns what the read returns has stored its request there.
+        .map(|schema| super::flat(api, schema));
+    // A write with the same response as the read has stored its request, even under other names.
     if proposal.is(Fact::Assembled)
-        && echo.is_some_and(|echo| echo.properties().len() == response.properties().len())
+        && reply.is_some_and(|reply| reply.properties().len() == response.properties().len())
     {
         return false;
     }

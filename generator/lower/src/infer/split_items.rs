@@ -21,6 +21,8 @@ const OWN_PARTS: [&str; 9] = [
     "details",
 ];
 
+/// Adds to `proposals` the reads, updates and deletes at such other paths, and removes the read-only proposals that it
+/// merges into a resource.
 pub fn complete(api: &Api, paths: &Paths<'_>, proposals: &mut Vec<Proposal>) {
     read_elsewhere(api, proposals);
     for proposal in proposals.iter_mut().filter(|one| one.form == Form::Item) {
@@ -75,8 +77,8 @@ fn returns_objects_of(api: &Api, reader: &Proposal, writer: &Proposal) -> bool {
         return false;
     };
     let (read, create) = (&api.operations[read], &api.operations[create]);
-    let (own, written) = (super::key(&read.path), super::key(path(api, writer)));
-    let is_prefixed = written.ends_with(&own) || own.ends_with(&written);
+    let (read_key, write_key) = (super::key(&read.path), super::key(path(api, writer)));
+    let is_prefixed = write_key.ends_with(&read_key) || read_key.ends_with(&write_key);
     let object = create::returned(api, read, &read.path);
     let created = create::returned(api, create, &read.path);
     let is_same = object == created || is_prefixed && created.is_subset(&object);
@@ -91,10 +93,10 @@ fn write_under_prefix(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, cre
     if proposal.delete.is_some() || proposal.read.is_none() {
         return;
     }
-    let own = paths.key(path(api, proposal));
+    let item_key = paths.key(path(api, proposal));
     let is_prefixed = |other: &str| {
         let mut cuts = other.match_indices("/admin/").map(|(at, _)| at);
-        cuts.any(|at| own == [&other[..at], &other[at + "/admin".len()..]].concat())
+        cuts.any(|at| item_key == [&other[..at], &other[at + "/admin".len()..]].concat())
     };
     let mut groups = paths.by_key.iter();
     let Some((key, group)) = groups.find(|(key, _)| is_prefixed(key)) else {
@@ -127,9 +129,12 @@ fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: u
     let repeats_create =
         proposal.update == Some(create) && wording::only_creates(&api.operations[create]);
     let item = paths.key(path(api, proposal));
-    let has_own = [Method::Put, Method::Patch].map(|method| paths.at(&item, method));
-    let has_own = has_own.into_iter().flatten().any(|index| index != create);
-    if has_own || proposal.update.is_some() && !repeats_create {
+    let has_update = [Method::Put, Method::Patch].map(|method| paths.at(&item, method));
+    let has_update = has_update
+        .into_iter()
+        .flatten()
+        .any(|index| index != create);
+    if has_update || proposal.update.is_some() && !repeats_create {
         return;
     }
     let writes = OWN_PARTS.iter().flat_map(|part| {
@@ -151,7 +156,6 @@ fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: u
     reasons.push(Fact::UpdateBelow.because(because));
 }
 
-/// The fields that both requests take.
 fn shared_fields(api: &Api, update: usize, create: usize) -> BTreeSet<String> {
     if !takes_object(api, update) {
         return BTreeSet::new();

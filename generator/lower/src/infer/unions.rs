@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// others remain in its `choice`.
 pub fn flat(api: &Api, position: &Position) -> Rc<Schema> {
     let schema = api.schema(position);
-    let (own, choice) = match &schema.shape {
+    let (declared, choice) = match &schema.shape {
         Shape::Union(choice) if choice.has_objects() => (Vec::new(), choice),
         Shape::Object(object) => match &object.choice {
             Some(choice) => (object.properties.clone(), choice),
@@ -17,16 +17,16 @@ pub fn flat(api: &Api, position: &Position) -> Rc<Schema> {
         },
         _ => return schema,
     };
-    let mut properties = own;
+    let mut properties = declared;
     properties.extend(shared(api, choice));
     properties.sort_by(|a, b| a.name.cmp(&b.name));
     properties.dedup_by(|later, earlier| later.name == earlier.name);
-    let known = |one: &Property| {
+    let is_merged = |one: &Property| {
         properties
-            .binary_search_by(|own| own.name.cmp(&one.name))
+            .binary_search_by(|declared| declared.name.cmp(&one.name))
             .is_ok()
     };
-    let choice = (!choice.properties.iter().all(known)).then(|| {
+    let choice = (!choice.properties.iter().all(is_merged)).then(|| {
         Box::new(Choice {
             wholes: Vec::new(),
             ..Choice::clone(choice)
@@ -70,15 +70,15 @@ fn shared(api: &Api, choice: &Choice) -> Vec<Property> {
         return Vec::new();
     };
     let in_all = |property: &&Property| {
-        let own = api.schema(&property.schema);
+        let this = api.schema(&property.schema);
         others.iter().all(|other| {
             let other = other.property(&property.name);
             other.is_some_and(|other| {
                 let other = api.schema(&other.schema);
-                alike(&own, &other)
-                    && match (&own.shape, &other.shape) {
-                        (Shape::Array(Some(own)), Shape::Array(Some(other))) => {
-                            alike(&api.schema(own), &api.schema(other))
+                alike(&this, &other)
+                    && match (&this.shape, &other.shape) {
+                        (Shape::Array(Some(this)), Shape::Array(Some(other))) => {
+                            alike(&api.schema(this), &api.schema(other))
                         }
                         _ => true,
                     }
@@ -86,7 +86,7 @@ fn shared(api: &Api, choice: &Choice) -> Vec<Property> {
         })
     };
     let required = |name: &str| {
-        let of = |member: &Rc<Schema>| member.property(name).is_some_and(|own| own.required);
+        let of = |member: &Rc<Schema>| member.property(name).is_some_and(|this| this.required);
         members.iter().all(of)
     };
     let shared = first.properties().iter().filter(in_all);

@@ -19,7 +19,7 @@ pub fn pin_versions<'a>(api: &mut Api, provided: impl IntoIterator<Item = &'a St
         .sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
 }
 
-/// The index of the parameter, and the path without it.
+/// The index of the version parameter, and the path with its default filled in.
 fn pinned(api: &Api, operation: &Operation) -> Option<(usize, String)> {
     let (name, rest) = leading(&operation.path)?;
     let mut parameters = operation.parameters.iter();
@@ -33,10 +33,10 @@ fn pinned(api: &Api, operation: &Operation) -> Option<(usize, String)> {
     Some((index, format!("/{value}/{rest}")))
 }
 
-/// A path or call as the document spells it, with the version that `path` was pinned to.
+/// Fills the version of `path` into `written`: `GET /{apiVersion}/pets` with `/v2/pets` gives `GET /v2/pets`.
 pub fn with_version_of<'a>(written: &'a str, path: &str) -> Cow<'a, str> {
-    let (method, own) = written.split_at(written.find('/').unwrap_or(0));
-    match (leading(own), path.split('/').nth(1)) {
+    let (method, template) = written.split_at(written.find('/').unwrap_or(0));
+    match (leading(template), path.split('/').nth(1)) {
         (Some((_, rest)), Some(version)) if is_version_segment(version) => {
             format!("{method}/{version}/{rest}").into()
         }

@@ -138,11 +138,11 @@ impl Evidence {
     /// The name of the schema and the tag, without the fillers around them.
     pub fn terms(&self) -> impl Iterator<Item = Vec<&str>> {
         [&self.schema, &self.tag].into_iter().filter_map(|source| {
-            let is_own = |word: &String| !is_listed(word, FILLERS);
-            let term =
-                &source[source.iter().position(is_own)?..=source.iter().rposition(is_own)?];
+            let is_meaningful = |word: &String| !is_listed(word, FILLERS);
+            let term = &source[source.iter().position(is_meaningful)?
+                ..=source.iter().rposition(is_meaningful)?];
             term.iter()
-                .all(is_own)
+                .all(is_meaningful)
                 .then(|| term.iter().map(String::as_str).collect())
         })
     }
@@ -194,10 +194,10 @@ impl Evidence {
         let is_new = |word: &&String| {
             let is_known = known
                 .iter()
-                .any(|one| one.split('_').any(|own| own == *word));
+                .any(|one| one.split('_').any(|term| term == *word));
             !is_known && word.len() > 1 && word.chars().all(|one| one.is_ascii_lowercase())
         };
-        let has = |source: &[String], pair: &[String]| source.windows(2).any(|own| own == pair);
+        let has = |source: &[String], pair: &[String]| source.windows(2).any(|term| term == pair);
         // Generated operation ids and summaries repeat each other, and a tag may name a whole product.
         let is_agreed = |pair: &&[String]| {
             let [schema, summary, id, tag] = self.sources().map(|source| has(source, pair));
@@ -206,9 +206,9 @@ impl Evidence {
         let pairs = self.summary.windows(2).chain(self.schema.windows(2));
         let mut pairs = pairs.filter(is_agreed);
         let found = pairs.find(|pair| match pair {
-            [before, own] if own == noun => is_new(&before) && !is_listed(before, FILLERS),
-            // Only where the phrase is the whole name of the schema, which has no suffix such as `Request` then.
-            [own, after] if own == noun => {
+            [before, term] if term == noun => is_new(&before) && !is_listed(before, FILLERS),
+            // A following word counts only if the schema's name starts with the pair and the summary has it too.
+            [term, after] if term == noun => {
                 is_new(&after) && self.schema.starts_with(pair) && has(&self.summary, pair)
             }
             _ => false,

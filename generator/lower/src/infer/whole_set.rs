@@ -18,6 +18,7 @@ pub struct Ids {
     pub key: String,
 }
 
+/// The singleton resource for the operations of one path, if its PUT replaces the set that its GET lists.
 pub fn propose(api: &Api, group: &Group) -> Option<Proposal> {
     let (read, write) = (*group.get(&Method::Get)?, *group.get(&Method::Put)?);
     ids(api, &api.operations[write], &api.operations[read])?;
@@ -52,6 +53,7 @@ pub fn propose(api: &Api, group: &Group) -> Option<Proposal> {
     })
 }
 
+/// Locates the ids, if `write` takes only a list of ids or names and `read` lists objects with that property.
 pub fn ids(api: &Api, write: &Operation, read: &Operation) -> Option<Ids> {
     let request = super::flat_request(api, write)?;
     let [only] = request.properties() else {

@@ -10,8 +10,8 @@ const RESOURCE_DEPTH: usize = 3;
 /// The depth of a field in `resources.NAME.attributes.NAME`.
 const ROOT_ATTRIBUTE_DEPTH: usize = 5;
 
-/// What [`read`](super::read) returns, without descriptions, examples and explanations.
-/// `None` if the file is invalid or was reformatted; `read` then has the model or the errors.
+/// Reads the model at `path` like [`read`](super::read), but without descriptions, examples and explanations. `None` if
+/// the file is invalid or was reformatted: call `read` then, for the model or the errors.
 pub fn baseline(path: &Path) -> Option<Provider> {
     let mut in_resources = false;
     streamed(path, &mut |owner, field, depth| {

@@ -45,7 +45,7 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
 
 /// Refuses a model from a newer `gen`, before its new fields can be reported as mistakes.
 pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> Result<(), Stopped> {
-    let stated = sources
+    let format_version = sources
         .file(file)
         .tree
         .get(FORMAT_KEY)
@@ -55,7 +55,7 @@ pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> R
             .parse()
             .is_ok_and(|version: f64| version > FORMAT_VERSION as f64)
     };
-    let Some(version) = stated.filter(is_newer) else {
+    let Some(version) = format_version.filter(is_newer) else {
         return Ok(());
     };
     Faults { file, sink }.add(

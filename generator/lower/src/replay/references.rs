@@ -210,9 +210,9 @@ fn check_from_provider(
     faults: &mut Faults,
 ) {
     let at = at.child("from_provider");
-    for (own, given) in pairs {
-        attribute(own, attributes, &at, faults);
-        faults.among(&at, "provider parameter", given, model.parameters.keys());
+    for (name, source) in pairs {
+        attribute(name, attributes, &at, faults);
+        faults.among(&at, "provider parameter", source, model.parameters.keys());
     }
 }
 

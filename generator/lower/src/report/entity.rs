@@ -39,24 +39,22 @@ pub struct Entity<'a> {
 impl<'a> Entity<'a> {
     pub fn all(model: &'a Provider) -> Vec<Self> {
         let resources = model.resources.iter().map(|(name, resource)| {
-            let own = &resource.operations;
+            let operations = &resource.operations;
             let mut calls = present([
-                ("create", Some(&own.create)),
-                ("read", own.read.as_ref()),
-                ("update", own.update.as_ref()),
-                ("delete", own.delete.as_ref()),
-                ("list", own.list.as_ref()),
+                ("create", Some(&operations.create)),
+                ("read", operations.read.as_ref()),
+                ("update", operations.update.as_ref()),
+                ("delete", operations.delete.as_ref()),
+                ("list", operations.list.as_ref()),
                 ("find", resource.find.as_ref()),
             ]);
-            calls.extend(
-                own.then
-                    .iter()
-                    .map(|then| match (then.supplied(), then.edited()) {
-                        ([], None) => ("then", &then.call),
-                        ([], Some(_)) => ("members", &then.call),
-                        _ => ("read", &then.call),
-                    }),
-            );
+            calls.extend(operations.then.iter().map(|then| {
+                match (then.supplied(), then.edited()) {
+                    ([], None) => ("then", &then.call),
+                    ([], Some(_)) => ("members", &then.call),
+                    _ => ("read", &then.call),
+                }
+            }));
             Self {
                 mode: Mode::Resource,
                 name,

@@ -79,7 +79,7 @@ pub struct Unknown {
     pub help: String,
 }
 
-/// `subject` is `[data.|action.|ephemeral.]TYPE[.ATTRIBUTE…]`, with or without the provider's prefix.
+/// Explains `subject`, which is `[data.|action.|ephemeral.]TYPE[.ATTRIBUTE…]`, with or without the provider's prefix.
 ///
 /// # Errors
 /// When there is no such type or attribute.
@@ -210,7 +210,7 @@ fn locate(sources: &Sources, decisions: &mut [Decision]) {
 }
 
 /// The first of `keys` that the mapping's entry at `entry` has.
-fn stated(analysis: &Analysis, entry: &Position, keys: &[&str]) -> Option<Location> {
+fn key_at(analysis: &Analysis, entry: &Position, keys: &[&str]) -> Option<Location> {
     let file = analysis.api.sources.file(entry.file);
     let node = file.at(&entry.pointer)?;
     let key = keys.iter().find(|key| node.get(key).is_some())?;

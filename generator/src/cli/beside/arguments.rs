@@ -11,15 +11,16 @@ use tfsdk_beside::{Placeholder, Source};
 
 const ENDPOINT: &str = "endpoint";
 
-/// For each generated argument that is not added to the old block, the old arguments and variables that give its value.
+/// Maps generated provider arguments to the old arguments and variables that give their values: as the mapping says, or
+/// else by equal name and type. May also remove the host from the default endpoint of `model`.
 pub(super) fn sources(
     old: &OldProvider,
     model: &mut Provider,
     sink: &mut Sink,
 ) -> BTreeMap<String, Vec<String>> {
-    let (new, stated) = (provider_schema::arguments(model), &old.mapping.arguments);
+    let (new, mapped) = (provider_schema::arguments(model), &old.mapping.arguments);
     let mut all = BTreeMap::new();
-    for (name, sources) in stated {
+    for (name, sources) in mapped {
         let wanted = match wanted_type(&new, name) {
             Ok(wanted) => wanted,
             Err(error) => {
@@ -37,11 +38,11 @@ pub(super) fn sources(
             sources.iter().map(|one| one.value.clone()).collect(),
         );
     }
-    for (name, argument) in new.iter().filter(|(name, _)| !stated.contains_key(*name)) {
+    for (name, argument) in new.iter().filter(|(name, _)| !mapped.contains_key(*name)) {
         if let Some(namesake) = old.schema.arguments.get(name) {
             let is_shared = namesake.ty.name() == argument.ty.name();
             if !is_shared
-                && !stated
+                && !mapped
                     .keys()
                     .any(|entry| entry.starts_with(&format!("{name}.")))
             {
@@ -169,14 +170,14 @@ fn type_mismatch_note(name: &str, old: &Type, new: &Type) -> Diagnostic {
 /// Removes the host from the default endpoint. A user may have pointed the old provider to another server by an unknown
 /// argument, and the generated types must not send those credentials to the document's server.
 fn withhold_default_endpoint(old: &OldProvider, model: &mut Provider, sink: &mut Sink) {
-    let stated = old
+    let mapped = old
         .mapping
         .arguments
         .iter()
         .filter(|(_, sources)| !sources.is_empty());
-    let mut stated = stated.map(|(name, _)| name);
-    let is_stated = old.has_endpoint
-        || stated.any(|name| name == ENDPOINT || is_in_host(&model.endpoint.default, name));
+    let mut mapped = mapped.map(|(name, _)| name);
+    let is_endpoint_mapped = old.has_endpoint
+        || mapped.any(|name| name == ENDPOINT || is_in_host(&model.endpoint.default, name));
     let may_be_elsewhere = old
         .schema
         .arguments
@@ -188,7 +189,7 @@ fn withhold_default_endpoint(old: &OldProvider, model: &mut Provider, sink: &mut
         .is_ok_and(|url| crate::source::remote::is_loopback(&url));
     let Some((_, rest)) = default
         .split_once("://")
-        .filter(|_| may_be_elsewhere && !is_stated && !is_local)
+        .filter(|_| may_be_elsewhere && !is_endpoint_mapped && !is_local)
     else {
         return;
     };
@@ -214,7 +215,7 @@ fn is_in_host(url: &str, variable: &str) -> bool {
 /// An environment variable that is set and gives the old provider a part of the endpoint, while ours is not set.
 pub fn unread_endpoint_variable<'a>(old: &'a OldProvider, model: &Provider) -> Option<&'a str> {
     let is_set = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty());
-    let own = Vec::from_iter(model.settings().into_iter().map(|one| one.environment));
+    let variables = Vec::from_iter(model.settings().into_iter().map(|one| one.environment));
     let sources = (old.mapping.arguments.iter())
         .filter(|(name, _)| *name == ENDPOINT || is_in_host(&model.endpoint.default, name))
         .flat_map(|(_, sources)| sources)
@@ -224,6 +225,6 @@ pub fn unread_endpoint_variable<'a>(old: &'a OldProvider, model: &Provider) -> O
         Placeholder::Variable(name) => Some(name),
         _ => None,
     });
-    let unread = names.find(|name| is_set(name) && own.iter().all(|one| one != name));
+    let unread = names.find(|name| is_set(name) && variables.iter().all(|one| one != name));
     unread.filter(|_| !is_set(&model.endpoint.environment))
 }

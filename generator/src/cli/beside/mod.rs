@@ -35,7 +35,8 @@ pub struct OldProvider {
 }
 
 impl OldProvider {
-    /// Runs any old provider for its schema. Unless something else names the provider, `inputs` gets its name.
+    /// Runs the old provider for its schema; `None` if neither `--beside` nor the mapping names one. Sets `inputs.name`
+    /// to its name, unless something else names the provider.
     pub fn open(
         input: &InputArguments,
         sources: &Sources,
@@ -112,7 +113,7 @@ impl OldProvider {
         }
     }
 
-    /// The changes from the old provider alone to both together.
+    /// The changes that users see when they switch from the old provider alone to both providers together.
     pub fn changes(&self, model: &Provider) -> Vec<Change> {
         let alone = ProviderSchema {
             address: model.registry.clone(),
@@ -192,11 +193,8 @@ pub fn schema(executable: &Path) -> Result<ProviderSchema> {
             below `.terraform/providers`";
         Box::new(Diagnostic::error(Code::MappingFile, message).help(help))
     };
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build();
-    let runtime =
-        runtime.map_err(|error| failed(format!("cannot start the old provider: {error}")))?;
+    let runtime = crate::runtime()
+        .map_err(|error| failed(format!("cannot start the old provider: {error}")))?;
     let schemas = runtime
         .block_on(tfsdk_beside::OldProvider::new(executable.to_owned(), Log::Hidden).schemas());
     let schemas = schemas.map_err(|fault| failed(fault.to_string()))?;

@@ -28,7 +28,7 @@ pub(super) fn add(old: &OldProvider, beside: &mut Beside, sources: &Sources) -> 
     Ok(())
 }
 
-/// A file whose checksum is stated may be absent until a release.
+/// Pins the file of one platform. If the mapping gives its checksum, the file need not exist until a release.
 fn of_entry(entry: &PlatformMapping, sources: &Sources) -> Result<PinnedFile> {
     let path = match Beside::is_url(&entry.file.value) {
         true => entry.file.value.clone().into(),

@@ -2,6 +2,7 @@
 
 use crate::declared;
 use crate::diagnostic::harmless;
+use crate::mock_steps::pointer;
 use crate::model::Provider;
 use crate::source::Pointer;
 use serde::Serialize;
@@ -43,7 +44,8 @@ struct Source {
 }
 
 impl Walkthrough {
-    /// `subject` is the address of a type, or of one of its attributes.
+    /// Builds the sample requests and attribute sources for `subject`, the address of a type or of one of its
+    /// attributes.
     pub fn of(model: &Provider, subject: &str) -> Self {
         let provider = declared::provider(model);
         let is = |prefix: &str, name: &str| {
@@ -163,17 +165,18 @@ impl Walkthrough {
         });
     }
 
-    /// `origin` gives for a top-level attribute: the step, the pointer in its response, and the part of the object that is there.
+    /// Records where each attribute is read from. For a top-level attribute, `origin` gives the step, the pointer into
+    /// its response, and the part of the object that is there.
     fn add_sources(&mut self, attributes: &[Attribute], prefix: &str, origin: &Origin<'_>) {
         for attribute in attributes.iter().filter(|one| one.is_shown()) {
             let name = format!("{prefix}{}", attribute.name);
-            let (own, form) = place(attribute);
+            let (path, form) = place(attribute);
             let found =
                 origin(attribute.name)
                     .filter(|_| attribute.returned)
                     .map(|(step, base, part)| {
                         let part = pointer(part.trim_end_matches("/*"));
-                        (step, base + own.strip_prefix(&part).unwrap_or(&own))
+                        (step, base + path.strip_prefix(&part).unwrap_or(&path))
                     });
             self.attributes.push(Source {
                 name: name.clone(),
@@ -320,13 +323,6 @@ fn place(attribute: &Attribute) -> (String, Option<String>) {
         _ if attribute.inline => (String::new(), form),
         "" => (pointer(attribute.name), form),
         wire => (pointer(wire), form),
-    }
-}
-
-fn pointer(place: &str) -> String {
-    match place.is_empty() || place.starts_with('/') {
-        true => place.to_owned(),
-        false => crate::source::Pointer::root().child(place).to_string(),
     }
 }
 

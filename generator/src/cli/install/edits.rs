@@ -15,7 +15,7 @@ use std::path::PathBuf;
 pub struct Edits<'a> {
     pub lock_path: PathBuf,
     /// The lock on disk.
-    present: Option<LockFile>,
+    existing_lock: Option<LockFile>,
     /// The lock to write; `None` if the present one is current.
     pub lock: Option<LockFile>,
     /// The lock under a former source address, which the new one replaces.
@@ -26,6 +26,7 @@ pub struct Edits<'a> {
 }
 
 impl<'a> Edits<'a> {
+    /// Works out which files must change for `version`, without writing any.
     pub fn of(
         history: &'a History,
         model: &Provider,
@@ -34,11 +35,11 @@ impl<'a> Edits<'a> {
         version: Version,
     ) -> Result<Self, Problem> {
         let lock_path = history.lock_path(address);
-        let present = LockFile::read(&lock_path).ok().flatten();
-        let is_current = present
+        let existing_lock = LockFile::read(&lock_path).ok().flatten();
+        let is_current = existing_lock
             .as_ref()
             .is_some_and(|lock| lock.version == version && package.is_locked_by(lock));
-        // A mirror may have higher versions, of other projects and branches.
+        // Require the exact version: a mirror may have higher ones, from other projects and branches.
         let entry = Entry {
             name: local_name(model),
             address,
@@ -57,7 +58,7 @@ impl<'a> Edits<'a> {
                 .filter(|_| obstacle.is_none()),
             obstacle,
             lock_path,
-            present,
+            existing_lock,
             requirements,
         })
     }
@@ -65,12 +66,12 @@ impl<'a> Edits<'a> {
     /// Why `--locked` fails, if anything would change.
     pub fn refusal(&self, release: &str) -> Option<Problem> {
         let path = self.lock_path.display();
-        let sentence = match (&self.present, &self.lock, &self.requirements) {
+        let sentence = match (&self.existing_lock, &self.lock, &self.requirements) {
             (None, ..) => format!("there is no lock `{path}`"),
-            (Some(present), ..) if present.release != release => {
+            (Some(existing_lock), ..) if existing_lock.release != release => {
                 format!(
                     "`{path}` was written by gen {}, and this is gen {release}",
-                    present.release
+                    existing_lock.release
                 )
             }
             (_, Some(_), _) => {

@@ -43,8 +43,9 @@ impl History {
         let default = Address::parse(&crate::naming::default_address(name)).ok()?;
         let of_default = Some(self.lock_path(&default)).filter(|path| path.exists());
         let former = lock_file::of_other_address(&self.folders, address).or(of_default)?;
-        let is_own = crate::source::top_level_value(&former, "name").is_some_and(|own| own == name);
-        (is_own && !self.lock_path(address).exists()).then_some(former)
+        let is_same =
+            crate::source::top_level_value(&former, "name").is_some_and(|other| other == name);
+        (is_same && !self.lock_path(address).exists()).then_some(former)
     }
 
     /// Why the project cannot get its first lock.
@@ -83,19 +84,19 @@ impl History {
     fn newest_own(&self, address: &Address) -> Option<(Version, Vec<PathBuf>)> {
         let required = self.required(address);
         let is_shared = self.mirror.is_in_home && self.obstacle(address).is_none();
-        let is_own =
+        let is_this_project =
             |version: &Version| !is_shared || version.is_counted() || Some(*version) == required;
-        let own = self
+        let candidate = self
             .mirror
             .versions(address)
             .into_iter()
-            .filter(|(version, _)| is_own(version));
+            .filter(|(version, _)| is_this_project(version));
         let in_home = Mirror::all(None)
             .into_iter()
             .flat_map(|home| home.versions(address));
         let in_home = in_home.filter(|(version, _)| Some(*version) == required);
         let all = in_home
-            .chain(own)
+            .chain(candidate)
             .filter(|(_, packages)| !packages.is_empty());
         all.max_by_key(|(version, _)| *version)
     }

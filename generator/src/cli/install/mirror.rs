@@ -38,7 +38,7 @@ pub struct Installed {
 type Versions = BTreeMap<Version, Vec<PathBuf>>;
 
 impl Mirror {
-    /// Without a `folder`, one in which Terraform and OpenTofu look by default.
+    /// The mirror at `folder`, or else one that Terraform and OpenTofu search by default.
     pub fn at(folder: Option<&Path>) -> Result<Self, Problem> {
         Self::all(folder).into_iter().next().ok_or_else(|| Problem {
             sentence: "there is no folder to install into".to_owned(),

@@ -74,7 +74,8 @@ pub struct Arguments {
     input: InputArguments,
 }
 
-/// `release` is the version and the commit of this program.
+/// Installs the provider, updates the project's lock and `--out` file, and returns the exit code. `release` is the
+/// version and the commit of this program.
 pub fn run(arguments: &Arguments, release: &str) -> u8 {
     install(arguments, release)
         .unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
@@ -184,7 +185,7 @@ fn lock(arguments: &Arguments, history: &History) -> Lock {
     }
 }
 
-/// Terraform takes a type's prefix, up to its first underscore, as the local name.
+/// The provider's name in `required_providers`: Terraform takes it from a type's prefix, up to the first underscore.
 fn local_name(model: &Provider) -> &str {
     model.name.split('_').next().unwrap_or_default()
 }

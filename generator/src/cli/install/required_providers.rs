@@ -124,11 +124,12 @@ impl Requirements {
     pub fn least_version(&self, address: &Address) -> Option<Version> {
         let body = self.body().ok()?;
         let mut entries = required_providers(&body)?.body.attributes();
-        let own = entries.find(|entry| has_source(entry, address))?;
-        Version::least_of(member(own, "version")?.as_str()?)
+        let existing = entries.find(|entry| has_source(entry, address))?;
+        Version::least_of(member(existing, "version")?.as_str()?)
     }
 
-    /// The text with the entry; `None` if it has that already. `is_ours` tells whether `gen` has installed a source.
+    /// The file's text with `entry` added or updated; `None` if nothing changes. An entry with another source is
+    /// replaced only if that is a placeholder or `is_ours` says that `gen` installed it.
     pub fn with(
         &self,
         entry: &Entry<'_>,
@@ -146,7 +147,7 @@ impl Requirements {
                     .attributes()
                     .find(|one| has_source(one, entry.address));
                 match block.body.get_attribute(entry.name).or(by_source) {
-                    Some(own) => self.replacement(own, entry, is_ours)?,
+                    Some(existing) => self.replacement(existing, entry, is_ours)?,
                     None => insertion(&text, block, &entry.assignment()),
                 }
             }
@@ -176,12 +177,12 @@ impl Requirements {
 
     fn replacement(
         &self,
-        own: &Attribute,
+        existing: &Attribute,
         entry: &Entry<'_>,
         is_ours: impl Fn(&Address) -> bool,
     ) -> Result<Vec<Edit>, Problem> {
-        let (source, text) = (member(own, "source"), self.content());
-        let is_same = has_source(own, entry.address);
+        let (source, text) = (member(existing, "source"), self.content());
+        let is_same = has_source(existing, entry.address);
         if let Some(other) = source.and_then(Expression::as_str).filter(|_| !is_same)
             && !Address::parse(other).is_ok_and(|other| other.is_placeholder() || is_ours(&other))
         {
@@ -192,11 +193,11 @@ impl Requirements {
         }
         let place = |value: &Expression| value.span().unwrap_or_default();
         let Some(source) = source else {
-            return Ok(with_source(text, own, entry));
+            return Ok(with_source(text, existing, entry));
         };
         let mut edits =
             Vec::from_iter((!is_same).then(|| (place(source), format!("\"{}\"", entry.address))));
-        edits.push(match member(own, "version") {
+        edits.push(match member(existing, "version") {
             Some(version) => (place(version), format!("\"{}\"", entry.constraint)),
             None => added_version(text, place(source).end, &entry.constraint),
         });
@@ -214,11 +215,14 @@ impl Requirements {
     }
 }
 
-/// For an entry without a source: a version alone, or an object that may have `configuration_aliases`.
-fn with_source(text: &str, own: &Attribute, entry: &Entry<'_>) -> Vec<Edit> {
-    let (place, version) = (own.value.span().unwrap_or_default(), member(own, "version"));
-    let indent = indent_at(text, own.span().unwrap_or_default().start);
-    let members = own.value.as_object().map_or(0, |object| object.len());
+/// The edits that add `source` to an entry that has only a version, or is an object with `configuration_aliases`.
+fn with_source(text: &str, existing: &Attribute, entry: &Entry<'_>) -> Vec<Edit> {
+    let (place, version) = (
+        existing.value.span().unwrap_or_default(),
+        member(existing, "version"),
+    );
+    let indent = indent_at(text, existing.span().unwrap_or_default().start);
+    let members = existing.value.as_object().map_or(0, |object| object.len());
     if members <= usize::from(version.is_some()) {
         return vec![(place, indented(&entry.object(), indent).trim().to_owned())];
     }
@@ -243,7 +247,7 @@ fn with_source(text: &str, own: &Attribute, entry: &Entry<'_>) -> Vec<Edit> {
     [(start..start, added)].into_iter().chain(version).collect()
 }
 
-/// After the source, which ends at `end`.
+/// The edit that adds `version` after the source, which ends at byte `end`.
 fn added_version(text: &str, end: usize, constraint: &str) -> Edit {
     let rest = text[end..].lines().next().unwrap_or_default();
     let after = rest.trim_start().trim_start_matches(',').trim_start();
@@ -307,10 +311,10 @@ fn has_source(entry: &Attribute, address: &Address) -> bool {
             .filter_map(|host| source.strip_prefix(host)?.strip_prefix('/'));
         short.next().map(str::to_owned)
     };
-    let own = address.to_string();
-    source == own
-        || without_host(&source) == Some(own.clone())
-        || without_host(&own) == Some(source)
+    let wanted = address.to_string();
+    source == wanted
+        || without_host(&source) == Some(wanted.clone())
+        || without_host(&wanted) == Some(source)
 }
 
 /// Another file of the module with a `required_providers` block. An override file may repeat it, and a hidden one is not read.

@@ -16,7 +16,7 @@ use tfsdk_rest::RestProvider;
 const REINSTALL: &str = "Restore the package from a copy. Otherwise run `gen install` again, follow its advice, and run \
     `terraform init -upgrade`.";
 
-/// `None` unless this executable has the name of a provider.
+/// Serves the installed provider until Terraform stops it. `None` at once unless this executable has a provider's name.
 pub fn serve_if_installed() -> Option<ExitCode> {
     // On Linux, `current_exe` needs `/proc`, which a chroot may lack.
     let program = std::env::current_exe()

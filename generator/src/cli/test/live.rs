@@ -103,36 +103,35 @@ fn problem(sentence: impl Into<String>, help: &str) -> Problem {
 /// The URL for `--replay`, which sends no request.
 pub const NO_SERVER: &str = "https://replay.invalid";
 
+/// Runs the live test against `url`, writes its reports and returns the exit code. With `--fix` it also edits the
+/// mapping. `complete` is whether the input passes `--strict`.
 pub fn run(
     arguments: &Arguments,
     url: &str,
     analysis: Analysis,
     complete: bool,
 ) -> Result<u8, Problem> {
-    let (own, input) = (&arguments.live, &arguments.input);
+    let (live_arguments, input) = (&arguments.live, &arguments.input);
     let progress = Progress::new(input.format);
     let show = |text: &str| progress.show(text);
     let mapping = mapping_path(input);
     let analyse = |draft: &Draft| analyse_with(input, &mapping, draft);
     let save = |files: &Files| save_mapping(&mapping, files);
     let text = match read_mapping(input, &mapping) {
-        Err(problem) if own.fix => return Err(problem),
+        Err(problem) if live_arguments.fix => return Err(problem),
         text => text.ok(),
     };
     let environment = Environment {
-        journal: store(own.journal.clone()),
+        journal: store(live_arguments.journal.clone()),
         progress: &show,
         rebuild: text.map(|text| Rebuild {
             mapping: text,
             overlay: source::read_text(&mapping.with_file_name(live::OVERLAY)).ok(),
             analyse: &analyse,
-            save: own.fix.then_some(&save),
+            save: live_arguments.fix.then_some(&save),
         }),
     };
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build();
-    let runtime = runtime.map_err(|error| Problem::bug(&error.to_string()))?;
+    let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
     let name = analysis.model.name.clone();
     let result = runtime.block_on(execute(arguments, url, analysis, environment));
     progress.bar.finish_and_clear();
@@ -142,9 +141,9 @@ pub fn run(
     }
     publish(arguments, &result)?;
     let code = if result.is_success() { DONE } else { WRONG };
-    let is_whole =
+    let is_all_tested =
         complete && result.skipped + result.incomplete() == 0 && result.unresolved.is_empty();
-    Ok(report::enforce_strict(input, is_whole, code))
+    Ok(report::enforce_strict(input, is_all_tested, code))
 }
 
 /// Cleans up, replays or tests.
@@ -154,13 +153,13 @@ async fn execute(
     analysis: Analysis,
     environment: Environment<'_>,
 ) -> Result<Report, Problem> {
-    let own = &arguments.live;
-    let (searches, analysis) = match environment.rebuild.as_ref().filter(|_| own.fix) {
+    let live_arguments = &arguments.live;
+    let (searches, analysis) = match environment.rebuild.as_ref().filter(|_| live_arguments.fix) {
         Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
         None => (Searches::after_failures(&analysis), analysis),
     };
     let options = options(arguments, url, &analysis, searches)?;
-    if let Some(path) = &own.replay {
+    if let Some(path) = &live_arguments.replay {
         let help = "pass the file of `--log`, with the document and the mapping as they were before that run";
         let unusable = |why| {
             problem(
@@ -174,24 +173,24 @@ async fn execute(
             .await
             .map_err(unusable);
     }
-    let result = if own.cleanup {
+    let result = if live_arguments.cleanup {
         live::clean_up(
             &options,
             &analysis,
-            read_journal(&own.journal, url)?,
+            read_journal(&live_arguments.journal, url)?,
             environment,
         )
         .await
-    } else if own.journal.exists() {
+    } else if live_arguments.journal.exists() {
         return Err(problem(
             format!(
                 "`{}` lists objects of an earlier run",
-                own.journal.display()
+                live_arguments.journal.display()
             ),
             "delete them with `--cleanup`; if you have dealt with them yourself, remove the file",
         ));
     } else {
-        let selection = options.select(&analysis, own.fix);
+        let selection = options.select(&analysis, live_arguments.fix);
         confirm(arguments, &options, &analysis, &selection)?;
         live::run(&options, analysis, selection, environment).await
     };
@@ -199,7 +198,7 @@ async fn execute(
     result.map_err(|why| problem(why, help))
 }
 
-/// What the mapping as it is now changes in the crate of `--lock`.
+/// The changes that the fixed mapping would make to the crate of `--lock`.
 fn changes(input: &InputArguments, name: &str) -> Option<Vec<Change>> {
     let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
     inputs.lock = inputs.lock.previewed();
@@ -297,7 +296,7 @@ fn confirm(
 }
 
 fn publish(arguments: &Arguments, result: &Report) -> Result<(), Problem> {
-    let (own, input) = (&arguments.live, &arguments.input);
+    let (live_arguments, input) = (&arguments.live, &arguments.input);
     match input.format {
         Format::Json => report::json(result),
         _ if result.changes.is_empty() => report::out(&result.text(input.verbose)),
@@ -310,13 +309,13 @@ fn publish(arguments: &Arguments, result: &Report) -> Result<(), Problem> {
     let save = |path: &Path, text: &str| {
         write(path, text).map_err(|why| problem(why, "check the folder and its permissions"))
     };
-    if let Some((path, log)) = own.log.as_ref().zip(result.log.as_ref()) {
+    if let Some((path, log)) = live_arguments.log.as_ref().zip(result.log.as_ref()) {
         save(path, log)?;
     }
-    if let Some(path) = &own.junit {
+    if let Some(path) = &live_arguments.junit {
         save(path, &result.junit())?;
     }
-    if let Some((path, (analysis, sink))) = own
+    if let Some((path, (analysis, sink))) = live_arguments
         .html
         .as_ref()
         .and_then(|path| Some((path, input::analyse(input)?)))

@@ -42,6 +42,7 @@ pub struct Prefixes {
 }
 
 impl Writer<'_> {
+    /// Writes the entries for one object: its pairs, `ignore` for new attributes, and a commented `extra` for old ones.
     pub fn object(&mut self, mut pairing: Pairing<'_>, at: &Prefixes) {
         let guesses = pairing.take_guesses();
         pairing.pairs.sort_by_key(|pair| pair.name);

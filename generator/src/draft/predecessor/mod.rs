@@ -31,17 +31,17 @@ impl Draft {
         if naming::is_provider_name(old.name()) {
             draft.root.entry("provider").entry("name").text(old.name());
         }
-        let has_own = old
+        let needs_reads = old
             .data_sources
             .keys()
             .any(|name| !old.resources.contains_key(name));
-        let data_sources = if has_own { "auto" } else { "none" };
+        let data_sources = if needs_reads { "auto" } else { "none" };
         let extent = format!("{{confidence: low, data_sources: {data_sources}}}");
         draft.root.entry("generate").raw(&extent);
         draft
     }
 
-    /// Lists the types of `old`. `analysis` is that of the draft so far.
+    /// Adds an entry for each type of `old` that matches an inferred one. `analysis` is that of the draft so far.
     pub(crate) fn add_predecessor(&mut self, old: &ProviderSchema, analysis: &Analysis) {
         let provider = self.root.entry("provider");
         provider.entry("name").text(&analysis.model.name);
@@ -297,16 +297,8 @@ fn select(entry: &mut Node, resource: &model::Resource, is_taken: bool, analysis
     if !is_taken || !is_plain {
         return entry.entry("at").text(&resource.at);
     }
-    let steps = [
-        ("create", Some(&calls.create)),
-        ("read", calls.read.as_ref()),
-        ("update", calls.update.as_ref()),
-        ("delete", calls.delete.as_ref()),
-    ];
-    for (step, operation) in steps {
-        if let Some(operation) = operation {
-            entry.entry(step).text(&call(operation, analysis));
-        }
+    for (step, operation) in super::operations(resource).filter(|(step, _)| *step != "list") {
+        entry.entry(step).text(&call(operation, analysis));
     }
 }
 

@@ -139,12 +139,12 @@ impl<'a> Pairing<'a> {
             let ((name, key), [joined, last]) = (&names[at], &keys[to]);
             let is_unique = || keys.iter().filter(|[_, other]| other == last).count() == 1;
             // A read-only nested object describes another object of the API, so its attributes are not this one's.
-            let is_own = target.attribute.presence != Presence::Computed;
+            let is_writable = target.attribute.presence != Presence::Computed;
             let (points, doubt) = match () {
                 // The mapping entry of this name would also apply to the document's attribute.
                 () if siblings.contains_key(*name) => return None,
                 () if key == joined => (90, None),
-                () if key == last && is_unique() && is_own => {
+                () if key == last && is_unique() && is_writable => {
                     (60, Some("the document has it inside an object"))
                 }
                 () => return None,
@@ -153,14 +153,14 @@ impl<'a> Pairing<'a> {
         });
     }
 
-    /// Finds arguments for the remaining required attributes, without which no configuration is valid. `id` is the
-    /// one that names the object in its path.
+    /// Pairs the remaining required attributes with old arguments on weaker evidence, since no configuration is valid
+    /// without them. `id` is the attribute that names the object in its path.
     pub fn add_required(&mut self, id: Option<&str>) {
-        let is_whole = |name: &str| !self.pairs.iter().any(|pair| pair.path[0] == name);
+        let is_unpaired = |name: &str| !self.pairs.iter().any(|pair| pair.path[0] == name);
         let open = self
             .new
             .iter()
-            .filter(|(name, one)| one.presence == Presence::Required && is_whole(name));
+            .filter(|(name, one)| one.presence == Presence::Required && is_unpaired(name));
         let targets: Vec<_> = open.map(Target::direct).collect();
         let names: Vec<_> = self
             .old
@@ -168,21 +168,21 @@ impl<'a> Pairing<'a> {
             .map(|(name, _)| words::words(name))
             .collect();
         self.assign(&targets, |(at, old), (_, target)| {
-            let (own, theirs) = (&names[at], words::words(target.path[0]));
+            let (old_words, new_words) = (&names[at], words::words(target.path[0]));
             let is_generic = |word: &str| word == "id" || id::is_name(word);
             let mentions = |text: &str, name: &[String]| {
                 let said = words::words(text);
                 name.iter().all(|word| said.contains(word))
                     && !name.iter().all(|word| is_generic(word))
             };
-            let shares_word = own.iter().any(|one| {
-                !is_generic(one) && theirs.iter().any(|other| words::abbreviates(one, other))
+            let shares_word = old_words.iter().any(|one| {
+                !is_generic(one) && new_words.iter().any(|other| words::abbreviates(one, other))
             });
             let is_name =
-                id == Some(target.path[0]) && own.last().is_some_and(|word| is_generic(word));
+                id == Some(target.path[0]) && old_words.last().is_some_and(|word| is_generic(word));
             let evidence = 30 * u32::from(shares_word)
-                + 20 * u32::from(mentions(&target.attribute.description, own))
-                + 10 * u32::from(mentions(&old.description, &theirs))
+                + 20 * u32::from(mentions(&target.attribute.description, old_words))
+                + 10 * u32::from(mentions(&old.description, &new_words))
                 + 10 * u32::from(is_name);
             let points =
                 evidence + 15 * u32::from(old.presence == provider_schema::Presence::Required);
@@ -194,24 +194,25 @@ impl<'a> Pairing<'a> {
         });
     }
 
-    /// Takes the pairs that only their descriptions suggest.
+    /// Returns the pairs that only their descriptions suggest. Their attributes stay unpaired.
     pub fn take_guesses(&mut self) -> Vec<Pair<'a>> {
         let (targets, known) = (
             Vec::from_iter(self.new.iter().map(Target::direct)),
             self.pairs.len(),
         );
-        let theirs: Vec<_> = targets
+        let new_words: Vec<_> = targets
             .iter()
             .map(|one| words::terms(&one.attribute.description))
             .collect();
-        let own: Vec<_> = self
+        let old_words: Vec<_> = self
             .old
             .iter()
             .map(|(_, one)| words::terms(&one.description))
             .collect();
         let unpaired = (self.old.clone(), self.new.clone());
         self.assign(&targets, |(at, old), (to, target)| {
-            let is_alike = own[at].len() >= 3 && words::overlap(&own[at], &theirs[to]) >= 0.5;
+            let is_alike =
+                old_words[at].len() >= 3 && words::overlap(&old_words[at], &new_words[to]) >= 0.5;
             is_alike.then_some((role_points(old, target.attribute, false)?, None))
         });
         (self.old, self.new) = unpaired;

@@ -42,6 +42,8 @@ struct Parameter {
 }
 
 impl<'a> Successor<'a> {
+    /// Writes the resource's settings and attributes into `entry`, and returns what still differs from the old
+    /// resource.
     pub fn write(&self, entry: &mut Node) -> Written {
         let is_sdkv2 = self.old.is_sdkv2();
         entry
@@ -188,7 +190,8 @@ impl<'a> Successor<'a> {
         all.collect()
     }
 
-    /// Takes out the parent ids that the old provider had in its provider block, as parameter and attribute.
+    /// Removes from `pairing` the parent ids that the old provider block supplied. Returns their parameters and
+    /// attributes.
     fn take_from_provider(&self, pairing: &mut Pairing<'a>) -> Vec<(String, String)> {
         let create = &self.new.operations.create;
         let supplied = create
@@ -354,14 +357,14 @@ fn derive_id(
     supplied: &BTreeSet<&str>,
     outcome: &mut Outcome,
 ) {
-    let own: Vec<_> = identity
+    let in_resource: Vec<_> = identity
         .iter()
         .filter(|one| !supplied.contains(one.as_str()))
         .collect();
-    let parts = if own.is_empty() {
+    let parts = if in_resource.is_empty() {
         identity.iter().collect()
     } else {
-        own
+        in_resource
     };
     let parts = parts
         .into_iter()

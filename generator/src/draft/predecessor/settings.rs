@@ -79,8 +79,8 @@ fn write_location(entry: &mut Node, pair: &Pair<'_>) {
 
 fn presence(entry: &mut Node, pair: &Pair<'_>, place: Place<'_>) -> Option<&'static str> {
     let (old, new) = (pair.old, pair.new);
-    // With `from` or `sensitive`, inference decides the presence again, so it must be stated.
-    let is_open = pair.path.len() > 1 || old.sensitive;
+    // With `from` or `sensitive`, inference decides the presence again, so the mapping must set it.
+    let is_inferred_again = pair.path.len() > 1 || old.sensitive;
     let is_block = matches!(pair.shape, Shape::Block(_));
     let mut set = |key: &str, value: &str| entry.entry(key).raw(value);
     match (old.presence, new.presence) {
@@ -97,7 +97,7 @@ fn presence(entry: &mut Node, pair: &Pair<'_>, place: Place<'_>) -> Option<&'sta
         (Old::OptionalComputed, _) if pair.name == "id" && place.is_sdkv2 => {
             set("computed", "true")
         }
-        (Old::Required, Presence::Required) if !is_open => {}
+        (Old::Required, Presence::Required) if !is_inferred_again => {}
         (Old::Required, _) => set("required", "true"),
         (_, _) if place.identifies => return write_path_default(&mut set, pair, place),
         (Old::Optional, Presence::OptionalComputed | Presence::Optional) if is_block => {}
@@ -107,13 +107,13 @@ fn presence(entry: &mut Node, pair: &Pair<'_>, place: Place<'_>) -> Option<&'sta
         }
         // In the plugin framework, that is how an argument with a default looks.
         (Old::OptionalComputed, Presence::OptionalComputed)
-            if !is_open && (!place.is_sdkv2 || is_kept(new)) => {}
+            if !is_inferred_again && (!place.is_sdkv2 || is_kept(new)) => {}
         (Old::OptionalComputed, _) => set("default", "server"),
         (Old::Optional, _) => match default(pair).filter(|_| place.is_sdkv2 && !old.write_only) {
             Some(Fallback::Stated(value)) => set("default", &value),
-            Some(Fallback::Inferred) if !is_open => {}
+            Some(Fallback::Inferred) if !is_inferred_again => {}
             Some(_) => set("default", "server"),
-            None if new.presence == Presence::Optional && !is_open => {}
+            None if new.presence == Presence::Optional && !is_inferred_again => {}
             None => set("optional", "true"),
         },
     }
@@ -167,9 +167,9 @@ fn default(pair: &Pair<'_>) -> Option<Fallback> {
     match (described(pair.old), documented) {
         (Described::Zero, _) | (Described::Nothing, None) => None,
         // The provider does not send an inferred default in a create, where it may not apply.
-        (Described::Value(own), Some(theirs)) if own == theirs => Some(Fallback::Inferred),
-        (Described::Value(own), _) => Some(Fallback::Stated(own)),
-        (_, Some(theirs)) if theirs == "true" => Some(Fallback::Inferred),
+        (Described::Value(before), Some(after)) if before == after => Some(Fallback::Inferred),
+        (Described::Value(before), _) => Some(Fallback::Stated(before)),
+        (_, Some(after)) if after == "true" => Some(Fallback::Inferred),
         // Documents are often wrong about defaults, and a wrong one would update every object.
         _ => Some(Fallback::Server),
     }

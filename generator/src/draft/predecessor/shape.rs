@@ -14,7 +14,7 @@ pub enum Shape {
     Block(&'static str),
 }
 
-/// `None` if no mapping can make them agree.
+/// The mapping setting that gives `new` the type of the old attribute `name`; `None` if there is none.
 pub fn of(name: &str, old: &Member, new: &Attribute, is_sdkv2: bool) -> Option<Shape> {
     match &old.ty {
         Type::Dynamic if new.kind == Kind::Dynamic => Some(Shape::Same),
@@ -35,12 +35,12 @@ fn is_scalar(kind: &Kind) -> bool {
 }
 
 fn of_object(old: &Member, new: &Kind, is_sdkv2: bool) -> Option<Shape> {
-    let theirs = Vec::from_iter(new.object()?.keys().map(|name| words::key(name)));
+    let new_names = Vec::from_iter(new.object()?.keys().map(|name| words::key(name)));
     if !old
         .ty
         .object()?
         .keys()
-        .any(|name| theirs.contains(&words::key(name)))
+        .any(|name| new_names.contains(&words::key(name)))
     {
         return None;
     }
@@ -71,15 +71,15 @@ fn of_values(old: &Type, new: &Kind) -> Option<Shape> {
             | (Type::Set(_), Kind::Set(_))
             | (Type::Map(_), Kind::Map(_))
     );
-    let theirs = match (old, new) {
-        (Type::List(_) | Type::Set(_), Kind::List(theirs) | Kind::Set(theirs))
-        | (Type::Map(_), Kind::Map(theirs)) => theirs,
+    let new_element = match (old, new) {
+        (Type::List(_) | Type::Set(_), Kind::List(new_element) | Kind::Set(new_element))
+        | (Type::Map(_), Kind::Map(new_element)) => new_element,
         (_, Kind::Json) => return element.is_primitive().then(|| Shape::Type(old.name())),
         _ => return None,
     };
-    match of_values(element, theirs)? {
+    match of_values(element, new_element)? {
         // As an element, a JSON string would need quotes inside its quotes.
-        Shape::Same if **theirs == Kind::Json => Some(Shape::Type(old.name())),
+        Shape::Same if **new_element == Kind::Json => Some(Shape::Type(old.name())),
         Shape::Same if is_same_container => Some(Shape::Same),
         Shape::Same => Some(Shape::Type(old.outer_name().to_owned())),
         _ if !element.is_primitive() => None,

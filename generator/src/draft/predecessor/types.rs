@@ -246,13 +246,13 @@ struct Scorer<'a> {
 
 impl Scorer<'_> {
     fn fit(&self, old: &Profile, new: &Profile) -> Fit {
-        let (found, own) = (
+        let (found, old_words) = (
             old.name_within(new),
             BTreeSet::from_iter(old.name.iter().cloned()),
         );
         let name = self
             .name_words
-            .share(&own, |_| 1.0, |word| found.contains(word))
+            .share(&old_words, |_| 1.0, |word| found.contains(word))
             .unwrap_or_default();
         let new_name =
             new.name_within(old).len() as f64 / BTreeSet::from_iter(&new.name).len().max(1) as f64;
@@ -307,10 +307,10 @@ impl Scorer<'_> {
         }
     }
 
-    /// Whether another old type, that is not just another name for `own`, fits `wanted` better.
+    /// Whether another old type fits the inferred type `wanted` better than `profile` does, and is not just its alias.
     fn is_outbid(
         &self,
-        own: &Profile,
+        profile: &Profile,
         (wanted, fit): (&str, Fit),
         ranked: &[Vec<(&str, Fit)>],
     ) -> bool {
@@ -318,7 +318,7 @@ impl Scorer<'_> {
             theirs
                 .first()
                 .is_some_and(|(name, bid)| *name == wanted && bid.score > fit.score)
-                && !rival.is_alias_of(own)
+                && !rival.is_alias_of(profile)
         })
     }
 }
@@ -372,16 +372,17 @@ pub fn match_all<'a, 'o>(
     let matches = old
         .iter()
         .zip(&ranked)
-        .filter_map(|((type_name, own), ranking)| {
+        .filter_map(|((type_name, profile), ranking)| {
             let &(name, fit) = ranking.first()?;
             let runner_up = ranking
                 .get(1)
                 .filter(|(_, other)| fit.score - other.score < CLOSE)
                 .map(|(name, _)| *name);
-            let is_outbid = scorer.is_outbid(own, (name, fit), &ranked);
+            let is_outbid = scorer.is_outbid(profile, (name, fit), &ranked);
 
             let certainty =
-                match own.has_same_name(&new[name]) && fit.attributes >= 0.5 && fit.is_complete {
+                match profile.has_same_name(&new[name]) && fit.attributes >= 0.5 && fit.is_complete
+                {
                     true if runner_up.is_none() => Certainty::Certain,
                     true => Certainty::Likely,
                     false if is_outbid && fit.name < 0.9 => return None,

@@ -51,7 +51,7 @@ struct Walker<'a> {
     carried: BTreeSet<Position>,
 }
 
-/// `config` is the number of the `stainless.yml`, whose pagination schemes have annotations too.
+/// Adds attribute entries to `draft`. `config` is the file number of `stainless.yml`, whose annotations count as used.
 pub fn import(draft: &mut Draft, analysis: &Analysis, config: usize) {
     let mut walker = Walker {
         analysis,
@@ -105,10 +105,7 @@ impl Walker<'_> {
         };
         let request = operation.body().and_then(|body| body.schema.as_ref());
         let inside = |(body, envelope): (Option<&Position>, &String)| {
-            let path = match envelope.is_empty() || envelope.starts_with('/') {
-                true => Pointer::parse(envelope),
-                false => Pointer::root().child(envelope),
-            };
+            let path = Pointer::parse(&crate::mock_steps::pointer(envelope));
             path.segments().try_fold(api.schema(body?), |schema, name| {
                 Some(api.schema(&schema.property(&name)?.schema))
             })
@@ -135,17 +132,17 @@ impl Walker<'_> {
                 .iter()
                 .filter_map(|object| object.property(&attribute.wire));
             let places: Vec<_> = properties.map(|property| &property.schema).collect();
-            let mut stated = BTreeMap::new();
+            let mut converted = BTreeMap::new();
             for (position, value) in annotations(api, &places) {
                 let key = position.pointer.last();
                 // Of contradicting annotations the request's wins, and the other is reported.
                 if let Some(settings) = convert(&key, &value, attribute, is_resource)
-                    && stated.entry(key).or_insert((value.clone(), settings)).0 == value
+                    && converted.entry(key).or_insert((value.clone(), settings)).0 == value
                 {
                     self.carried.insert(position);
                 }
             }
-            let mut settings: Settings = stated
+            let mut settings: Settings = converted
                 .into_values()
                 .flat_map(|(_, settings)| settings)
                 .collect();

@@ -29,7 +29,7 @@ impl Config<'_> {
         draft
     }
 
-    /// `analysis` is that of the draft so far. The result is for [`Self::add_attributes`].
+    /// Adds provider settings and resources, given the `analysis` of the draft so far. Returns each resource's steps.
     pub(crate) fn add_resources(
         &self,
         draft: &mut Draft,
@@ -46,7 +46,7 @@ impl Config<'_> {
         })
     }
 
-    /// `analysis` is that of the draft with its resources, whose attributes are known only then.
+    /// Adds `skip` and attribute entries. `analysis` is that of the draft with its resources, which has the attributes.
     pub(crate) fn add_attributes(
         &self,
         draft: &mut Draft,

@@ -29,7 +29,7 @@ pub fn fits(scheme: &Value<'_>, api: &Api, operation: &Operation) -> bool {
         && scheme.get("response").members().iter().all(has_property)
 }
 
-/// A flow map, unless the scheme's type or the purpose of its fields is unknown.
+/// The `pagination` value for `scheme`, as inline YAML; `None` if its type or the purpose of its fields is unknown.
 pub fn convert(scheme: &Value<'_>) -> Option<String> {
     let (request, response) = (scheme.get("request"), scheme.get("response"));
     let mut keys = match scheme.get("type").text()? {
@@ -100,8 +100,11 @@ pub fn convert(scheme: &Value<'_>) -> Option<String> {
 
 /// The field with this purpose, else one without a purpose that has a usual name.
 fn field(fields: &Value<'_>, purpose: &str, usual: &[&str]) -> Option<String> {
-    find(fields, &|_, own| own == Some(purpose))
-        .or_else(|| find(fields, &|name, own| own.is_none() && usual.contains(&name)))
+    find(fields, &|_, mark| mark == Some(purpose)).or_else(|| {
+        find(fields, &|name, mark| {
+            mark.is_none() && usual.contains(&name)
+        })
+    })
 }
 
 fn find(fields: &Value<'_>, is_wanted: &dyn Fn(&str, Option<&str>) -> bool) -> Option<String> {

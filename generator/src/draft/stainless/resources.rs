@@ -4,6 +4,7 @@ use super::config::{Config, Method, Service, Value};
 use super::notes::Notes;
 use super::pagination;
 use crate::draft::node::Node;
+use crate::draft::{STEPS, operations};
 use crate::model::{self, Resource};
 use crate::openapi::{self, Operation};
 use crate::report::Analysis;
@@ -11,8 +12,6 @@ use crate::source::Position;
 use crate::source::quote::scalar;
 use crate::{infer, naming};
 use std::collections::{BTreeMap, BTreeSet};
-
-const STEPS: [&str; 5] = ["create", "read", "update", "delete", "list"];
 
 type Call<'a> = (&'a Method<'a>, &'a Operation);
 type Steps<'a> = BTreeMap<&'static str, Call<'a>>;
@@ -31,7 +30,7 @@ struct Importer<'a> {
     has_data_source: bool,
 }
 
-/// `None` if there is neither a resource nor a data source.
+/// Adds the enabled resources and data sources to `root`, and returns each resource's steps; `None` if there are none.
 pub fn import(
     root: &mut Node,
     config: &Config<'_>,
@@ -96,9 +95,9 @@ impl<'a> Importer<'a> {
         let calls = self.calls(service);
         let mut steps = named_steps(&calls);
         let inferred = self.inferred(&steps, &calls);
-        for (step, own) in inferred.into_iter().flat_map(operations) {
+        for (step, known) in inferred.into_iter().flat_map(operations) {
             let mut unnamed = calls.iter().filter(|(method, _)| role(method).is_none());
-            if let Some(call) = unnamed.find(|(_, operation)| self.is_same(own, operation)) {
+            if let Some(call) = unnamed.find(|(_, operation)| self.is_same(known, operation)) {
                 steps.entry(step).or_insert(*call);
             }
         }
@@ -182,9 +181,9 @@ impl<'a> Importer<'a> {
         calls
     }
 
-    fn is_same(&self, own: &model::Operation, operation: &Operation) -> bool {
+    fn is_same(&self, inferred_call: &model::Operation, operation: &Operation) -> bool {
         self.analysis
-            .documented(own)
+            .documented(inferred_call)
             .is_some_and(|found| std::ptr::eq(found, operation))
     }
 
@@ -226,7 +225,10 @@ impl<'a> Importer<'a> {
                 continue;
             };
             let settings = self.settings(step, *call);
-            if !settings.is_empty() || !found.get(step).is_some_and(|own| self.is_same(own, call.1))
+            if !settings.is_empty()
+                || !found
+                    .get(step)
+                    .is_some_and(|known| self.is_same(known, call.1))
             {
                 write_call(entry.entry(step), call.1, &settings, false);
             }
@@ -384,24 +386,14 @@ fn named_steps<'a>(calls: &[Call<'a>]) -> Steps<'a> {
     STEPS.into_iter().filter_map(first).collect()
 }
 
-fn operations(resource: &Resource) -> impl Iterator<Item = (&'static str, &model::Operation)> {
-    let own = &resource.operations;
-    let calls = [
-        Some(&own.create),
-        own.read.as_ref(),
-        own.update.as_ref(),
-        own.delete.as_ref(),
-        own.list.as_ref(),
-    ];
-    STEPS
-        .into_iter()
-        .zip(calls)
-        .filter_map(|(step, call)| Some((step, call?)))
-}
-
-/// `is_open` leaves room for `attributes`.
-fn write_call(entry: &mut Node, operation: &Operation, settings: &[(&str, String)], is_open: bool) {
-    if settings.is_empty() && !is_open {
+/// Writes `operation` into `entry`: as one line, or under `call` if it has `settings` or may get `attributes`.
+fn write_call(
+    entry: &mut Node,
+    operation: &Operation,
+    settings: &[(&str, String)],
+    may_get_attributes: bool,
+) {
+    if settings.is_empty() && !may_get_attributes {
         return entry.text(&operation.call());
     }
     entry.entry("call").text(&operation.call());

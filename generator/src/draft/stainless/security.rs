@@ -4,7 +4,7 @@ use super::config::Value;
 use crate::source::{Pointer, Tree, to_yaml};
 use serde_json::{Value as Json, json};
 
-/// `None` if the document agrees with the configuration.
+/// The overlay, as YAML, that gives `document` the configuration's security; `None` if they agree already.
 pub fn overlay(config: &Value<'_>, document: &Tree) -> Option<String> {
     let actions = [schemes(config, document), requirements(config, document)].concat();
     let overlay = json!({
@@ -20,8 +20,8 @@ fn schemes(config: &Value<'_>, document: &Tree) -> Vec<Json> {
         Some(_) => &["securityDefinitions"],
         None => &["components", "securitySchemes"],
     };
-    let stated = config.get("security_schemes").members().into_iter();
-    stated
+    let configured = config.get("security_schemes").members().into_iter();
+    configured
         .flat_map(|(name, scheme)| {
             replace(
                 document,
@@ -40,7 +40,7 @@ fn requirements(config: &Value<'_>, document: &Tree) -> Vec<Json> {
     let defined = Vec::from_iter(defined.iter().map(|(name, _)| *name));
     let documented = [of_operations.concat(), required(document)].concat();
     let (names, security) = match config.get("security") {
-        stated if stated.is_set() => (required(config.tree), stated.tree.to_value()),
+        configured if configured.is_set() => (required(config.tree), configured.tree.to_value()),
         _ if defined.is_empty() || defined.iter().any(|name| documented.contains(name)) => {
             return Vec::new();
         }
@@ -52,7 +52,7 @@ fn requirements(config: &Value<'_>, document: &Tree) -> Vec<Json> {
     let mut actions = replace(document, &["security"], security);
     // These operations would get none of the configured credentials.
     let wants_others =
-        |own: &Vec<&str>| !own.is_empty() && !own.iter().any(|name| names.contains(name));
+        |list: &Vec<&str>| !list.is_empty() && !list.iter().any(|name| names.contains(name));
     if !names.is_empty() && of_operations.iter().any(wants_others) {
         let lacks = Vec::from_iter(
             names

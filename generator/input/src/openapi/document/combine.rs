@@ -17,18 +17,20 @@ pub struct Document {
     pub operations: Range<usize>,
 }
 
-/// Sets [`Api::servers`], sorts the operations, and reports duplicates. `documents` is in reverse order.
+/// Merges the servers and security of `documents` (in reverse order) into `api`, sorts operations and reports
+/// duplicates.
 pub fn finish(api: &mut Api, documents: &[Document], sink: &mut Sink) {
     let servers = documents.iter().rev().map(|document| &document.servers);
     let main = servers.clone().find(|servers| !servers.is_empty());
     api.servers = main.cloned().unwrap_or_default();
-    let home = origin(&api.servers);
-    let elsewhere =
-        |document: &Document| origin(&document.servers).filter(|own| Some(own) != home.as_ref());
-    let has_several_hosts = documents.iter().any(|one| elsewhere(one).is_some())
+    let main_host = origin(&api.servers);
+    let other_host = |document: &Document| {
+        origin(&document.servers).filter(|own| Some(own) != main_host.as_ref())
+    };
+    let has_several_hosts = documents.iter().any(|one| other_host(one).is_some())
         && documents.iter().any(|one| !one.schemes.is_empty());
     for document in documents.iter().rev() {
-        let renamed = security::add(api, &document.schemes, elsewhere(document).as_ref(), sink);
+        let renamed = security::add(api, &document.schemes, other_host(document).as_ref(), sink);
         apply_servers(api, document);
         apply_security(api, document, &renamed, has_several_hosts);
     }
@@ -112,10 +114,10 @@ fn apply_security(
             name.clone_from(other);
         }
     };
-    let mut usual = security::requirements(&source.tree);
+    let mut fallback = security::requirements(&source.tree);
     let mut anonymous = security::is_anonymous(&source.tree);
-    if usual.is_none() && has_several_hosts {
-        usual = Some(
+    if fallback.is_none() && has_several_hosts {
+        fallback = Some(
             document
                 .schemes
                 .keys()
@@ -124,9 +126,9 @@ fn apply_security(
         );
         anonymous = document.schemes.is_empty();
     }
-    usual.iter_mut().flatten().flatten().for_each(rename);
+    fallback.iter_mut().flatten().flatten().for_each(rename);
     let scopes = security::scopes(&source.tree);
-    let differs = usual.is_some() && usual != api.security;
+    let differs = fallback.is_some() && fallback != api.security;
     for operation in &mut api.operations[document.operations.clone()] {
         if operation.security.is_none() {
             operation.scopes.clone_from(&scopes);
@@ -137,7 +139,7 @@ fn apply_security(
         match &mut operation.security {
             Some(own) => own.iter_mut().flatten().for_each(rename),
             None if differs => {
-                operation.security.clone_from(&usual);
+                operation.security.clone_from(&fallback);
                 operation.anonymous = anonymous;
             }
             None => {}

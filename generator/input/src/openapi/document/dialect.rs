@@ -23,10 +23,7 @@ pub fn recognise(sources: &Sources, file: usize, sink: &mut Sink) -> Option<Dial
             other => other.kind().to_owned(),
         })
     };
-    let root = Position {
-        file,
-        ..Position::default()
-    };
+    let root = crate::openapi::root_of(file);
     let (key, version) = match (version("openapi"), version("swagger")) {
         (Some(version), _) => ("openapi", version),
         (None, Some(version)) => ("swagger", version),

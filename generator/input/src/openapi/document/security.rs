@@ -201,7 +201,6 @@ fn mechanism(name: &str, node: &Tree) -> Option<Mechanism> {
     }
 }
 
-/// Reads the flows of an OAuth 2 scheme of OpenAPI 2.0 or 3.
 fn flows(node: &Tree) -> Vec<Flow> {
     let flow = |way, node: &Tree| {
         let token_url = node.get("tokenUrl").and_then(Tree::as_str);

@@ -1,8 +1,8 @@
 //! Reads the API's base URLs from `servers`, or from Swagger 2.0's `host`, `basePath` and `schemes`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::openapi::{Api, Dialect};
-use crate::source::{Pointer, Position, Tree};
+use crate::openapi::{Api, Dialect, root_of};
+use crate::source::{Position, Tree};
 use url::Url;
 
 /// A base URL, which may contain variables.
@@ -115,13 +115,6 @@ pub fn read(api: &Api, sink: &mut Sink) -> Vec<Server> {
     };
     report_invalid(&root_of(api.file), root, sink);
     servers
-}
-
-fn root_of(file: usize) -> Position {
-    Position {
-        file,
-        pointer: Pointer::root(),
-    }
 }
 
 /// The scheme and host of Swagger 2.0. Many documents write the scheme into `host`, and then that one wins.

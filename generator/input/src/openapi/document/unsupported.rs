@@ -1,7 +1,7 @@
 //! Reports, in one note, the fields of OpenAPI 3.2 that a document uses and the generator ignores.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::source::{Pointer, Position, Sources, Tree};
+use crate::source::{Position, Sources, Tree};
 use std::collections::BTreeMap;
 
 /// The ignored keys that could matter to a provider.
@@ -18,10 +18,7 @@ pub(crate) fn report_unsupported(sources: &Sources, file: usize, sink: &mut Sink
     if !version.is_some_and(|version| version.starts_with("3.2")) {
         return;
     }
-    let paths = Position {
-        file,
-        pointer: Pointer::parse("/paths"),
-    };
+    let paths = crate::openapi::root_of(file).child("paths");
     let mut found: BTreeMap<String, (usize, Position)> = BTreeMap::new();
     let mut note = |what: String, place: Position| {
         found.entry(what).or_insert_with(|| (0, place)).0 += 1;

@@ -2,7 +2,7 @@
 
 use super::{Families, is_understood, known};
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::source::{Pointer, Position, Sources, Tree};
+use crate::source::{Position, Sources, Tree};
 use std::collections::BTreeMap;
 
 #[derive(Default)]
@@ -25,10 +25,7 @@ pub fn report_ineffective(
     }
     let mut found = Found::default();
     for file in files {
-        let root = Position {
-            file: *file,
-            pointer: Pointer::root(),
-        };
+        let root = crate::openapi::root_of(*file);
         collect(families, &sources.file(*file).tree, &root, &mut found);
     }
     for message in found.wrong {

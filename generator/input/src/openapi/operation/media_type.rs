@@ -3,7 +3,7 @@
 //! A text or binary body becomes an object with the property `content`, so that later stages handle only objects.
 
 use crate::openapi::schema::cache::Keep;
-use crate::openapi::schema::{Object, Property, Schema, Shape};
+use crate::openapi::schema::{Property, Schema, Shape};
 use crate::openapi::{Api, Encoding, MediaType};
 use crate::source::Position;
 
@@ -84,18 +84,7 @@ pub fn whole(api: &Api, media: MediaType, owner: &Position) -> MediaType {
         required: true,
         schema: value,
     };
-    api.remember(
-        &object,
-        Schema {
-            position: object.clone(),
-            shape: Shape::Object(Object {
-                properties: vec![property],
-                ..Object::default()
-            }),
-            ..Schema::default()
-        },
-        Keep::Always,
-    );
+    api.remember(&object, Schema::around(property, &object), Keep::Always);
     MediaType {
         schema: Some(object),
         whole: Some(encoding),

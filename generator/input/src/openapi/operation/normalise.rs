@@ -34,7 +34,8 @@ impl Places {
     }
 }
 
-/// The operation and the places of its schemas and parameters.
+/// Converts the operation `node` to 3.0 JSON, with the parameters of its path `item`. Also returns the source
+/// positions.
 pub fn operation(
     api: &Api,
     item: &[(&Position, &Tree)],
@@ -60,7 +61,7 @@ pub fn operation(
     let mut kept = Vec::new();
     let mut body = Value::Null;
     let mut body_at: Option<Position> = None;
-    let mut described = false;
+    let mut has_body_schema = false;
     let mut form = None;
     for (written, place) in parameters {
         let file = api.sources.file(place.file);
@@ -70,7 +71,7 @@ pub fn operation(
         let name = text(parameter, "name");
         let location = text(parameter, "in");
         // The operation's parameters come first, so they win over the path's.
-        let own = duplicate::Declared {
+        let declaration = duplicate::Declared {
             list: written.pointer.parent(),
             place: place.clone(),
         };
@@ -78,12 +79,12 @@ pub fn operation(
             .iter()
             .find(|(known, at, _)| *known == name && *at == location)
         {
-            if let Some(warning) = first.conflict_with(api, &own, &name) {
+            if let Some(warning) = first.conflict_with(api, &declaration, &name) {
                 sink.push(warning);
             }
             continue;
         }
-        seen.push((name.clone(), location.clone(), own));
+        seen.push((name.clone(), location.clone(), declaration));
         if let Some(warning) = style::invalid_name(&place, &name, &location) {
             sink.push(warning);
             continue;
@@ -91,16 +92,16 @@ pub fn operation(
         let required = flag(parameter, "required");
         match location.as_str() {
             // 2.0 allows one body. Of several, the first with a schema is used.
-            "body" if described => sink.push(style::second_body(&place)),
+            "body" if has_body_schema => sink.push(style::second_body(&place)),
             "body" => {
                 if let Some(before) = body_at.replace(place.clone()) {
                     sink.push(style::second_body(&before));
                 }
-                described = parameter.get("schema").is_some();
+                has_body_schema = parameter.get("schema").is_some();
                 let schema = places.schema(place.child("schema"));
                 body = json!({
                     "required": required,
-                    "content": media(&consumes(api, node), &schema),
+                    "content": media(&media_types(api, node, "consumes"), &schema),
                 });
             }
             "formData" => {
@@ -124,7 +125,11 @@ pub fn operation(
                 let schema = places.schema(schema);
                 let (style, written) = style::of(api, parameter, &location);
                 places.parameters.push((place, style, written));
-                let (name, _) = style::name(&name, &location);
+                // A path parameter may be declared as it is written in the template: `path+`.
+                let name = match location.as_str() {
+                    "path" => style::catch_all(&name).0,
+                    _ => &name,
+                };
                 kept.push(json!({
                     "name": name,
                     "in": location,
@@ -149,7 +154,7 @@ pub fn operation(
             pointer: field.pointer.parent(),
         };
         let schema = places.schema(list);
-        let mut names = consumes(api, node);
+        let mut names = media_types(api, node, "consumes");
         names.retain(|name| name.starts_with("multipart/") || name.contains("urlencoded"));
         if names.is_empty() {
             names.push("application/x-www-form-urlencoded".to_owned());
@@ -268,7 +273,7 @@ fn responses(
             Dialect::V2 if response.get("schema").is_some() => {
                 let example = example::of_response(&place, response);
                 let schema = places.body(place.child("schema"), example);
-                media(&produces(api, node), &schema)
+                media(&media_types(api, node, "produces"), &schema)
             }
             Dialect::V2 => json!({}),
             Dialect::V3 | Dialect::V31 => content(api, &place, response, places),
@@ -294,14 +299,6 @@ fn media(names: &[String], schema: &Value) -> Value {
         .map(|name| (name.clone(), json!({ "schema": schema })))
         .collect();
     Value::Object(content)
-}
-
-fn consumes(api: &Api, node: &Tree) -> Vec<String> {
-    media_types(api, node, "consumes")
-}
-
-fn produces(api: &Api, node: &Tree) -> Vec<String> {
-    media_types(api, node, "produces")
 }
 
 /// 2.0 states media types for an operation or for the whole document; JSON when it states none.

@@ -14,7 +14,7 @@ pub struct UniquePath {
     renamed: Vec<(String, String)>,
 }
 
-/// Renames all but the last of equal parameters after the segment before them, and warns.
+/// Renames all but the last use of a repeated parameter after the preceding segment, and warns about each.
 pub fn unique(path: &str, position: &Position, sink: &mut Sink) -> UniquePath {
     let mut unique = UniquePath::default();
     let mut rest = path;
@@ -28,18 +28,18 @@ pub fn unique(path: &str, position: &Position, sink: &mut Sink) -> UniquePath {
         }
         let (name, _) = catch_all(written);
         let again = names(after).any(|other| other == name);
-        let own = again.then(|| own_name(noun, name, path, &unique));
-        unique.path.push_str(&match own {
-            Some(own) => {
-                unique.renamed.push((own.clone(), name.to_owned()));
-                format!("{{{own}}}")
+        let replacement = again.then(|| new_name(noun, name, path, &unique));
+        unique.path.push_str(&match replacement {
+            Some(replacement) => {
+                unique.renamed.push((replacement.clone(), name.to_owned()));
+                format!("{{{replacement}}}")
             }
             None => format!("{{{written}}}"),
         });
         rest = after;
     }
     unique.path.push_str(rest);
-    for (own, name) in &unique.renamed {
+    for (replacement, name) in &unique.renamed {
         sink.push(
             Diagnostic::warning(
                 Code::Malformed,
@@ -47,7 +47,7 @@ pub fn unique(path: &str, position: &Position, sink: &mut Sink) -> UniquePath {
             )
             .at(
                 position,
-                format!("treated as two parameters: `{own}` and `{name}`"),
+                format!("treated as two parameters: `{replacement}` and `{name}`"),
             )
             .help("give each path parameter a unique name"),
         );
@@ -58,17 +58,17 @@ pub fn unique(path: &str, position: &Position, sink: &mut Sink) -> UniquePath {
 impl UniquePath {
     /// Declares each renamed parameter as a copy of the original.
     pub fn declare(&self, operation: &mut Operation) {
-        let mut own = Vec::new();
+        let mut replacement = Vec::new();
         for (name, written) in &self.renamed {
             let mut declared = operation.parameters.iter();
             let same = declared.find(|one| one.location == Location::Path && one.name == *written);
-            own.extend(same.map(|one| {
+            replacement.extend(same.map(|one| {
                 let mut one = one.clone();
                 one.name.clone_from(name);
                 one
             }));
         }
-        operation.parameters.extend(own);
+        operation.parameters.extend(replacement);
     }
 }
 
@@ -78,22 +78,22 @@ fn names(path: &str) -> impl Iterator<Item = &str> {
     after.filter_map(|part| Some(catch_all(part.split_once('}')?.0).0))
 }
 
-fn own_name(noun: &str, name: &str, path: &str, known: &UniquePath) -> String {
+fn new_name(noun: &str, name: &str, path: &str, known: &UniquePath) -> String {
     let noun = naming::singular(&naming::attribute(noun).unwrap_or_default());
-    let is_taken = |own: &str| {
-        names(path).any(|other| other == own) || known.renamed.iter().any(|(one, _)| one == own)
+    let is_taken = |new: &str| {
+        names(path).any(|other| other == new) || known.renamed.iter().any(|(one, _)| one == new)
     };
     let first = match noun.is_empty() {
         true => format!("parent_{name}"),
         false => format!("{noun}_{name}"),
     };
-    let mut own = first.clone();
+    let mut new = first.clone();
     let mut number = 2;
-    while is_taken(&own) {
-        own = format!("{first}_{number}");
+    while is_taken(&new) {
+        new = format!("{first}_{number}");
         number += 1;
     }
-    own
+    new
 }
 
 #[cfg(test)]

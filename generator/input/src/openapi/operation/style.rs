@@ -204,14 +204,6 @@ pub fn invalid_name(position: &Position, name: &str, location: &str) -> Option<D
     Some(diagnostic.help(help))
 }
 
-/// The name of a parameter. In a path it may be written as in the template: `path+`.
-pub fn name<'a>(written: &'a str, location: &str) -> (&'a str, bool) {
-    match location {
-        "path" => catch_all(written),
-        _ => (written, false),
-    }
-}
-
 /// Strips catch-all syntax from a path parameter (`path+`, `path*`, `*path`, `path:.*`). Returns its name, and whether
 /// its value may span several segments.
 pub fn catch_all(written: &str) -> (&str, bool) {

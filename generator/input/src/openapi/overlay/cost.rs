@@ -54,7 +54,7 @@ impl<'a> Open<'a> {
     }
 }
 
-/// Scans the text alone, so it also works on an invalid JSONPath.
+/// Measures `query` by scanning its text, so it also works on an invalid JSONPath.
 pub fn of(query: &str) -> Cost {
     let mut cost = Cost {
         repeats: 1,

@@ -6,14 +6,16 @@ use crate::openapi::{Api, Object, Property, Schema, Shape};
 use crate::source::Position;
 
 impl Api {
-    /// A position for `schema`, which was made of the one at `origin`. `label` identifies the change.
+    /// Stores `schema`, a changed copy of the one at `origin`, and returns its synthetic position. `label` names the
+    /// change.
     pub fn derive(&self, origin: &Position, label: &str, schema: Schema) -> Position {
         let position = origin.child(&format!("as {label}"));
         self.remember(&position, schema, Keep::Always);
         position
     }
 
-    /// Sets or removes what the operation at `entry` of the mapping returns inside its envelope.
+    /// Records or clears the response schema, without its envelope, to assume for the operation that the mapping names
+    /// at `entry`.
     pub fn assume(&self, entry: &Position, returned: Option<Position>) {
         match returned {
             Some(returned) => self.assumed.borrow_mut().insert(entry.clone(), returned),
@@ -36,14 +38,14 @@ impl Api {
             if property.name != *name || rest.is_empty() {
                 return property.name != *name;
             }
-            let whole = self.schema(&property.schema);
-            let left = self.without(&whole, rest);
-            if left == *whole {
+            let original = self.schema(&property.schema);
+            let remaining = self.without(&original, rest);
+            if remaining == *original {
                 return true;
             }
-            let stays = !left.properties().is_empty();
+            let stays = !remaining.properties().is_empty();
             property.schema = property.schema.child(&format!("without {rest:?}"));
-            self.remember(&property.schema, left, Keep::Always);
+            self.remember(&property.schema, remaining, Keep::Always);
             stays
         });
         schema

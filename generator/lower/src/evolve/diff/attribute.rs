@@ -19,6 +19,7 @@ pub(super) enum Usage {
     Output,
 }
 
+/// Records in `log` the removed, added, renamed and changed attributes. `at` is the path of their parent, with a dot.
 pub(super) fn compare(
     old: &AttributeMap,
     new: &AttributeMap,
@@ -78,9 +79,8 @@ pub(super) fn compare(
     }
 }
 
-/// Records a new attribute, which no existing configuration sets. It is breaking if existing objects would change. The
-/// runtime's `hide_added` keeps their values, unless their states already have the name; it never remembers a secret as
-/// a default.
+/// Records a new attribute, as breaking if existing objects would change. The runtime (`hide_added`) keeps their
+/// values, unless their states already use the name (`is_in_states`) or the value is a computed secret.
 fn added(attribute: &Attribute, path: &str, usage: Usage, is_in_states: bool, log: &mut ChangeLog) {
     let is_secret = log.in_secret || has_secret(attribute);
     let keeps_value = !is_in_states
@@ -89,7 +89,7 @@ fn added(attribute: &Attribute, path: &str, usage: Usage, is_in_states: bool, lo
     let what = match attribute.presence {
         Presence::Required if usage != Usage::Output => return newly_required(path, log),
         Presence::Computed => return log.added(path),
-        // Existing objects are of another variant.
+        // A new `oneOf` variant is harmless: existing objects have another one.
         _ if usage != Usage::Managed || attribute.is_form() => return log.added(path),
         _ if keeps_value => return log.added(path),
         _ if attribute.default.is_some()

@@ -14,7 +14,8 @@ const KINDS: [(&str, &str); 4] = [
 const MOVED_BACK_ADVICE: &str = "If its state was written since it moved, the old provider may refuse that: run `terraform state rm`, \
     and import the object again.";
 
-/// Rewords the additions and removals in `log` that are such moves, and adds the removals of old types.
+/// Rewords the additions and removals in `log` that only move a type between the providers, and records the old
+/// provider's types that disappear.
 pub(super) fn compare(old: &Provider, new: &Provider, log: &mut ChangeLog) {
     for change in log
         .changes

@@ -43,7 +43,7 @@ pub struct Change {
     /// `provider`, `resource`, `data source`, `action`, `ephemeral resource` or `function`.
     pub kind: &'static str,
     pub name: String,
-    /// The path of an attribute; empty when the change is about the whole.
+    /// The path of an attribute; empty when the change is to the type itself.
     pub attribute: String,
     pub rule: Rule,
     /// Whether a configuration or state that worked before may fail or plan a change.
@@ -210,8 +210,10 @@ impl ChangeLog {
 
     fn is_added_or_removed(&self, attribute: &str) -> bool {
         let latest = self.changes.iter().rev();
-        let mut own = latest.take_while(|one| one.kind == self.kind && one.name == self.name);
-        own.any(|one| one.attribute == attribute && matches!(one.rule, Rule::Added | Rule::Removed))
+        let mut recent = latest.take_while(|one| one.kind == self.kind && one.name == self.name);
+        recent.any(|one| {
+            one.attribute == attribute && matches!(one.rule, Rule::Added | Rule::Removed)
+        })
     }
 
     fn renamed(&mut self, from: &str, to: &str) {

@@ -35,7 +35,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
     report("", found, log, |path, _| path[0] != "headers");
 }
 
-/// With `is_relocated`, the move to other paths has been reported as one breaking change.
+/// Records changes in a resource's requests. `is_relocated` means that its move to other paths is already reported.
 pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Resource {
         operations find from_provider versions owns_listed soft_delete waiting on_conflict element hooks
@@ -161,7 +161,7 @@ pub(super) fn attribute(
         "wire" | "sent_at" | "plan" | "sent" | "kind" | "inline" | "whole" => true,
         "returned" => one.new == "never" || takes_any_stored_value(old, new),
         "equality" => one.old == "exact",
-        // Every existing configuration sets it.
+        // It was required, so no existing configuration omits it.
         "reset" | "clear" if old.presence == Presence::Required => true,
         "reset" => !new.is_enforced() || new.replaces,
         "clear" => one.new != "always_null",
@@ -188,7 +188,7 @@ pub(super) fn is_default_of(constant: &Attribute, new: &Attribute) -> bool {
         && (&new.default, new.request_path()) == (&constant.default, constant.request_path())
 }
 
-/// The kinds that Terraform sees as a string, and the API may not.
+/// The element type, if Terraform sees it as a string. The API may send such a value as another scalar type.
 fn string_encoding(kind: &Kind) -> Option<&Kind> {
     match kind {
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => string_encoding(element),

@@ -9,13 +9,14 @@ use std::collections::BTreeSet;
 
 const REIMPORT_ADVICE: &str = "Remove its objects from the state and import them again.";
 
+/// Records in `log` all changes between two versions of a resource.
 pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     log.deprecation("", &old.deprecated, &new.deprecated);
-    // Upgrades know of renames that the API's property names do not show.
+    // Apply the upgrades' moves first: they reveal renames that the API's property names do not show.
     let mut renamed = old.attributes.clone();
     let mut formats = old.import_formats();
     for step in steps(old, new) {
-        // Another attribute may take its name.
+        // A dropped attribute whose name another one takes would otherwise look unchanged.
         if let Migration::Drop(path) = step
             && steps(old, new).any(|other| other.target() == Some(path.as_str()))
         {
@@ -236,8 +237,8 @@ fn state(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     let stored = steps(old, new).fold(old.attributes.clone(), |stored, step| {
         simulate::apply_step(&stored, step).unwrap_or(stored)
     });
-    let left = derive(old, &stored, new);
-    for loss in &left.losses {
+    let unhandled = derive(old, &stored, new);
+    for loss in &unhandled.losses {
         let what = "has no state upgrade, and the API may never return its value again";
         log.breaking(
             &loss.path.replace(".*", ""),
@@ -247,13 +248,13 @@ fn state(old: &Resource, new: &Resource, log: &mut ChangeLog) {
         );
     }
     // Attributes that the schema no longer has are skipped when a state is read.
-    let needed = left.steps.iter().filter(|step| {
+    let needed = unhandled.steps.iter().filter(|step| {
         let is_there = simulate::find(&new.attributes, step.source()).is_ok();
         (is_there || step.target().is_some()) && !step.source().contains(PARKED)
     });
     let needed = needed.map(|step| format!("`{}` changes", step.source()));
     let missing: Vec<_> = needed
-        .chain(left.obstacles.into_iter().map(|one| one.what))
+        .chain(unhandled.obstacles.into_iter().map(|one| one.what))
         .collect();
     for what in &missing {
         log.breaking(

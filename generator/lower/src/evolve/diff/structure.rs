@@ -44,6 +44,7 @@ macro_rules! differences {
 }
 pub(super) use differences;
 
+/// The differences between the old and the new value of `field`. A difference that only follows `renames` is ignored.
 pub(super) fn compare<T: Serialize>(
     field: &str,
     values: [&T; 2],
@@ -103,10 +104,10 @@ fn normalize_operation(operation: &mut Map<String, Value>) {
             _ => "none",
         });
     }
-    let bound = operation.remove("path_parameters").unwrap_or_default();
+    let names = operation.remove("path_parameters").unwrap_or_default();
     let path = operation["path"].as_str().unwrap_or_default();
     operation["path"] =
-        substitute(path, |name| bound[name].as_str().unwrap_or(name).to_owned()).into();
+        substitute(path, |name| names[name].as_str().unwrap_or(name).to_owned()).into();
     for location in ["query", "headers", "cookies"] {
         operation
             .entry(location)

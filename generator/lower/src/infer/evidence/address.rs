@@ -62,11 +62,11 @@ impl<'a> Producer<'a> {
         let is_item = infer::key(&self.create.path).ends_with("{}");
         // The id does not exist yet, so a parameter of its name is a parent's.
         known.retain(|name| is_item || own_key(name, &self.noun).is_none());
-        let own = parameters(&item.path).into_iter().skip(shared);
-        own.filter(|name| !known.contains(name)).collect()
+        let unshared = parameters(&item.path).into_iter().skip(shared);
+        unshared.filter(|name| !known.contains(name)).collect()
     }
 
-    /// Whether the create yields a value for the last path parameter. A name cannot fill an id parameter.
+    /// Whether the create yields a value for the last path parameter. A `name` property cannot fill an id parameter.
     pub fn fills(&self, parameter: &str) -> bool {
         let is_opaque =
             |name: &str| own_key(name, &self.noun).is_some_and(|kind| id::OPAQUE.contains(&kind));
@@ -77,8 +77,8 @@ impl<'a> Producer<'a> {
         names.any(|name| self.yields(name).is_some())
     }
 
-    /// The address by which the operation `item` finds the object. Optional inputs count as keys if `delete` has them
-    /// too. The error names an input that the create does not yield.
+    /// Finds the parameters by which the operation `item` selects the created object. Optional inputs count as keys if
+    /// `delete` has them too. The error names an input that the create does not yield.
     pub fn address(&self, item: &Operation, delete: Option<&Operation>) -> Result<Address, String> {
         let mut address = Address::in_path(item);
         let open = self.open_parameters(item);
@@ -122,46 +122,46 @@ impl<'a> Producer<'a> {
             .find(is_unknown_id)
             .map(|one| one.name.clone());
         inputs.retain(is_known);
-        let shown = Object::returned(self.api, item, &self.noun);
+        let response = Object::returned(self.api, item, &self.noun);
         // A `key` or `uid` that no response has may be a credential.
-        let is_shown = |one: &Input| {
+        let is_required_or_returned = |one: &Input| {
             one.is_required
-                || [&self.returned, &shown].iter().any(|object| {
+                || [&self.returned, &response].iter().any(|object| {
                     object
                         .key(self.yields(&one.name).unwrap_or(&one.name), &self.noun)
                         .is_some()
                 })
         };
-        let of_delete = delete.map(|delete| fields::inputs(self.api, delete));
+        let delete_inputs = delete.map(|delete| fields::inputs(self.api, delete));
         // Without a read, the inputs that the delete repeats from the create together identify an association.
         let is_association = item.method != Method::Get
             && delete.is_none()
             && inputs
                 .iter()
                 .all(|one| self.taken.own.get(&one.name).is_some())
-            && shown.own.is_empty();
+            && response.own.is_empty();
         let is_shared = |one: &Input| {
-            let mut others = of_delete.iter().flatten();
+            let mut others = delete_inputs.iter().flatten();
             is_association || others.any(|other| is_same_key(&one.name, &other.name, &self.noun))
         };
-        let own = inputs
+        let object_key = inputs
             .iter()
-            .filter(|one| is_shown(one))
+            .filter(|one| is_required_or_returned(one))
             .filter_map(|one| Some((self.rank(one)?, one)));
         let is_taken = |one: &Input| self.taken.own.get(&one.name).is_some();
-        let own =
-            own.min_by_key(|(rank, one)| (!one.is_required, !is_shared(one), *rank, is_taken(one)));
-        let own = own.map(|(_, one)| one);
-        if let Some(id) = unknown_id.filter(|_| own.is_none()) {
+        let object_key = object_key
+            .min_by_key(|(rank, one)| (!one.is_required, !is_shared(one), *rank, is_taken(one)));
+        let object_key = object_key.map(|(_, one)| one);
+        if let Some(id) = unknown_id.filter(|_| object_key.is_none()) {
             return Err(id);
         }
         // Beside the id, an optional name that responses have is another way to find the object.
         let is_alternative =
             |one: &Input| self.rank(one).is_some() && self.returned.own.get(&one.name).is_some();
         let parents = inputs.iter().filter(|one| {
-            Some(*one) != own && (one.is_required || is_shared(one) && !is_alternative(one))
+            Some(*one) != object_key && (one.is_required || is_shared(one) && !is_alternative(one))
         });
-        let keys = Vec::from_iter(parents.chain(own));
+        let keys = Vec::from_iter(parents.chain(object_key));
         // Only the last key can be assigned by the server, and one value cannot serve as two keys.
         let id = keys.last().and_then(|id| self.yields(&id.name));
         let is_unknown = |one: &Input| !self.takes(&one.name) || self.yields(&one.name) == id;
@@ -172,7 +172,8 @@ impl<'a> Producer<'a> {
         Ok(names.map(str::to_owned).collect())
     }
 
-    /// Whether the create has the same query parameter beside its values, such as a project.
+    /// Whether `input` is a query parameter that the create has too, such as `?project=`, and so does not identify the
+    /// object.
     fn is_scope(&self, input: &Input) -> bool {
         input.is_in_query
             && own_key(&input.name, &self.noun).is_none()
@@ -198,17 +199,18 @@ impl Address {
         }
     }
 
-    /// The address parameters missing from the path of `other`; `None` if it needs one that the item and `create` lack.
+    /// The parameters of this address that the path of `other` lacks. `None` if that path has a parameter that is
+    /// neither in this address nor in the path of `create`.
     pub fn missing(
         &self,
         other: &Operation,
         create: &Operation,
         noun: &str,
     ) -> Option<Vec<String>> {
-        let (own, of_create) = (parameters(&other.path), parameters(&create.path));
+        let (of_other, of_create) = (parameters(&other.path), parameters(&create.path));
         let shared = shared_parameters(&self.path, &other.path);
         let mut missing = Vec::from_iter(self.parameters.iter().map(Some));
-        for (at, name) in own.iter().enumerate() {
+        for (at, name) in of_other.iter().enumerate() {
             let elsewhere = self.parameters.iter().position(|known| known == name);
             let covered = match (self.parameters.get(at), elsewhere) {
                 (Some(known), _) if at < shared || known == name => at,

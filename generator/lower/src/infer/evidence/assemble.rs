@@ -14,29 +14,30 @@ use crate::infer::{self, Form, Proposal, takes_object, wording};
 use crate::model::{Confidence, Doubt, Fact};
 use crate::openapi::Method;
 
-/// A create, and the operations that may be about its objects.
+/// A create, and the unused operations that may act on its objects.
 pub struct Assembly<'a> {
     index: usize,
     pub meaning: &'a Meaning,
     pub producer: Producer<'a>,
     pub relatives: Vec<Relative<'a>>,
+    /// The operations at subpaths of the object, such as `/widgets/{id}/size`, which may serve as its update.
     parts: Vec<Relative<'a>>,
 }
 
 /// The resource around the create at `index`, or why there is none; `None` if the operation is not a create.
-pub fn propose(families: &FreeOperations<'_>, index: usize) -> Option<Result<Proposal, Miss>> {
-    let meaning = families.meaning(index)?;
-    may_create(families, index, meaning).then(|| {
-        let own = Assembly::of_collection(families, index, meaning).propose();
-        own.or_else(|miss| {
-            let of_owner = Assembly::of_owner(families, index, meaning);
-            of_owner.and_then(|one| one.propose().ok()).ok_or(miss)
+pub fn propose(free: &FreeOperations<'_>, index: usize) -> Option<Result<Proposal, Miss>> {
+    let meaning = free.meaning(index)?;
+    may_create(free, index, meaning).then(|| {
+        let in_collection = Assembly::of_collection(free, index, meaning).propose();
+        in_collection.or_else(|miss| {
+            let of_parent = Assembly::of_parent(free, index, meaning);
+            of_parent.and_then(|one| one.propose().ok()).ok_or(miss)
         })
     })
 }
 
-fn may_create(families: &FreeOperations<'_>, index: usize, meaning: &Meaning) -> bool {
-    let (api, route) = (families.api, &meaning.route);
+fn may_create(free: &FreeOperations<'_>, index: usize, meaning: &Meaning) -> bool {
+    let (api, route) = (free.api, &meaning.route);
     let create = &api.operations[index];
     // Without a verb, only the response shows that a POST is not an action; a PUT on an item may only update.
     let responds = || {
@@ -59,26 +60,26 @@ fn may_create(families: &FreeOperations<'_>, index: usize, meaning: &Meaning) ->
         && (!route.is_on_item || meaning.verb == Verb::Create)
         && !route.is_qualified
         && !route.noun().is_empty()
-        && !families.is_occupied(&route.collection())
+        && !free.is_occupied(&route.collection())
         && is_evident()
         && !infer::safety::is_search(api, create)
 }
 
 impl<'a> Assembly<'a> {
     /// Gathers the related operations from the create's own collection.
-    fn of_collection(families: &'a FreeOperations<'a>, index: usize, meaning: &'a Meaning) -> Self {
-        let (api, route) = (families.api, &meaning.route);
+    fn of_collection(free: &'a FreeOperations<'a>, index: usize, meaning: &'a Meaning) -> Self {
+        let (api, route) = (free.api, &meaning.route);
         let producer = Producer::new(api, &api.operations[index], &route.noun());
         let collection = route.collection();
-        let mut relatives = families.in_collection(&collection);
-        let parts = families.parts(&collection);
+        let mut relatives = free.in_collection(&collection);
+        let parts = free.parts(&collection);
         // `POST /groups/{id}/users` may add a user that exists, which `DELETE /users/{id}` must not delete.
         let is_new = meaning.states(Verb::Create)
             || meaning.verb != Verb::Upsert
                 && producer.returned.own.len() > 2
                 && !producer.takes("id");
         if is_new && !route.has_item() && producer.create.request.is_some() {
-            relatives.extend(families.with_same_noun(&producer, &[collection]));
+            relatives.extend(free.with_same_noun(&producer, &[collection]));
         }
         Self {
             index,
@@ -90,15 +91,11 @@ impl<'a> Assembly<'a> {
     }
 
     /// Gathers them from the parent collection, for a create such as `/sources/create_custom` or `/workflows/launch`.
-    fn of_owner(
-        families: &'a FreeOperations<'a>,
-        index: usize,
-        meaning: &'a Meaning,
-    ) -> Option<Self> {
-        let api = families.api;
+    fn of_parent(free: &'a FreeOperations<'a>, index: usize, meaning: &'a Meaning) -> Option<Self> {
+        let api = free.api;
         let owner = meaning.route.owner().filter(|owner| !owner.has_item())?;
         let producer = Producer::new(api, &api.operations[index], &owner.noun());
-        let relatives = families.in_collection(&owner.collection());
+        let relatives = free.in_collection(&owner.collection());
         let is_named =
             |name: &str| name != "id" && fields::own_key(name, &producer.noun) == Some("id");
         let is_read = |one: &Relative<'_>| {
@@ -113,10 +110,11 @@ impl<'a> Assembly<'a> {
             meaning,
             producer,
             relatives,
-            parts: families.parts(&owner.collection()),
+            parts: free.parts(&owner.collection()),
         })
     }
 
+    /// Picks the best read, delete, list and update for the create, or explains why it is not a resource.
     fn propose(&self) -> Result<Proposal, Miss> {
         let api = self.producer.api;
         let lists = score::ranked(
@@ -176,16 +174,17 @@ impl<'a> Assembly<'a> {
             shown: shown.as_ref().unwrap_or(&producer.returned),
         };
         let is_item = self.is_item(address);
-        let own = self
+        let relatives = self
             .relatives
             .iter()
             .filter(|one| is_item || self.is_same_path(one));
-        let all = Vec::from_iter(own.chain(&self.parts).copied());
+        let all = Vec::from_iter(relatives.chain(&self.parts).copied());
         super::choose_update(&search, &all, proposal);
     }
 
-    /// Records that the resource has no read. It becomes a candidate unless it associates single objects at one path:
-    /// requests with lists or their own verbs more likely edit a property of the parent.
+    /// Records that the resource has no read, and adds a doubt so that it is generated only on request. An association
+    /// of single objects at one path gets no doubt; requests with lists or verbs more likely edit a property of the
+    /// parent.
     fn mark_unread(&self, choice: &Choice, proposal: &mut Proposal) {
         proposal.reasons.push(
             Fact::Unread.because("no operation reads it, and its delete reverses its create"),

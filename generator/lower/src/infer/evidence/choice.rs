@@ -24,10 +24,11 @@ pub struct Choice {
 }
 
 impl Assembly<'_> {
-    /// The ways to address the object, best first: by a read, else by a delete.
+    /// The ways to address the object, best first: through a read or, if no read fits, through a delete. The error is
+    /// the most promising failure.
     pub fn choices(&self, is_listed: bool) -> Result<Vec<Choice>, Miss> {
         let (mut choices, mut misses) = (Vec::new(), Vec::new());
-        let mut sort = |found| match found {
+        let mut keep_or_record = |found| match found {
             Ok(choice) => Some(choice),
             Err(miss) => {
                 misses.push(miss);
@@ -36,11 +37,11 @@ impl Assembly<'_> {
         };
         let reads = self.relatives.iter();
         let reads = reads.filter_map(|one| Some((one, steps::read(&self.producer, one)?)));
-        choices.extend(reads.filter_map(|(one, scored)| sort(self.by_read(one, scored))));
+        choices.extend(reads.filter_map(|(one, scored)| keep_or_record(self.by_read(one, scored))));
         if choices.is_empty() {
             choices.extend(
                 self.related_deletes()
-                    .filter_map(|one| sort(self.by_delete(one, is_listed))),
+                    .filter_map(|one| keep_or_record(self.by_delete(one, is_listed))),
             );
         }
         choices.sort_by_key(|one| std::cmp::Reverse(one.item.points));
@@ -76,6 +77,7 @@ impl Assembly<'_> {
             .filter(|one| one.meaning.verb == Verb::Delete)
     }
 
+    /// The choice in which `read` reads the object, with the deletes that take the same address.
     fn by_read(&self, read: &Relative<'_>, scored: Scored) -> Result<Choice, Miss> {
         let closest = |one: &&Relative<'_>| {
             (
@@ -119,13 +121,13 @@ impl Assembly<'_> {
             element.all.shared(taken) >= shared && object.own.len() <= 3 + shared
         });
         let is_same = object.own.len() > 1 && object.own == producer.returned.own;
-        let is_echo = shared * 2 > taken.len()
+        let returns_request = shared * 2 > taken.len()
             || object.own.len() == 1
                 && object.all.shared(&producer.taken.all) * 2 > producer.taken.all.len();
         let is_set = self.meaning.states(Verb::Upsert);
         self.is_same_path(read)
             && steps::takes_no_key(producer, read)
-            && (is_same && is_set || (is_same || is_echo) && !is_list)
+            && (is_same && is_set || (is_same || returns_request) && !is_list)
     }
 
     /// The choice for an object without a read, addressed as `delete` addresses it.

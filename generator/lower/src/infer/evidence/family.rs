@@ -46,7 +46,7 @@ pub struct FreeOperations<'a> {
 }
 
 impl<'a> FreeOperations<'a> {
-    /// Indexes the operations that none of the `resources` uses.
+    /// Indexes the operations that none of the `resources` uses, and notes the collections that they read from.
     pub fn beside<'p>(api: &'a Api, resources: impl Iterator<Item = &'p Proposal>) -> Self {
         let (mut is_free, mut occupied) = (vec![true; api.operations.len()], HashSet::new());
         is_free[crate::infer::proposable(api).len()..].fill(false);
@@ -137,7 +137,8 @@ impl<'a> FreeOperations<'a> {
         self.free(self.by_owner.get(collection), PathRelation::Part)
     }
 
-    /// The operations of other collections with the producer's noun, if one operation there has the same object schema.
+    /// The free operations with the create's noun outside `collections`. Another collection counts only if one of its
+    /// operations has the same object schema as the create.
     pub fn with_same_noun(
         &self,
         producer: &Producer<'_>,
@@ -190,10 +191,10 @@ fn has_same_object(producer: &Producer<'_>, other: &Relative<'_>) -> bool {
             && has_most(Object::taken(api, operation, noun))
 }
 
-/// Whether `other` has all fixed segments of `path`, and `own` does not.
-fn is_nearer(other: &str, own: &str, path: &str) -> bool {
+/// Whether `path` belongs to `other_create` rather than `this_create`: only the former has all of its fixed segments.
+fn is_nearer(other_create: &str, this_create: &str, path: &str) -> bool {
     let singulars = |path| Vec::from_iter(fixed_segments(path).into_iter().map(naming::singular));
     let wanted = singulars(path);
     let has_all = |create| wanted.iter().all(|one| singulars(create).contains(one));
-    has_all(other) && !has_all(own)
+    has_all(other_create) && !has_all(this_create)
 }

@@ -1,6 +1,6 @@
 //! Collects the names that an operation takes and returns, and matches names of keys such as `id` and `widgetId`.
 
-use crate::infer::{self, is_single, keywords};
+use crate::infer::{self, is_single, places};
 use crate::naming::{self, fold};
 use crate::openapi::{Api, Location, Operation, Schema, Shape};
 use crate::source::Position;
@@ -17,9 +17,7 @@ pub struct Names(BTreeMap<String, String>);
 impl Names {
     pub fn of(api: &Api, schema: &Position) -> Self {
         let object = infer::flat(api, schema);
-        let variants = keywords::choice(&object).into_iter();
-        let variants = variants.flat_map(|choice| &choice.properties);
-        let properties = object.properties().iter().chain(variants);
+        let properties = places::properties(&object);
         properties.map(|one| one.name.as_str()).collect()
     }
 
@@ -54,7 +52,7 @@ impl Names {
         names.filter(|name| other.0.contains_key(*name)).count()
     }
 
-    /// The name for the same key of a `noun`: `accessKeyId` for the `id` of a key.
+    /// The name in this set for the key `name` of a `noun`: `accessKeyId` for the `id` of a `key`.
     pub fn key(&self, name: &str, noun: &str) -> Option<&str> {
         let mut names = self.iter();
         self.get(name)
@@ -148,7 +146,7 @@ pub fn writable(api: &Api, operation: &Operation, noun: &str) -> Names {
     all.iter().filter(|name| !is_read_only(name)).collect()
 }
 
-/// The one of `names` that is named like a path parameter: `code` for `{widget_code}`.
+/// The one of `names` that matches a path parameter: `code` for `{widget_code}`.
 pub fn key_for<'a>(names: &'a Names, parameter: &str, noun: &str) -> Option<&'a str> {
     let is_noun = fold(parameter) == fold(noun);
     let natural = || id::NATURAL.iter().find_map(|name| names.get(name));

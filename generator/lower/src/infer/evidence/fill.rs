@@ -10,8 +10,9 @@ use crate::infer::{Form, Proposal, parameters, score};
 use crate::model::{Fact, Topic};
 use crate::openapi::{Api, Method, Operation};
 
-pub fn fill(families: &FreeOperations<'_>, proposal: &mut Proposal) {
-    let api = families.api;
+/// Sets the read, delete and update that `proposal` lacks to the best `free` operations, and records the reasons.
+pub fn fill(free: &FreeOperations<'_>, proposal: &mut Proposal) {
+    let api = free.api;
     let update = proposal.update.filter(|_| !repeats_create(api, proposal));
     let steps = [proposal.read, proposal.delete, update];
     let is_link = proposal.is(Fact::Association) || proposal.is(Fact::WholeSet);
@@ -26,7 +27,7 @@ pub fn fill(families: &FreeOperations<'_>, proposal: &mut Proposal) {
     let (create, item) = (&api.operations[create], &api.operations[item]);
     let route = Route::of(item.method, &item.path);
     let producer = Producer::new(api, create, &route.noun());
-    let mut relatives = relatives(families, &producer, &route, proposal.form);
+    let mut relatives = relatives(free, &producer, &route, proposal.form);
     if proposal.read.is_none() {
         add_read(&producer, item, &relatives, proposal);
     }
@@ -47,7 +48,7 @@ pub fn fill(families: &FreeOperations<'_>, proposal: &mut Proposal) {
             address: &address,
             shown: shown.as_ref().unwrap_or(&producer.returned),
         };
-        relatives.extend(families.parts(&route.collection()));
+        relatives.extend(free.parts(&route.collection()));
         super::choose_update(&search, &relatives, proposal);
     }
 }
@@ -64,7 +65,7 @@ fn repeats_create(api: &Api, proposal: &Proposal) -> bool {
 }
 
 fn relatives<'a>(
-    families: &'a FreeOperations<'_>,
+    free: &'a FreeOperations<'_>,
     producer: &Producer<'_>,
     item: &Route,
     form: Form,
@@ -72,13 +73,9 @@ fn relatives<'a>(
     let create = Route::of(producer.create.method, &producer.create.path);
     let mut collections = vec![item.collection(), create.collection()];
     collections.dedup();
-    let mut all = Vec::from_iter(
-        collections
-            .iter()
-            .flat_map(|one| families.in_collection(one)),
-    );
+    let mut all = Vec::from_iter(collections.iter().flat_map(|one| free.in_collection(one)));
     match form {
-        Form::Item => all.extend(families.with_same_noun(producer, &collections)),
+        Form::Item => all.extend(free.with_same_noun(producer, &collections)),
         Form::Singleton => all.retain(|one| !one.meaning.route.has_item()),
     }
     all
@@ -91,13 +88,13 @@ fn add_read(
     relatives: &[Relative<'_>],
     proposal: &mut Proposal,
 ) {
-    let own = parameters(&item.path);
+    let item_parameters = parameters(&item.path);
     let reads = relatives.iter().filter(|one| {
         let address = Address::in_path(one.operation);
         let missing = address.missing(item, producer.create, &producer.noun);
         (one.meaning.route.has_item() || one.relation == PathRelation::Collection)
-            && address.parameters.len() <= own.len()
-            && address.parameters.last() == own.last()
+            && address.parameters.len() <= item_parameters.len()
+            && address.parameters.last() == item_parameters.last()
             && missing.is_some_and(|missing| missing.is_empty())
     });
     let ranked = score::ranked(reads.filter_map(|one| steps::read(producer, one)));

@@ -17,7 +17,7 @@ impl<'a> Lists<'a> {
         ))
     }
 
-    /// The candidates in the collection of `read`, the likeliest first, each with its noun.
+    /// The possible lists in the collection of `read`, the likeliest first, each with its noun.
     pub fn beside(&self, read: &Operation) -> Vec<(&Operation, String)> {
         let mut all = self
             .0
@@ -31,8 +31,8 @@ impl<'a> Lists<'a> {
                 && (one.operation.method == Method::Get || is_search(self.0.api, one.operation))
         });
         all.sort_by_key(|one| {
-            let own = one.operation;
-            (own.deprecated, own.method != Method::Get, &own.path)
+            let list = one.operation;
+            (list.deprecated, list.method != Method::Get, &list.path)
         });
         all.iter()
             .map(|one| (one.operation, one.meaning.route.noun()))

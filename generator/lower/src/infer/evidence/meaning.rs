@@ -14,7 +14,7 @@ const SUFFIXES: [&str; 6] = ["info", "detail", "details", "service", "api", "con
 #[derive(Clone, Debug)]
 pub struct Meaning {
     pub verb: Verb,
-    /// Whether a word gives the verb, and not only the method.
+    /// Whether the path, summary or operation id names the verb, rather than the HTTP method implying it.
     pub is_stated: bool,
     pub route: Route,
 }

@@ -19,7 +19,7 @@ pub enum Miss {
 }
 
 impl Miss {
-    /// How far the create is from a resource.
+    /// How far the create is from being a resource; 0 is closest.
     pub fn distance(&self) -> u8 {
         match self {
             Self::Unknown { .. } => 0,
@@ -55,12 +55,12 @@ pub fn nearest(api: &Api) -> Option<(&Operation, Miss)> {
     Some((&api.operations[index], miss))
 }
 
-/// The misses of the creates among the operations that are `unused`, by index.
+/// Why each create among the `unused` operations is not a resource, by operation index.
 pub fn misses(api: &Api, unused: Vec<bool>) -> BTreeMap<usize, Miss> {
-    let families = FreeOperations::of(api, unused);
+    let free = FreeOperations::of(api, unused);
     let all = (0..api.operations.len()).filter_map(|index| {
-        let miss = assemble::propose(&families, index)?.err()?;
-        let is_create = miss != Miss::Alone || families.meaning(index)?.is_stated;
+        let miss = assemble::propose(&free, index)?.err()?;
+        let is_create = miss != Miss::Alone || free.meaning(index)?.is_stated;
         is_create.then_some((index, miss))
     });
     all.collect()

@@ -29,12 +29,13 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
 
-/// Adds missing operations to the resources in `proposals`, and adds the resources that they lack.
+/// Adds missing operations to the working resources in `proposals`, appends new resources built from unused operations,
+/// and removes the non-resources whose main operation was taken.
 pub fn complete(api: &Api, proposals: &mut Vec<Proposal>) {
     proposals.iter_mut().for_each(|one| drop_link(api, one));
     let is_working_resource =
         Vec::from_iter(proposals.iter().map(|one| is_working_resource(api, one)));
-    let mut families = FreeOperations::beside(
+    let mut free = FreeOperations::beside(
         api,
         proposals
             .iter()
@@ -47,24 +48,21 @@ pub fn complete(api: &Api, proposals: &mut Vec<Proposal>) {
         .zip(&is_working_resource)
         .filter(|one| *one.1)
     {
-        fill::fill(&families, proposal);
-        families.claim(proposal.operations());
+        fill::fill(&free, proposal);
+        free.claim(proposal.operations());
     }
-    let assembled = assemble_all(&mut families, proposals);
+    let assembled = assemble_all(&mut free, proposals);
     let mut is_working_resource = is_working_resource.into_iter();
-    proposals.retain_mut(|one| {
-        is_working_resource.next() == Some(true) || release_claimed(&families, one)
-    });
+    proposals
+        .retain_mut(|one| is_working_resource.next() == Some(true) || release_claimed(&free, one));
     proposals.extend(assembled);
 }
 
 /// Removes a newly claimed list from a non-resource. Returns whether its main operation is still unclaimed.
-fn release_claimed(families: &FreeOperations<'_>, proposal: &mut Proposal) -> bool {
+fn release_claimed(free: &FreeOperations<'_>, proposal: &mut Proposal) -> bool {
     let main = proposal.create.or(proposal.read).or(proposal.list);
-    proposal.list = proposal
-        .list
-        .filter(|list| !families.is_newly_claimed(*list));
-    !main.is_some_and(|main| families.is_newly_claimed(main))
+    proposal.list = proposal.list.filter(|list| !free.is_newly_claimed(*list));
+    !main.is_some_and(|main| free.is_newly_claimed(main))
 }
 
 /// Removes the writes of a proposal that only links objects: `POST /teams/{id}/users` with a user's id adds an existing
@@ -120,8 +118,9 @@ fn lacks_id(api: &Api, proposal: &Proposal) -> bool {
     address.is_some_and(|one| one.parameters.last().is_some_and(|id| !producer.takes(id)))
 }
 
-fn assemble_all(families: &mut FreeOperations<'_>, proposals: &[Proposal]) -> Vec<Proposal> {
-    let api = families.api;
+/// Builds a resource around each free create that allows one, and claims its operations.
+fn assemble_all(free: &mut FreeOperations<'_>, proposals: &[Proposal]) -> Vec<Proposal> {
+    let api = free.api;
     // The first pass proposed these creates with a doubt, which still holds.
     let doubted = proposals
         .iter()
@@ -131,7 +130,7 @@ fn assemble_all(families: &mut FreeOperations<'_>, proposals: &[Proposal]) -> Ve
         Vec::from_iter((0..super::proposable(api).len()).filter(|index| !doubted.contains(index)));
     // The plainest create goes first, so it gets the operations that several creates could claim.
     order.sort_by_cached_key(|index| {
-        let (meaning, operation) = (families.meaning(*index), &api.operations[*index]);
+        let (meaning, operation) = (free.meaning(*index), &api.operations[*index]);
         meaning.map(|one| {
             (
                 operation.deprecated,
@@ -142,14 +141,16 @@ fn assemble_all(families: &mut FreeOperations<'_>, proposals: &[Proposal]) -> Ve
     });
     let mut assembled = Vec::new();
     for index in order {
-        if let Some(Ok(proposal)) = assemble::propose(families, index) {
-            families.claim(proposal.operations());
+        if let Some(Ok(proposal)) = assemble::propose(free, index) {
+            free.claim(proposal.operations());
             assembled.push(proposal);
         }
     }
     assembled
 }
 
+/// Sets `proposal.update` to the best update among `relatives`, with its reasons and doubt. Changes nothing if there is
+/// none.
 fn choose_update(search: &update::Search<'_>, relatives: &[Relative<'_>], proposal: &mut Proposal) {
     let api = search.producer.api;
     let ranked = search.ranked(relatives);
@@ -188,15 +189,15 @@ pub fn rest_path<'a>(api: &'a Api, proposal: &Proposal) -> Cow<'a, str> {
 
 /// Whether a write at a subpath sets the property of that name. A POST may append, unless described as an update.
 pub fn sets_property(operation: &Operation) -> bool {
-    let stated = verb::stated(operation);
+    let named = verb::stated(operation);
     let is_wordless =
         operation.id.is_none() && operation.summary.is_empty() && operation.description.is_empty();
     match operation.method {
         Method::Post => {
             !wording::has_status(operation, "201")
-                && (matches!(stated, Some(Verb::Update | Verb::Upsert)) || is_wordless)
+                && (matches!(named, Some(Verb::Update | Verb::Upsert)) || is_wordless)
         }
-        _ => stated.is_none_or(|verb| matches!(verb, Verb::Update | Verb::Upsert | Verb::Create)),
+        _ => named.is_none_or(|verb| matches!(verb, Verb::Update | Verb::Upsert | Verb::Create)),
     }
 }
 
@@ -209,8 +210,8 @@ impl CollectionDeletes {
     pub fn beside<'a>(&self, api: &'a Api, create: &Operation) -> Vec<&'a Operation> {
         let collection = Route::of(create.method, &create.path).collection();
         let writes = self.0.get_or_init(|| writes_by_collection(api));
-        let own = writes.get(&collection).into_iter().flatten();
-        own.map(|index| &api.operations[*index])
+        let here = writes.get(&collection).into_iter().flatten();
+        here.map(|index| &api.operations[*index])
             .filter(|one| Meaning::of(one).verb == Verb::Delete)
             .collect()
     }

@@ -1,4 +1,5 @@
-//! Scores the candidates for the read, list and delete of an object.
+//! Scores unused operations as the read, list or delete of the object that a create (the `Producer`) makes. Each
+//! scoring function returns `None` for an operation that cannot play that role.
 
 use super::address::{Address, Producer};
 use super::family::{PathRelation, Relative};
@@ -72,7 +73,7 @@ pub fn list(producer: &Producer<'_>, one: &Relative<'_>) -> Option<Scored> {
         .then(|| scored(Fact::ListByEvidence, one).with(is_named_list, 1, "named as a list"))
 }
 
-/// A delete whose request can name the object at `address`, and no other.
+/// Scores a delete whose request can select the object at `address`, and no other.
 pub fn delete(producer: &Producer<'_>, address: &Address, one: &Relative<'_>) -> Option<Scored> {
     let operation = one.operation;
     let is_delete = one.meaning.verb == Verb::Delete && one.relation != PathRelation::Part;

@@ -62,24 +62,24 @@ impl Search<'_> {
                 .filter(|name| !is_key(name) && !infer::is_mask(name)),
         );
         let covered = names.shared(&producer.taken.all);
-        let is_stated = one.meaning.states(Verb::Update);
+        let is_named_update = one.meaning.states(Verb::Update);
         let is_update = match (&values, one.relation) {
             // A POST without any body is an action, such as an upgrade of the object's software.
-            (Values::Undocumented, kinship) => {
-                is_stated
-                    && kinship == PathRelation::Collection
+            (Values::Undocumented, relation) => {
+                is_named_update
+                    && relation == PathRelation::Collection
                     && (operation.method != Method::Post || operation.request.is_some())
                     && fields::request(producer.create).is_some()
             }
             _ if values.is_bulk() => {
-                is_stated && covered > 0 && self.changes_only_listed(one, &values)
+                is_named_update && covered > 0 && self.changes_only_listed(one, &values)
             }
             // One shared name may be chance, and a part with other fields is another object.
             (_, PathRelation::Part) => {
                 let covered = names.shared(&producer.taken.own);
                 let is_named = names.get(&one.meaning.route.noun()).is_some();
                 let sets = match operation.method {
-                    Method::Post => is_stated || is_named && one.meaning.is_stated,
+                    Method::Post => is_named_update || is_named && one.meaning.is_stated,
                     method => one.meaning.is_stated || method == Method::Patch,
                 };
                 sets && !wording::has_status(operation, "201")
@@ -89,7 +89,7 @@ impl Search<'_> {
             // "Close the request" writes a field too, but is an action.
             _ => {
                 covered > 0
-                    || (is_stated || operation.summary.is_empty())
+                    || (is_named_update || operation.summary.is_empty())
                         && names.shared(&self.shown.all) > 0
             }
         };
@@ -106,7 +106,7 @@ impl Search<'_> {
         Some((covered, scored))
     }
 
-    /// Whether a request with a list leaves the other objects alone. It might replace the collection instead.
+    /// Whether an update that takes a list changes only the listed objects, rather than replacing the whole collection.
     fn changes_only_listed(&self, one: &Relative<'_>, values: &Values) -> bool {
         let (api, noun) = (self.producer.api, &self.producer.noun);
         let (Values::Body { schema, .. }, Some(id)) = (values, self.address.parameters.last())

@@ -20,7 +20,8 @@ pub enum Values {
 }
 
 impl Values {
-    /// `None` if the body is no object and contains none, such as a file.
+    /// Locates the fields in the request of `update`. `None` if the body neither is nor contains an object, such as a
+    /// file.
     pub fn of(producer: &Producer<'_>, update: &Operation) -> Option<Self> {
         let api = producer.api;
         let schema = fields::request(update);
@@ -62,7 +63,7 @@ fn in_body(producer: &Producer<'_>, root: &Position) -> Option<Values> {
         _ => None,
     };
     let outer = infer::flat(api, root);
-    // A property is no envelope if other required properties are beside it.
+    // A property is not an envelope if it has required siblings other than keys and update masks.
     let is_alone = |name: &str| {
         outer.properties().iter().all(|one| {
             let is_key = own_key(&one.name, &producer.noun).is_some();

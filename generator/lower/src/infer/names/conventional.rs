@@ -23,7 +23,7 @@ pub struct Context<'a> {
     pub provider: &'a str,
     /// Whether another resource has the same noun.
     pub has_rivals: bool,
-    /// Whether most paths begin with what precedes the word.
+    /// Whether most paths begin with the segments before this word, as with a common `/api/v1`.
     pub is_base: &'a dyn Fn(&Word) -> bool,
     /// The keys of all proposals' paths.
     pub keys: &'a BTreeSet<String>,
@@ -83,15 +83,16 @@ pub fn rivals(
     rivals
 }
 
+/// Adjusts `draft`: drops a generic noun, prefers the document's term, then adds the parent and the product area.
 pub fn refine(draft: &mut Draft, proposal: &Proposal, context: &Context<'_>) {
     drop_generic_noun(draft, context);
-    let is_explained = use_own_term(draft, proposal, context);
+    let has_document_term = use_document_term(draft, proposal, context);
     if context.is_large {
-        add_parent(draft, context, is_explained && !context.has_rivals);
+        add_parent(draft, context, has_document_term && !context.has_rivals);
     }
     lead_with_area(draft, context);
     if context.is_large && !draft.suffix.is_empty() {
-        // Both sides are in the name already.
+        // An association's name already has both linked objects, so it needs no `_association`.
         draft.suffix = if context.evidence.attaches() {
             "_attachment"
         } else {
@@ -114,7 +115,7 @@ fn drop_generic_noun(draft: &mut Draft, context: &Context<'_>) {
 }
 
 /// Replaces the noun by the document's fuller term. Returns whether there is one.
-fn use_own_term(draft: &mut Draft, proposal: &Proposal, context: &Context<'_>) -> bool {
+fn use_document_term(draft: &mut Draft, proposal: &Proposal, context: &Context<'_>) -> bool {
     let Some((noun, earlier)) = draft.words.split_last_mut() else {
         return false;
     };
@@ -144,8 +145,9 @@ fn use_own_term(draft: &mut Draft, proposal: &Proposal, context: &Context<'_>) -
     true
 }
 
-/// A child is named after its parent, or after the parent's group: `/kubernetes/clusters/{id}/node_pools`.
-fn add_parent(draft: &mut Draft, context: &Context<'_>, is_explained: bool) {
+/// Prefixes a child's name with its parent, or with the parent's group: `kubernetes_node_pool` for
+/// `/kubernetes/clusters/{id}/node_pools`.
+fn add_parent(draft: &mut Draft, context: &Context<'_>, has_document_term: bool) {
     let [earlier @ .., parent, noun] = draft.words.as_slice() else {
         return;
     };
@@ -163,7 +165,7 @@ fn add_parent(draft: &mut Draft, context: &Context<'_>, is_explained: bool) {
         } else if !context.has_rivals || is_only_container(parent, noun, context) {
             return;
         }
-    } else if is_explained && draft.width == 1 && context.evidence.is_tag(&noun.singular) {
+    } else if has_document_term && draft.width == 1 && context.evidence.is_tag(&noun.singular) {
         return;
     } else if let Some(group) = earlier.last()
         && group.is_group

@@ -93,7 +93,8 @@ struct Draft {
     why: (&'static str, &'static str),
 }
 
-/// Gives every proposal its noun and a unique name.
+/// Sets every proposal's noun and unique name, and records the reason. Each name starts as one word, is qualified where
+/// it is unclear, and then grows until it no longer collides.
 pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
     let vocabulary = uses_v2_rules.then(|| Vocabulary::of(api, proposals));
     let draft = |one: &Proposal| match &vocabulary {
@@ -122,7 +123,7 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
         };
         draft.qualify(proposal, &provider, namesakes, is_base);
         if uses_v2_rules {
-            let setting = conventional::Context {
+            let context = conventional::Context {
                 evidence: Evidence::of(api, proposal, create),
                 provider: &provider,
                 has_rivals: rivals > 0,
@@ -130,7 +131,7 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
                 keys: &keys,
                 is_large,
             };
-            conventional::refine(draft, proposal, &setting);
+            conventional::refine(draft, proposal, &context);
         }
     }
     while widen(&mut drafts, uses_v2_rules) {}
@@ -252,7 +253,7 @@ impl Draft {
     fn precedes(&self, other: &Self) -> bool {
         let nouns = self.words.last().zip(other.words.last());
         let encloses =
-            |(own, other): (&Word, &Word)| other.above.starts_with(&format!("{}/", own.above));
+            |(this, other): (&Word, &Word)| other.above.starts_with(&format!("{}/", this.above));
         self.rank < other.rank || self.rank == other.rank && nouns.is_some_and(encloses)
     }
 }
@@ -275,18 +276,18 @@ fn widen(drafts: &mut [Draft], uses_v2_rules: bool) -> bool {
     for same in by_name(drafts).into_values() {
         let first = &drafts[same[0]];
         let can_grow = |index: &usize| drafts[*index].width < drafts[*index].words.len();
-        let (twins, others): (Vec<usize>, Vec<usize>) = same
+        let (same_words, others): (Vec<usize>, Vec<usize>) = same
             .iter()
             .partition(|index| drafts[**index].singulars().eq(first.singulars()));
         // A resource keeps its name even against a data source whose name cannot grow.
-        let yields = |index: &usize| {
+        let gives_way = |index: &usize| {
             can_grow(index) || uses_v2_rules && first.rank == 0 && drafts[*index].rank > 0
         };
         if !others
             .iter()
-            .all(|index| yields(index) && first.precedes(&drafts[*index]))
+            .all(|index| gives_way(index) && first.precedes(&drafts[*index]))
         {
-            growing.extend(twins.into_iter().filter(can_grow));
+            growing.extend(same_words.into_iter().filter(can_grow));
         }
         growing.extend(others.into_iter().filter(can_grow));
     }
@@ -299,8 +300,8 @@ fn widen(drafts: &mut [Draft], uses_v2_rules: bool) -> bool {
 
 /// A name for a path that differs from `first` only in its version or its parameters.
 fn disambiguate(name: &str, path: &str, first: &str, taken: &mut BTreeSet<String>) -> String {
-    let is_own = |one: &&str| is_version_segment(one) && !fixed_segments(first).contains(one);
-    let version = fixed_segments(path).into_iter().find(is_own);
+    let is_distinct = |one: &&str| is_version_segment(one) && !fixed_segments(first).contains(one);
+    let version = fixed_segments(path).into_iter().find(is_distinct);
     let parameter = parameters(path)
         .pop()
         .and_then(|last| naming::attribute(&last).ok());

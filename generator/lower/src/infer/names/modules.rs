@@ -12,6 +12,8 @@ use std::collections::BTreeMap;
 /// A segment with fewer types below it than this is part of their names, not a module.
 const MIN_TYPES: usize = 3;
 
+/// Renames `dcim_rack` to `rack` where the document never uses the module's name for the object and `rack` is unique
+/// and specific. Sorts `proposals` again.
 pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
     let parts = Vec::from_iter(proposals.iter().map(|one| split(api, one)));
     let mut sizes: BTreeMap<&str, usize> = BTreeMap::new();
@@ -51,7 +53,7 @@ struct Parts {
     is_module_unmentioned: bool,
 }
 
-/// `None` unless it is a resource whose plural noun follows a fixed segment.
+/// Splits a resource's name into its module and the rest. `None` unless its plural noun follows a fixed segment.
 fn split(api: &Api, proposal: &Proposal) -> Option<Parts> {
     proposal.create?;
     let words = words(&rest_path(api, proposal));

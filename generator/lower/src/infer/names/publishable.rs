@@ -15,7 +15,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Segments that hold the configuration of whatever precedes them.
 const SECTIONS: [&str; 5] = ["config", "configuration", "preference", "settings", "setup"];
 
-/// What the steps know of one proposal.
 struct Subject<'a> {
     evidence: Evidence,
     /// The singular words of its path.
@@ -40,12 +39,12 @@ const STEPS: [(Step, &str); 8] = [
         without_route,
         "lacks a segment that only routes the request",
     ),
-    (own_term, "is the term of its schema or tag"),
+    (document_term, "is the term of its schema or tag"),
     (without_provider, "does not repeat the provider's name"),
     (|name, _| without_repeats(name), "repeats no word"),
 ];
 
-/// Improves the names of `proposals`, and sorts them again.
+/// Runs `STEPS` on the name of each proposal, records the reason for a new name, and sorts `proposals` again.
 pub fn polish(api: &Api, proposals: &mut [Proposal], provider: &str) {
     let mut taken: BTreeSet<String> = proposals.iter().map(|one| one.name.clone()).collect();
     let mut groups: BTreeMap<String, usize> = BTreeMap::new();
@@ -99,7 +98,7 @@ impl<'a> Subject<'a> {
     }
 }
 
-/// `upgradeprofile` is `upgrade_profile` beside "Create an upgrade profile". Short compounds read well.
+/// Splits `upgradeprofile` into `upgrade_profile` if the summary is "Create an upgrade profile". Short compounds stay.
 fn split_compounds(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let split = |word: &&str| {
         subject
@@ -155,12 +154,12 @@ fn without_route(name: &[&str], subject: &Subject<'_>) -> Option<String> {
 }
 
 /// The name of the schema or tag, if it extends the name, or replaces one that repeats a word.
-fn own_term(name: &[&str], subject: &Subject<'_>) -> Option<String> {
+fn document_term(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let evidence = &subject.evidence;
     if name.len() > 1 && evidence.mentions(name) > 0 || !subject.is_item {
         return None;
     }
-    let is_clumsy = without_repeats(name).is_some_and(|own| own != name.join("_"));
+    let has_repeats = without_repeats(name).is_some_and(|shorter| shorter != name.join("_"));
     let fits = |term: &Vec<&str>| {
         let is_agreed = evidence.is_in_operation(term);
         let is_fuller = name.iter().all(|word| term.contains(word));
@@ -171,14 +170,15 @@ fn own_term(name: &[&str], subject: &Subject<'_>) -> Option<String> {
         (2..=2 * name.len()).contains(&term.len())
             && term.last() == name.last()
             && !adds_scope
-            && (is_agreed && is_clumsy || is_fuller && (is_agreed || adds_inside && name.len() > 1))
+            && (is_agreed && has_repeats
+                || is_fuller && (is_agreed || adds_inside && name.len() > 1))
     };
     Some(evidence.terms().find(fits)?.join("_"))
 }
 
 /// Removes the provider's name, which is already the prefix, unless it is the last word.
 fn without_provider(name: &[&str], subject: &Subject<'_>) -> Option<String> {
-    // An API key is no key of a provider called `api`.
+    // With a provider called `api`, `api_key` must not become `key`.
     let provider = Some(subject.provider.replace('-', "")).filter(|name| name != "api")?;
     let mut runs =
         (0..name.len()).flat_map(|start| (start + 1..name.len()).map(move |end| start..end));

@@ -19,11 +19,11 @@ pub fn changes_existing(api: &Api, write: usize, related: &[usize]) -> bool {
     objection(api, write, related).is_some()
 }
 
-/// The reason for [`changes_existing`].
+/// Why the operation at `write` may change existing objects; `None` if it is a plausible create.
 pub(super) fn objection(api: &Api, write: usize, related: &[usize]) -> Option<String> {
     let others = related.iter().filter(|index| **index != write);
     let mut others = Vec::from_iter(others.map(|index| &api.operations[*index]));
-    // An update that shares no field with the supposed create is in no proposal.
+    // Add the item's PUT and PATCH: `related` lacks an update that shares no field with the supposed create.
     if let Some(item) = others.iter().copied().find(|one| one.path.ends_with('}')) {
         let start = api.operations.partition_point(|one| one.path < item.path);
         let at_item = api.operations[start..]
@@ -198,7 +198,7 @@ impl Write<'_> {
         })
     }
 
-    /// Whether it is an optional query parameter that nothing explains.
+    /// Whether `input` is an optional query parameter that is not a scope, and so could be a filter.
     fn may_select(&self, input: &Input) -> bool {
         input.is_in_query && !input.is_required && !self.is_scope(input)
     }
@@ -221,13 +221,12 @@ impl Write<'_> {
         writes.map(|one| fields::writable(self.api, one, &self.noun))
     }
 
-    /// Whether the body shares a field with an update.
     fn shares_update_fields(&self) -> bool {
         let fields = fields::request(self.operation).map(|body| Object::at(self.api, body).all);
-        fields.is_some_and(|own| self.updates().any(|update| update.shared(&own) > 0))
+        fields.is_some_and(|sent| self.updates().any(|update| update.shared(&sent) > 0))
     }
 
-    /// Whether it has the body of an update, and the document rules out that its response has the id which reads show.
+    /// Whether the write has the same body as an update, and its documented response lacks the id that reads return.
     fn repeats_update(&self, returned_fields: &Names) -> bool {
         let response = self.operation.success().map(|one| self.api.schema(one));
         let is_documented = response.is_some_and(|one| !self.api.takes_any_object(&one))

@@ -136,7 +136,7 @@ fn leading_verbs(operation: &Operation) -> impl Iterator<Item = (String, Verb)> 
         let (first, rest) = text.split_first()?;
         let word = naming::singular(first);
         // "Transfer Create" and `checks_add` begin with their noun, and "find or create" ends in a create.
-        let is_noun = path.iter().any(|own| naming::singular(own) == word)
+        let is_noun = path.iter().any(|segment| naming::singular(segment) == word)
             && (path.contains(first) && *first != word || text.iter().any(|one| is_write(one)));
         let is_alternative = matches!(rest, [or, other, ..] if ["or", "and"].contains(&or.as_str()) && is_write(other));
         let verb = Verb::of(&word).filter(|_| !is_noun && !is_alternative)?;
@@ -161,8 +161,8 @@ fn last_segment(operation: &Operation) -> Option<(String, Verb)> {
         .next()?;
     let [word] = <[String; 1]>::try_from(words::split(last)).ok()?;
     let is_named = wording::mentions(&wording::title(operation), verbs::CREATING);
-    let is_open = operation.method == Method::Post && !last.contains('{') && !is_named;
-    let verb = Verb::of(&word).filter(|_| is_open)?;
+    let may_be_verb = operation.method == Method::Post && !last.contains('{') && !is_named;
+    let verb = Verb::of(&word).filter(|_| may_be_verb)?;
     Some((word, verb))
 }
 

@@ -15,7 +15,8 @@ use super::{Form, Proposal, line};
 use crate::model::{Confidence, Doubt, Fact, Topic};
 use crate::openapi::Api;
 
-/// Screens all proposals. It is the last step of inference.
+/// Removes harmful updates and deletes from `proposals`, and adds a low-confidence doubt where the create itself may do
+/// harm, so that the resource is generated only on request. It is the last step of inference.
 pub(crate) fn screen(api: &Api, proposals: &mut [Proposal]) {
     for proposal in proposals {
         let Some(create) = proposal.create.map(|index| &api.operations[index]) else {

@@ -37,12 +37,9 @@ fn existed_before(
     read: Option<&Operation>,
 ) -> bool {
     let is_elsewhere = infer::key(&delete.path) != infer::key(&write.path);
-    let noun = infer::fixed_segments(&write.path)
-        .pop()
-        .map(naming::singular);
+
     let is_root = infer::parameters(&write.path).is_empty();
-    let is_caller =
-        is_root && noun.is_some_and(|noun| CALLERS.contains(&noun.to_lowercase().as_str()));
+    let is_caller = is_root && CALLERS.contains(&noun_of(write).to_lowercase().as_str());
     let has_own_id =
         || read.is_some_and(|read| create::returned(api, read, &read.path).contains("id"));
     let has_other_create = || {
@@ -60,10 +57,7 @@ fn existed_before(
 
 /// Whether a write on an item is described as an update and takes an id, which only an existing object has.
 pub fn edits_by_id(write: &Operation) -> bool {
-    let noun = infer::fixed_segments(&write.path)
-        .pop()
-        .map(naming::singular)
-        .unwrap_or_default();
+    let noun = noun_of(write);
     let key = infer::parameters(&write.path).pop().unwrap_or_default();
     let description = write.description.to_lowercase();
     let may_create = [
@@ -100,10 +94,7 @@ pub fn deletes_linked_object(api: &Api, create: &Operation, proposal: &Proposal)
     let Some(delete) = proposal.delete.map(|index| &api.operations[index]) else {
         return false;
     };
-    let noun = infer::fixed_segments(&create.path)
-        .pop()
-        .map(naming::singular)
-        .unwrap_or_default();
+    let noun = noun_of(create);
     let takes_only_id = || {
         infer::flat_request(api, create).is_some_and(
             |one| matches!(one.properties(), [only] if own_key(&only.name, &noun) == Some("id")),
@@ -115,4 +106,9 @@ pub fn deletes_linked_object(api: &Api, create: &Operation, proposal: &Proposal)
         && is_elsewhere
         && infer::parameters(&delete.path).len() <= parents
         && (super::intent::links_existing(create) || takes_only_id())
+}
+
+fn noun_of(operation: &Operation) -> String {
+    let last = infer::fixed_segments(&operation.path).pop();
+    last.map(naming::singular).unwrap_or_default()
 }

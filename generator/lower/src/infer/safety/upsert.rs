@@ -9,7 +9,8 @@ use crate::naming::{Verb, verbs};
 use crate::openapi::{Api, Method, Operation};
 use tfsdk_conventions::id;
 
-/// Makes an upsert the update, and removes an update that only creates.
+/// Corrects `proposal.update`: removes an update that can only create, and uses the create as the update if it is an
+/// upsert and there is no better one.
 pub(super) fn correct_update(api: &Api, proposal: &mut Proposal) {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let item = at(proposal.read).or(at(proposal.delete));
@@ -20,7 +21,7 @@ pub(super) fn correct_update(api: &Api, proposal: &mut Proposal) {
         infer::key(&write.path).starts_with(&infer::key(&item.path))
             || Meaning::of(write).route.has_item()
     };
-    // Without a delete, a replacement sends the same request and deletes nothing.
+    // Without a delete the update can stay: a replacement would send the same request and delete nothing.
     if proposal.delete.is_some()
         && at(proposal.update).is_some_and(|one| only_creates(one, is_at_object(one)))
     {
@@ -60,8 +61,8 @@ fn body_identifies_object(api: &Api, create: &Operation, item: &Operation, noun:
     let taken = fields::writable(api, create, noun);
     let known = infer::parameters(&create.path).len();
     let keys = Vec::from_iter(infer::parameters(&item.path).into_iter().skip(known));
-    // A response that is nothing but an id may have another one after each write, unless its name promises an update.
-    let may_move = |key: &str| {
+    // A response with only an id may have a new id after each write, unless the operation is named as an upsert.
+    let may_change = |key: &str| {
         let returned = Object::returned(api, create, noun).own;
         let is_required = fields::inputs(api, create)
             .iter()
@@ -71,7 +72,7 @@ fn body_identifies_object(api: &Api, create: &Operation, item: &Operation, noun:
             && !is_required
             && !Meaning::of(create).states(Verb::Upsert)
     };
-    // An `{id}` that the object lacks stands for its name.
+    // If the object has no id property, `{id}` in the path stands for its name.
     let key_in_body = |parameter: &str| {
         let shown = Object::returned(api, item, noun).own;
         let is_natural = !shown.is_empty()
@@ -85,7 +86,7 @@ fn body_identifies_object(api: &Api, create: &Operation, item: &Operation, noun:
     // An import would lack a parent that only the create has.
     infer::shared_parameters(&create.path, &item.path) == known
         && (1..taken.len()).contains(&keys.len())
-        && (keys.iter()).all(|key| key_in_body(key).is_some_and(|key| !may_move(key)))
+        && (keys.iter()).all(|key| key_in_body(key).is_some_and(|key| !may_change(key)))
 }
 
 /// Whether the document says that the operation both creates and updates.
@@ -166,11 +167,11 @@ pub(crate) fn only_creates(operation: &Operation, is_at_object: bool) -> bool {
         wording::has_status(operation, "201") && successes.all(|one| one.status == "201");
     let refuses =
         wording::has_status(operation, "409") || sentences.iter().any(|one| refuses_existing(one));
-    let is_shown = match is_named {
+    let is_evident = match is_named {
         true => !is_at_object || refuses || is_always_new,
         false => refuses && is_always_new,
     };
-    is_shown
+    is_evident
         && !sentences
             .iter()
             .any(|one| offers_both(one) || updates_existing(one))

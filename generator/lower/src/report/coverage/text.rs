@@ -4,7 +4,7 @@ use super::{Counts, Coverage, Status};
 use crate::model::{Confidence, Doubt};
 use crate::report::one_line;
 
-/// So many lines of each list are printed unless all are asked for.
+/// The most lines of each list that are printed without `--verbose`.
 const SHOWN: usize = 10;
 
 impl Coverage {

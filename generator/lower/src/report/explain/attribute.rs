@@ -1,6 +1,6 @@
 //! Builds `gen explain` for one attribute: the rules that shaped it, and the mapping lines that override them.
 
-use super::{Decision, Explanation, Location, origin, resource, stated};
+use super::{Decision, Explanation, Location, key_at, origin, resource};
 use crate::mapping::AttributeMapping;
 use crate::model::{Attribute, Equality, Fact, Kind, PlanRule, Presence, Reason, Sent};
 use crate::report::Analysis;
@@ -8,6 +8,7 @@ use crate::report::entity::{Entity, Member, Mode};
 use crate::report::summary::Summary;
 use std::collections::BTreeMap;
 
+/// Explains `member`, the last attribute in `chain`, which leads to it from the top level of `entity`.
 pub fn explain(
     analysis: &Analysis,
     entity: &Entity<'_>,
@@ -31,25 +32,25 @@ pub fn explain(
         known[0].name = name;
     }
     let key = key(entry.attributes, &known);
-    let own = entry.attributes.and_then(|entries| entries.get(&key));
+    let config = entry.attributes.and_then(|entries| entries.get(&key));
     let managed = entity.mode == Mode::Resource;
     let mut decisions = vec![Decision {
         document: origin::of(analysis, entity, chain),
-        mapping: own
-            .and_then(|own| stated(analysis, &own.position, &["rename", "rename_from", "from"])),
+        mapping: config
+            .and_then(|one| key_at(analysis, &one.position, &["rename", "rename_from", "from"])),
         ..Decision::new(
             "name.wire",
             &format!("its API name is `{}`", attribute.wire),
         )
     }];
     let of_lifecycle = |reason: &&Reason| {
-        ["presence", "plan", "replace", "sent", "clear", "removal"].contains(&family(&reason.rule))
+        ["presence", "plan", "replace", "sent", "clear", "removal"].contains(&topic(&reason.rule))
     };
     let reasons = attribute
         .reasons
         .iter()
         .filter(|reason| !(member.is_result && of_lifecycle(reason)));
-    decisions.extend(reasons.map(|reason| decision(analysis, reason, own)));
+    decisions.extend(reasons.map(|reason| decision(analysis, reason, config)));
     if managed
         && attribute.presence != Presence::Computed
         && !chain.iter().any(|member| member.attribute.replaces)
@@ -80,7 +81,7 @@ pub fn explain(
             .iter()
             .map(|setting| format!("attributes: {{{key}: {{{setting}}}}}"))
             .collect();
-        let of_resource = match family(&decision.rule) {
+        let of_resource = match topic(&decision.rule) {
             "replace" if managed && decision.rule == "replace.create_only" => {
                 Some("then: [{when: update, call: OPERATION}]")
             }
@@ -101,21 +102,21 @@ pub fn explain(
     }
 }
 
-fn family(rule: &str) -> &str {
+fn topic(rule: &str) -> &str {
     rule.split('.').next().unwrap_or(rule)
 }
 
-fn decision(analysis: &Analysis, reason: &Reason, own: Option<&AttributeMapping>) -> Decision {
+fn decision(analysis: &Analysis, reason: &Reason, config: Option<&AttributeMapping>) -> Decision {
     let mut decision = Decision::new(&reason.rule, &reason.because);
     if reason.is(Fact::MappedByRule) {
         let mut rules = analysis.mapping.rules.iter();
         let rule = rules.rfind(|rule| reason.names().next() == Some(&rule.selector));
         decision.mapping = rule.map(|rule| Location::at(&rule.position, ""));
-    } else if let Some(own) = own.filter(|_| reason.is_mapped()) {
-        decision.mapping = Some(Location::at(&own.position, ""));
-        let file = analysis.api.sources.file(own.position.file);
+    } else if let Some(config) = config.filter(|_| reason.is_mapped()) {
+        decision.mapping = Some(Location::at(&config.position, ""));
+        let file = analysis.api.sources.file(config.position.file);
         if let Some(node) = file
-            .at(&own.position.pointer)
+            .at(&config.position.pointer)
             .filter(|_| reason.is(Fact::MappedEntry))
         {
             let keys: Vec<_> = node
@@ -129,7 +130,7 @@ fn decision(analysis: &Analysis, reason: &Reason, own: Option<&AttributeMapping>
             );
         }
     } else if reason.rule == "provider.parameter" {
-        decision.mapping = stated(
+        decision.mapping = key_at(
             analysis,
             &analysis.mapping.provider.position,
             &["parameters"],
@@ -160,7 +161,7 @@ fn settings(
     managed: bool,
     in_path: bool,
 ) -> &'static [&'static str] {
-    match family(rule) {
+    match topic(rule) {
         "name" if in_path => &["rename: NAME"],
         "name" => &["rename: NAME", "ignore: true"],
         "sensitive" if !attribute.sensitive => &["sensitive: true"],

@@ -1,7 +1,7 @@
 //! Builds `gen explain` for a whole resource, data source, action or ephemeral resource: the rules that shaped it, and
 //! the mapping lines that override them.
 
-use super::{Decision, Explanation, Location, stated};
+use super::{Decision, Explanation, Location, key_at};
 use crate::mapping::AttributeMapping;
 use crate::model::{Fact, Operation, Reason, Resource};
 use crate::report::Analysis;
@@ -54,6 +54,7 @@ pub struct Entry<'a> {
     pub attributes: Option<&'a BTreeMap<String, AttributeMapping>>,
 }
 
+/// Finds the mapping entry for `entity`. A data source without its own entry uses that of its resource.
 pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
     let mapping = &analysis.mapping;
     let mut name = analysis.short(entity.name);
@@ -74,8 +75,8 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
     name = owner.map_or(name, |owner| analysis.short(owner));
     // Variants are described by the entry that is split.
     let mut reasons = resource.into_iter().flat_map(|one| &one.reasons);
-    if let Some(whole) = reasons.find_map(Reason::split_entry) {
-        name = whole;
+    if let Some(split_entry_name) = reasons.find_map(Reason::split_entry) {
+        name = split_entry_name;
     }
     let (section, found) = match entity.mode {
         Mode::Action => (
@@ -83,28 +84,28 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
             mapping
                 .actions
                 .get(name)
-                .map(|own| (&own.position, &own.about.attributes)),
+                .map(|found_entry| (&found_entry.position, &found_entry.about.attributes)),
         ),
         Mode::EphemeralResource => (
             "ephemeral",
             mapping
                 .ephemeral
                 .get(name)
-                .map(|own| (&own.position, &own.about.attributes)),
+                .map(|found_entry| (&found_entry.position, &found_entry.about.attributes)),
         ),
         Mode::DataSource if resource.is_none() || mapping.data_sources.contains_key(name) => (
             "data_sources",
             mapping
                 .data_sources
                 .get(name)
-                .map(|own| (&own.position, &own.attributes)),
+                .map(|found_entry| (&found_entry.position, &found_entry.attributes)),
         ),
         Mode::Resource | Mode::DataSource => (
             "resources",
             mapping
                 .resources
                 .get(name)
-                .map(|own| (&own.position, &own.attributes)),
+                .map(|found_entry| (&found_entry.position, &found_entry.attributes)),
         ),
     };
     let (position, attributes) = found.unzip();
@@ -154,7 +155,7 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
             .map_or(words[0], |topic| topic.role);
         let calls = entity.calls.iter().filter(|(role, _)| *role == concerned);
         let mapping = entry.position.and_then(|position| {
-            let key = stated(analysis, position, topic.map_or(&words, |topic| topic.keys));
+            let key = key_at(analysis, position, topic.map_or(&words, |topic| topic.keys));
             key.or_else(|| {
                 words
                     .contains(&"mapping")

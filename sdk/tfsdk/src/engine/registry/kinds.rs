@@ -105,7 +105,7 @@ pub(crate) struct Kinds<I: ?Sized> {
 impl<I: ?Sized + 'static> Kinds<I> {
     pub(super) fn new<T, Data>(
         category: SchemaKind,
-        list: impl FnOnce() -> Vec<Box<T>>,
+        list: &dyn Fn() -> Vec<Box<T>>,
         faults: &mut Diagnostics,
         data: &Slot<Data>,
         methods: Methods<T, I, Data>,

@@ -53,7 +53,7 @@ impl Registry {
         let mut registry = Self {
             resources: Kinds::new(
                 SchemaKind::Resource,
-                || provider.resource_types(),
+                &|| provider.resource_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -66,7 +66,7 @@ impl Registry {
             ),
             data_sources: Kinds::new(
                 SchemaKind::DataSource,
-                || provider.data_source_types(),
+                &|| provider.data_source_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -79,7 +79,7 @@ impl Registry {
             ),
             ephemeral_resources: Kinds::new(
                 SchemaKind::EphemeralResource,
-                || provider.ephemeral_resource_types(),
+                &|| provider.ephemeral_resource_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -92,7 +92,7 @@ impl Registry {
             ),
             list_resources: Kinds::new(
                 SchemaKind::ListResource,
-                || provider.list_resource_types(),
+                &|| provider.list_resource_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -105,7 +105,7 @@ impl Registry {
             ),
             actions: Kinds::new(
                 SchemaKind::Action,
-                || provider.action_types(),
+                &|| provider.action_types(),
                 &mut faults,
                 &data,
                 Methods {
@@ -118,7 +118,7 @@ impl Registry {
             ),
             state_stores: Kinds::new(
                 SchemaKind::StateStore,
-                || provider.state_store_types(),
+                &|| provider.state_store_types(),
                 &mut faults,
                 &data,
                 Methods {

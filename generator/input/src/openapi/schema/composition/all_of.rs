@@ -12,8 +12,8 @@ use crate::source::{Position, Tree};
 use std::cmp::Ordering;
 use std::collections::HashSet;
 
-/// Merges the members of `allOf` of `node` into `schema`.
-pub fn all_of(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position>) {
+/// Merges the `allOf` members of `node` into `schema`. `stack` is the stack of schemas being read.
+pub fn all_of(api: &Api, schema: &mut Schema, node: &Tree, stack: &mut Vec<Position>) {
     let Some(members) = node.get("allOf") else {
         return;
     };
@@ -23,16 +23,16 @@ pub fn all_of(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Positi
     // Merge properties once at the end: merging member by member would copy them each time.
     let mut deferred = Vec::new();
     for (index, _) in members.elements().iter().enumerate() {
-        let mut member = read(api, &place.child(&index.to_string()), open);
-        union::drop_cyclic_choice(&mut member, open);
+        let mut member = read(api, &place.child(&index.to_string()), stack);
+        union::drop_cyclic_choice(&mut member, stack);
         if !matches!(member.shape, Shape::Object(_)) {
             required::collect(api, &member.position, &mut wanted);
         }
         match (&mut schema.shape, &mut member.shape) {
-            (Shape::Object(own), Shape::Object(other))
-                if own.choice.is_none() && other.choice.is_none() =>
+            (Shape::Object(current), Shape::Object(other))
+                if current.choice.is_none() && other.choice.is_none() =>
             {
-                deferred.append(&mut own.properties);
+                deferred.append(&mut current.properties);
                 deferred.append(&mut other.properties);
             }
             _ => flush_deferred(api, schema, &mut deferred),
@@ -43,7 +43,6 @@ pub fn all_of(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Positi
     required::apply(schema, wanted.names);
 }
 
-/// Merges the deferred properties into the object.
 fn flush_deferred(api: &Api, schema: &mut Schema, deferred: &mut Vec<Property>) {
     if let Shape::Object(object) = &mut schema.shape
         && !deferred.is_empty()
@@ -64,9 +63,9 @@ fn require(object: &mut Object) {
 }
 
 /// Reports a cycle that consists only of `allOf`. Cycles through `oneOf` are normal: variants refer to their base.
-pub fn report_cycle(api: &Api, here: &Position, target: &Position, open: &[Position]) {
-    let start = open.iter().position(|schema| schema == target);
-    let cycle = &open[start.unwrap_or(open.len())..];
+pub fn report_cycle(api: &Api, here: &Position, target: &Position, stack: &[Position]) {
+    let start = stack.iter().position(|schema| schema == target);
+    let cycle = &stack[start.unwrap_or(stack.len())..];
     let ends = cycle.iter().skip(1).chain([target]);
     if cycle.is_empty() || !cycle.iter().zip(ends).all(|(a, b)| is_member(api, a, b)) {
         return;
@@ -79,7 +78,6 @@ pub fn report_cycle(api: &Api, here: &Position, target: &Position, open: &[Posit
     );
 }
 
-/// Whether `member` is one of those of `allOf` of `schema`.
 fn is_member(api: &Api, schema: &Position, member: &Position) -> bool {
     let file = api.sources.file(schema.file);
     let members = file.at(&schema.pointer).and_then(|node| node.get("allOf"));
@@ -90,9 +88,9 @@ fn is_member(api: &Api, schema: &Position, member: &Position) -> bool {
 }
 
 /// Reads a combination from [`Api::join`]. A later member of an `allOf` refines the earlier ones.
-pub fn joined(api: &Api, joined: &Joined, open: &mut Vec<Position>) -> Schema {
+pub fn joined(api: &Api, joined: &Joined, stack: &mut Vec<Position>) -> Schema {
     let parts = joined.parts.iter().rev();
-    let mut parts = parts.map(|part| read(api, part, open)).collect::<Vec<_>>();
+    let mut parts = parts.map(|part| read(api, part, stack)).collect::<Vec<_>>();
     match joined.kind {
         JoinKind::All => {
             let rest = parts.split_off(1.min(parts.len()));
@@ -172,7 +170,7 @@ fn either(api: &Api, one: Schema, other: Schema) -> Schema {
     }
 }
 
-/// The format of a value that has one of two. What may be a password is hidden like one.
+/// The format of a value that may have either format. `password` wins, so that the value stays hidden.
 pub(crate) fn format_of_either(one: String, other: String) -> String {
     match (one.as_str(), other.as_str()) {
         ("password", _) => one,
@@ -231,11 +229,10 @@ pub fn combine(api: &Api, schema: &mut Schema, member: Schema) {
         }
         (Shape::Union(a), Shape::Union(b)) if a.is(api, &b) => Shape::Union(a),
         (Shape::Union(a), Shape::Union(b)) if a.has_objects() && b.has_objects() => {
-            let own = with_variants(api, Object::default(), *a);
-            Shape::Object(with_variants(api, own, *b))
+            let current = with_variants(api, Object::default(), *a);
+            Shape::Object(with_variants(api, current, *b))
         }
         (Shape::Number, Shape::Integer) | (Shape::Integer, Shape::Number) => Shape::Integer,
-        // Both arrays have `items`.
         (Shape::Array(Some(a)), Shape::Array(Some(b))) => Shape::Array(Some(if a == b {
             a
         } else {
@@ -274,20 +271,19 @@ pub fn combine(api: &Api, schema: &mut Schema, member: Schema) {
         .take()
         .or(member.contradiction)
         .or(found);
-    // A member that may be null does not make the whole nullable, but a lone reference does.
     schema.nullable |= member.nullable;
     schema.read_only |= member.read_only;
     schema.write_only |= member.write_only;
     schema.create_only |= member.create_only;
     schema.deprecated |= member.deprecated;
     schema.unique_items |= member.unique_items;
-    for (own, other) in [
+    for (current, other) in [
         (&mut schema.title, member.title),
         (&mut schema.description, member.description),
         (&mut schema.format, member.format),
     ] {
-        if own.is_empty() {
-            *own = other;
+        if current.is_empty() {
+            *current = other;
         }
     }
     schema.default = schema.default.take().or(member.default);
@@ -298,7 +294,6 @@ pub fn combine(api: &Api, schema: &mut Schema, member: Schema) {
             schema.patterns.push(pattern);
         }
     }
-    // Both bounds hold, so the narrower one is left.
     narrower(&mut schema.minimum, member.minimum, Ordering::Greater);
     narrower(&mut schema.maximum, member.maximum, Ordering::Less);
     narrower(&mut schema.above, member.above, Ordering::Greater);
@@ -324,13 +319,13 @@ fn least(one: Option<u64>, other: Option<u64>) -> Option<u64> {
     one.into_iter().chain(other).min()
 }
 
-fn narrower(own: &mut Option<String>, other: Option<String>, wanted: Ordering) {
+fn narrower(current: &mut Option<String>, other: Option<String>, wanted: Ordering) {
     let Some(other) = other else { return };
-    let keep = own
+    let keep = current
         .as_ref()
-        .is_some_and(|own| compared(own, &other) != wanted.reverse());
+        .is_some_and(|current| compared(current, &other) != wanted.reverse());
     if !keep {
-        *own = Some(other);
+        *current = Some(other);
     }
 }
 
@@ -376,15 +371,15 @@ fn with_variants(api: &Api, mut object: Object, mut choice: Choice) -> Object {
     choice.wholes.clear();
     match &object.choice {
         None => object.choice = Some(Box::new(choice)),
-        Some(own) if own.is(api, &choice) => {}
+        Some(current) if current.is(api, &choice) => {}
         Some(_) => {
-            let own = std::mem::take(&mut object.properties);
+            let current = std::mem::take(&mut object.properties);
             let required: HashSet<&String> = object.required.iter().collect();
             let optional = choice.properties.into_iter().map(|property| Property {
                 required: property.required || required.contains(&property.name),
                 ..property
             });
-            object.properties = merge_properties(api, JoinKind::One, own, optional.collect());
+            object.properties = merge_properties(api, JoinKind::One, current, optional.collect());
         }
     }
     object

@@ -7,29 +7,32 @@ use crate::openapi::{Api, JoinKind};
 use crate::source::{Position, Tree};
 use std::collections::HashSet;
 
-/// Adds the conditional properties that `whole` lacks. Those of an inline `allOf` member are read with the enclosing
-/// schema, where all properties are known.
-pub fn read(api: &Api, whole: &mut Schema, node: &Tree, open: &mut Vec<Position>) {
-    let Some(own) = open.last().cloned() else {
+/// Adds to `target` the conditional properties that it lacks. Does nothing for an inline `allOf` member: its conditions
+/// are read with the enclosing schema, where all properties are known.
+pub fn read(api: &Api, target: &mut Schema, node: &Tree, stack: &mut Vec<Position>) {
+    let Some(here) = stack.last().cloned() else {
         return;
     };
-    let around = open.len().checked_sub(2).and_then(|index| open.get(index));
-    let is_member = around.is_some_and(|around| {
-        own.file == around.file && own.pointer.parent() == around.child("allOf").pointer
+    let outer = stack
+        .len()
+        .checked_sub(2)
+        .and_then(|index| stack.get(index));
+    let is_member = outer.is_some_and(|outer| {
+        here.file == outer.file && here.pointer.parent() == outer.child("allOf").pointer
     });
     if is_member {
         return;
     }
     let mut places = Vec::new();
-    collect(&own, node, &mut places);
+    collect(&here, node, &mut places);
     if places.is_empty() {
         return;
     }
     let mut found: Vec<Property> = Vec::new();
     for place in places {
-        found.extend(schema(api, &place, open).properties().iter().cloned());
+        found.extend(schema(api, &place, stack).properties().iter().cloned());
     }
-    let object = match &mut whole.shape {
+    let object = match &mut target.shape {
         Shape::Object(object) => object,
         shape @ Shape::Any if !found.is_empty() => {
             *shape = Shape::Object(Object::default());

@@ -76,7 +76,8 @@ impl Discriminator {
         found.collect()
     }
 
-    /// The values that select each variant. A nested union's value goes to its variants without one of their own.
+    /// For each variant in `parts`, the `mapping` values that select it. A value that maps to a nested union goes to
+    /// those of its variants that have no value yet.
     pub fn values(&self, api: &Api, parts: &[&Part]) -> Vec<Vec<String>> {
         let own: Vec<Vec<Position>> = parts
             .iter()
@@ -109,15 +110,16 @@ impl Discriminator {
         values
     }
 
-    /// Gives an unmapped variant those values of its `enum` that no other variant lists or that equal its name.
+    /// Fills the empty entries of `values`: an unmapped variant gets the values of its discriminator property's `enum`
+    /// that no other variant lists, or that equal its name.
     pub fn add_listed(&self, api: &Api, variants: &[&Part], values: &mut [Vec<String>]) {
         let listed = |variant: &&Part| -> Vec<String> {
-            let own = variant.schema.property(&self.property);
-            let own =
-                own.map(|own| crate::openapi::schema::read(api, &own.schema, &mut Vec::new()));
-            let texts = own
+            let tag = variant.schema.property(&self.property);
+            let tag =
+                tag.map(|tag| crate::openapi::schema::read(api, &tag.schema, &mut Vec::new()));
+            let texts = tag
                 .iter()
-                .flat_map(|own| &own.values)
+                .flat_map(|tag| &tag.values)
                 .filter_map(Tree::as_str);
             texts.map(str::to_owned).collect()
         };
@@ -132,9 +134,9 @@ impl Discriminator {
         for ((variant, listed), mapped) in variants.iter().zip(&all).zip(values) {
             if mapped.is_empty() && listed.len() > 1 {
                 let name = name(api, &variant.place).map(|name| fold(&name));
-                let is_own =
+                let identifies_variant =
                     |value: &&String| count[value.as_str()] == 1 || name == Some(fold(value));
-                mapped.extend(listed.iter().filter(is_own).cloned());
+                mapped.extend(listed.iter().filter(identifies_variant).cloned());
             }
         }
     }

@@ -23,11 +23,11 @@ pub(crate) struct Extended {
     /// The discriminator property.
     property: String,
     /// Whether the discriminator also maps a value to the base itself.
-    itself: bool,
+    includes_base: bool,
     /// Each subtype's position, with its value in the discriminator's `mapping`.
     places: Vec<(Option<String>, Position)>,
     /// The same positions after following references.
-    ends: BTreeSet<Position>,
+    targets: BTreeSet<Position>,
 }
 
 struct Subtype {
@@ -35,8 +35,9 @@ struct Subtype {
     schema: Schema,
 }
 
-/// If `schema` is such a base, adds its subtypes as variants, or else merges their properties.
-pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position>) {
+/// If `schema` is such a base, adds its subtypes to it as variants. Merges their properties into it instead if there
+/// are too many, if the base is itself a variant, or if no discriminator value names one.
+pub fn read(api: &Api, schema: &mut Schema, node: &Tree, stack: &mut Vec<Position>) {
     let stands_alone = ["oneOf", "anyOf"]
         .iter()
         .all(|word| node.get(word).is_none());
@@ -52,21 +53,21 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
     let extended = extended(api, &base, node);
     let Extended {
         property,
-        itself,
+        includes_base,
         places,
-        ends,
+        targets,
     } = &*extended;
     if places.is_empty() || property.is_empty() {
         return;
     }
     // A subtype is being read, and has reached this base through its `allOf`.
-    if open.iter().any(|place| ends.contains(place)) {
+    if stack.iter().any(|place| targets.contains(place)) {
         api.work.cuts.set(api.work.cuts.get() + 1);
         return;
     }
     let mut subtypes: Vec<Subtype> = places
         .iter()
-        .map(|(value, place)| subtype(api, value.clone(), place, open))
+        .map(|(value, place)| subtype(api, value.clone(), place, stack))
         .collect();
     let has_values = retain_allowed(api, schema, property, &mut subtypes);
     let mut properties: Vec<Property> = Vec::new();
@@ -78,7 +79,7 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
             subtype.schema.properties().to_vec(),
         );
     }
-    let everywhere = |name: &str| {
+    let is_required_by_all = |name: &str| {
         let own = |subtype: &Subtype| {
             subtype
                 .schema
@@ -88,7 +89,7 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
         subtypes.iter().all(own)
     };
     for own in &mut properties {
-        own.required = !itself && everywhere(&own.name);
+        own.required = !includes_base && is_required_by_all(&own.name);
     }
     if schema.shape == Shape::Any {
         schema.shape = Shape::Object(Object::default());
@@ -105,7 +106,7 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
     if !properties.iter().any(adds) {
         return;
     }
-    if has_values && !itself && subtypes.len() <= MAX_VARIANTS {
+    if has_values && !includes_base && subtypes.len() <= MAX_VARIANTS {
         object.choice = Some(Box::new(Choice {
             required: object.required.iter().cloned().collect(),
             discriminator: property.clone(),
@@ -116,7 +117,7 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
         }));
         return;
     }
-    if !itself {
+    if !includes_base {
         report_merged(api, &base, property, subtypes.len());
     }
     let own = std::mem::take(&mut object.properties);
@@ -130,18 +131,18 @@ fn extended(api: &Api, base: &Position, node: &Tree) -> Rc<Extended> {
     }
     let discriminator = Discriminator::read(api, base, node);
     let mapped = discriminator.targets();
-    let (itself, places) = match mapped.is_empty() {
+    let (includes_base, places) = match mapped.is_empty() {
         true => {
             let all = extending(api, base).into_iter();
             (false, all.map(|place| (None, place)).collect())
         }
         false => mapped_subtypes(api, base, mapped),
     };
-    let ends = places.iter().map(|(_, place)| end(api, place));
+    let targets = places.iter().map(|(_, place)| resolved(api, place));
     let extended = Rc::new(Extended {
-        ends: ends.collect(),
+        targets: targets.collect(),
         property: discriminator.property,
-        itself,
+        includes_base,
         places,
     });
     let mut all = api.extended.borrow_mut();
@@ -155,15 +156,15 @@ fn mapped_subtypes(
     base: &Position,
     mapped: Vec<(&str, &Position)>,
 ) -> (bool, Vec<(Option<String>, Position)>) {
-    let mut itself = false;
+    let mut includes_base = false;
     let mut subtypes = Vec::new();
     for (value, place) in mapped {
-        match end(api, place) == *base {
-            true => itself = true,
+        match resolved(api, place) == *base {
+            true => includes_base = true,
             false => subtypes.push((Some(value.to_owned()), place.clone())),
         }
     }
-    (itself, subtypes)
+    (includes_base, subtypes)
 }
 
 /// All schemas that have `base` in their `allOf`, also through others.
@@ -174,10 +175,10 @@ fn extending(api: &Api, base: &Position) -> Vec<Position> {
     let mut next = vec![base.clone()];
     while let Some(base) = next.pop() {
         for place in all.get(&base).into_iter().flatten() {
-            let end = end(api, place);
-            if seen.insert(end.clone()) {
+            let resolved = resolved(api, place);
+            if seen.insert(resolved.clone()) {
                 found.push(place.clone());
-                next.push(end);
+                next.push(resolved);
             }
         }
     }
@@ -190,17 +191,14 @@ fn find(api: &Api) -> SubtypeIndex {
     let mut subtypes = SubtypeIndex::new();
     for file in &api.documents {
         let source = api.sources.file(*file);
-        for kept in [&["components", "schemas"][..], &["definitions"]] {
-            let root = Position {
-                file: *file,
-                ..Position::default()
-            };
-            let kept = kept
+        for section in [&["components", "schemas"][..], &["definitions"]] {
+            let root = crate::openapi::root_of(*file);
+            let section = section
                 .iter()
                 .fold(root, |place, segment| place.child(segment));
-            let schemas = source.at(&kept.pointer).map(Tree::members);
+            let schemas = source.at(&section.pointer).map(Tree::members);
             for (name, _) in schemas.unwrap_or_default() {
-                let place = kept.child(name);
+                let place = section.child(name);
                 for base in bases(api, &place) {
                     subtypes.entry(base).or_default().push(place.clone());
                 }
@@ -212,17 +210,17 @@ fn find(api: &Api) -> SubtypeIndex {
 
 /// The members of `allOf` that are references.
 fn bases(api: &Api, place: &Position) -> BTreeSet<Position> {
-    let all = end(api, place).child("allOf");
+    let all = resolved(api, place).child("allOf");
     let file = api.sources.file(all.file);
     let members = file.at(&all.pointer).map(Tree::elements);
     let members = members.unwrap_or_default().iter().enumerate();
     let references = members.filter(|(_, member)| member.get("$ref").is_some());
     references
-        .map(|(index, _)| end(api, &all.child(&index.to_string())))
+        .map(|(index, _)| resolved(api, &all.child(&index.to_string())))
         .collect()
 }
 
-fn end(api: &Api, place: &Position) -> Position {
+fn resolved(api: &Api, place: &Position) -> Position {
     reference::resolve(api, place).unwrap_or_else(|_| place.clone())
 }
 
@@ -230,13 +228,13 @@ fn subtype(
     api: &Api,
     value: Option<String>,
     place: &Position,
-    open: &mut Vec<Position>,
+    stack: &mut Vec<Position>,
 ) -> Subtype {
-    let position = end(api, place);
+    let position = resolved(api, place);
     let file = api.sources.file(position.file);
     let node = file.at(&position.pointer);
-    let stated = node.and_then(|node| node.get("x-ms-discriminator-value"));
-    let value = value.or_else(|| stated.and_then(Tree::as_str).map(str::to_owned));
+    let extension = node.and_then(|node| node.get("x-ms-discriminator-value"));
+    let value = value.or_else(|| extension.and_then(Tree::as_str).map(str::to_owned));
     let mapped = value.is_some();
     let name = value.or_else(|| discriminator::name(api, place));
     Subtype {
@@ -246,16 +244,16 @@ fn subtype(
             mapped,
             told_by: String::new(),
         },
-        schema: schema::read(api, place, open),
+        schema: schema::read(api, place, stack),
     }
 }
 
 /// Drops the subtypes whose value the base's `enum` excludes. If that would drop all, keeps them and returns false.
 fn retain_allowed(api: &Api, base: &Schema, property: &str, subtypes: &mut Vec<Subtype>) -> bool {
     let values = |schema: &Schema| {
-        let own = schema.property(property);
-        let own = own.map(|own| schema::read(api, &own.schema, &mut Vec::new()));
-        own.map(|own| own.values).unwrap_or_default()
+        let tag = schema.property(property);
+        let tag = tag.map(|tag| schema::read(api, &tag.schema, &mut Vec::new()));
+        tag.map(|tag| tag.values).unwrap_or_default()
     };
     let allowed = values(base);
     if allowed.is_empty() {

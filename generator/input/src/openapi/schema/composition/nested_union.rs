@@ -13,24 +13,25 @@ const MAX_VARIANTS: usize = 200;
 pub struct Part {
     pub place: Position,
     pub schema: Schema,
-    /// The entries by which the nested union distinguishes this variant.
-    pub given: Vec<Branch>,
+    /// The nested union's branches for this variant, which say how to recognise it, such as by a discriminator value.
+    pub inner: Vec<Branch>,
     /// The position of the nested union.
     pub within: Option<Position>,
 }
 
-/// Replaces each branch that is a union by its variants.
-pub fn flatten(api: &Api, rest: Vec<(Position, Schema)>, open: &mut Vec<Position>) -> Vec<Part> {
+/// Replaces each of `branches` that is itself a union by its variants: `oneOf: [A, oneOf: [B, C]]` gives A, B and C.
+/// `stack` holds the schemas that are being converted, to detect cycles.
+pub fn flatten(api: &Api, outer: Vec<(Position, Schema)>, stack: &mut Vec<Position>) -> Vec<Part> {
     let mut parts = Vec::new();
-    for (place, schema) in rest {
-        match variants(api, &place, &schema, open) {
+    for (place, schema) in outer {
+        match variants(api, &place, &schema, stack) {
             Some(variants) if parts.len() + variants.len() <= MAX_VARIANTS => {
                 parts.extend(variants)
             }
             _ => parts.push(Part {
                 place,
                 schema,
-                given: Vec::new(),
+                inner: Vec::new(),
                 within: None,
             }),
         }
@@ -38,11 +39,12 @@ pub fn flatten(api: &Api, rest: Vec<(Position, Schema)>, open: &mut Vec<Position
     parts
 }
 
+/// The variants of `schema`. `None` if it is not a union, its variants cannot be distinguished, or one is recursive.
 fn variants(
     api: &Api,
     place: &Position,
     schema: &Schema,
-    open: &mut Vec<Position>,
+    stack: &mut Vec<Position>,
 ) -> Option<Vec<Part>> {
     let choice = match &schema.shape {
         Shape::Union(choice) if choice.can_be_told => choice,
@@ -54,16 +56,16 @@ fn variants(
             true => choice.discriminator.clone(),
             false => branch.told_by.clone(),
         };
-        let given = Branch {
+        let inner = Branch {
             told_by,
             ..branch.clone()
         };
-        match parts.last_mut().filter(|part| part.place == given.position) {
-            Some(same) => same.given.push(given),
+        match parts.last_mut().filter(|part| part.place == inner.position) {
+            Some(previous) => previous.inner.push(inner),
             None => parts.push(Part {
-                place: given.position.clone(),
-                schema: read(api, &given.position, open)?,
-                given: vec![given],
+                place: inner.position.clone(),
+                schema: read(api, &inner.position, stack)?,
+                inner: vec![inner],
                 within: Some(place.clone()),
             }),
         }
@@ -71,15 +73,14 @@ fn variants(
     for whole in &choice.wholes {
         parts.push(Part {
             place: whole.position.clone(),
-            schema: read(api, &whole.position, open)?,
-            given: Vec::new(),
+            schema: read(api, &whole.position, stack)?,
+            inner: Vec::new(),
             within: Some(place.clone()),
         });
     }
     Some(parts)
 }
 
-/// Reads a variant, unless that would be a cycle.
-fn read(api: &Api, place: &Position, open: &mut Vec<Position>) -> Option<Schema> {
-    (!open.contains(place)).then(|| schema::read(api, place, open))
+fn read(api: &Api, place: &Position, stack: &mut Vec<Position>) -> Option<Schema> {
+    (!stack.contains(place)).then(|| schema::read(api, place, stack))
 }

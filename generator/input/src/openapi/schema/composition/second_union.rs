@@ -9,26 +9,23 @@ use std::collections::HashSet;
 /// Reads the second union, under `keyword`, through `read`. Its properties become optional ones of `schema`; if that is
 /// impossible, it is ignored with a warning.
 pub fn read(api: &Api, schema: &mut Schema, keyword: &str, read: impl FnOnce(&mut Schema)) {
-    let mut second = Schema {
-        position: schema.position.clone(),
-        ..Schema::default()
-    };
+    let mut second = Schema::any_at(schema.position.clone());
     read(&mut second);
     let Shape::Union(choice) = &second.shape else {
         all_of::combine(api, schema, second);
         return;
     };
-    let own = match &schema.shape {
-        Shape::Union(own) => Some(&**own),
+    let existing = match &schema.shape {
+        Shape::Union(existing) => Some(&**existing),
         Shape::Object(object) => object.choice.as_deref(),
         _ => None,
     };
-    let of_variants = own.iter().flat_map(|own| &own.properties);
+    let of_variants = existing.iter().flat_map(|existing| &existing.properties);
     let known = schema.properties().iter().chain(of_variants);
-    let known: HashSet<&str> = known.map(|own| own.name.as_str()).collect();
+    let known: HashSet<&str> = known.map(|existing| existing.name.as_str()).collect();
     let mut properties = choice.properties.iter();
     let adds = properties.any(|new| !known.contains(new.name.as_str()));
-    let are_objects = own.is_some_and(Choice::has_objects) && choice.has_objects();
+    let are_objects = existing.is_some_and(Choice::has_objects) && choice.has_objects();
     if are_objects && adds {
         all_of::combine(api, schema, second);
         return;

@@ -19,9 +19,10 @@ pub struct Choice {
     pub discriminator: String,
     /// The variants that are objects with properties.
     pub branches: Vec<Branch>,
-    /// The other variants: scalars, lists and maps.
+    /// The variants that are scalars, lists or maps, and so are held as one whole value.
     pub wholes: Vec<Whole>,
-    /// Whether a value shows its variant: apart from objects with properties, each type has at most one.
+    /// Whether the variants can be distinguished in a value: apart from objects with properties, each type has at most
+    /// one.
     pub can_be_told: bool,
     /// The properties of all object variants together.
     pub properties: Vec<Property>,
@@ -49,22 +50,22 @@ pub struct Whole {
     pub position: Position,
 }
 
-/// Reads the branches of `oneOf` and `anyOf` of `node` into `schema`.
-pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position>) {
+/// Reads the `oneOf` and `anyOf` of `node` into `schema`. `stack` is the stack of schemas being read.
+pub fn read(api: &Api, schema: &mut Schema, node: &Tree, stack: &mut Vec<Position>) {
     for keyword in ["oneOf", "anyOf"] {
         let Some(list) = node.get(keyword) else {
             continue;
         };
-        let chooses = match &schema.shape {
+        let has_union = match &schema.shape {
             Shape::Union(_) => true,
             Shape::Object(object) => object.choice.is_some(),
             _ => false,
         };
-        match chooses {
+        match has_union {
             true => second_union::read(api, schema, keyword, |second| {
-                read_into(api, second, keyword, list, node, open);
+                read_into(api, second, keyword, list, node, stack);
             }),
-            false => read_into(api, schema, keyword, list, node, open),
+            false => read_into(api, schema, keyword, list, node, stack),
         }
         let mut wanted = required::Wanted::default();
         wanted.add(node);
@@ -73,55 +74,50 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
 }
 
 /// Removes the choice of an `allOf` member if one of its variants is being read: that variant extends its own base.
-pub fn drop_cyclic_choice(member: &mut Schema, open: &[Position]) {
+pub fn drop_cyclic_choice(member: &mut Schema, stack: &[Position]) {
     if let Shape::Object(object) = &mut member.shape
         && let Some(choice) = &object.choice
         && choice
             .branches
             .iter()
-            .any(|branch| open.contains(&branch.position))
+            .any(|branch| stack.contains(&branch.position))
     {
         object.choice = None;
     }
 }
 
-fn branches(api: &Api, place: &Position, list: &Tree, open: &mut Vec<Position>) -> Vec<Schema> {
-    (0..list.elements().len())
-        .map(|index| schema::read(api, &place.child(&index.to_string()), open))
-        .collect()
-}
-
-/// Adds what the branches have in common, or keeps them as a union.
+/// Reads the branches in `list`, the value of `keyword`, into `schema`: as its type, as variants or as more properties.
 fn read_into(
     api: &Api,
     schema: &mut Schema,
     keyword: &str,
     list: &Tree,
     node: &Tree,
-    open: &mut Vec<Position>,
+    stack: &mut Vec<Position>,
 ) {
     let owner = schema.position.clone();
     let place = owner.child(keyword);
-    let branches = branches(api, &place, list, open);
+    let read = |index: usize| schema::read(api, &place.child(&index.to_string()), stack);
+    let branches = Vec::from_iter((0..list.elements().len()).map(read));
     // A base that is read as part of one variant must not get the other variants' properties.
     let is_base = branches
         .iter()
-        .any(|branch| open.contains(&branch.position) && branch.position != owner);
+        .any(|branch| stack.contains(&branch.position) && branch.position != owner);
     if is_base && !schema.properties().is_empty() {
         return;
     }
     let several = branches.len() > 1;
-    let mut rest: Vec<(Position, Schema)> = Vec::new();
+    let mut parts: Vec<(Position, Schema)> = Vec::new();
     for (index, branch) in branches.into_iter().enumerate() {
         if branch.only_null || several && only_nullable(&list.elements()[index]) {
             schema.nullable = true;
         } else {
             schema.nullable |= branch.nullable;
-            rest.push((place.child(&index.to_string()), branch));
+            parts.push((place.child(&index.to_string()), branch));
         }
     }
-    if rest.len() == 1 {
-        let (_, mut only) = rest.remove(0);
+    if parts.len() == 1 {
+        let (_, mut only) = parts.remove(0);
         only.nullable = false;
         // A recursive schema is identified by its own position, not by this reference to it.
         if schema.shape == Shape::Any {
@@ -130,34 +126,32 @@ fn read_into(
         combine(api, schema, only);
         return;
     }
-    let rest = nested_union::flatten(api, rest, open);
+    let parts = nested_union::flatten(api, parts, stack);
     let restricts = |branch: &Schema| match &branch.shape {
         Shape::Any => branch.values.is_empty(),
         Shape::Object(object) => object.properties.is_empty() && object.choice.is_none(),
         _ => false,
     };
     let any = |branch: &Schema| branch.shape == Shape::Any && branch.values.is_empty();
-    // `minimum` restricts the numbers among the branches, and excludes no text (JSON Schema, core 7.6.1).
-    if is_guessed(schema, node) && !rest.is_empty() && !rest.iter().any(|part| any(&part.schema)) {
+    // Drop a type guessed from keywords: `minimum` restricts numbers, but allows strings (JSON Schema, core 7.6.1).
+    if is_guessed(schema, node) && !parts.is_empty() && !parts.iter().any(|part| any(&part.schema))
+    {
         schema.shape = Shape::Any;
     }
     match &mut schema.shape {
         // Branches such as `required: [a]` only restrict what another schema describes.
-        Shape::Any if rest.iter().all(|Part { schema: branch, .. }| any(branch)) => {}
-        Shape::Any => alternatives(api, schema, rest, node),
+        Shape::Any if parts.iter().all(|part| any(&part.schema)) => {}
+        Shape::Any => alternatives(api, schema, parts, node),
         Shape::Object(object) => {
-            if rest
-                .iter()
-                .all(|Part { schema: branch, .. }| restricts(branch))
-            {
+            if parts.iter().all(|part| restricts(&part.schema)) {
                 return;
             }
             let own: HashSet<&String> = object.properties.iter().map(|one| &one.name).collect();
-            let mut new = rest.iter().flat_map(|part| part.schema.properties());
+            let mut new = parts.iter().flat_map(|part| part.schema.properties());
             if new.all(|new| own.contains(&new.name)) {
                 return;
             }
-            let mut choice = choice(api, &owner, &rest, node);
+            let mut choice = choice(api, &owner, &parts, node);
             choice.wholes.clear();
             if choice.of_objects() {
                 object.choice = Some(Box::new(choice));
@@ -168,11 +162,8 @@ fn read_into(
         }
         // A type beside constants is how 3.1 spells an `enum` whose values have descriptions.
         own => {
-            let mut listed = Schema {
-                position: place,
-                ..Schema::default()
-            };
-            alternatives(api, &mut listed, rest, node);
+            let mut listed = Schema::any_at(place);
+            alternatives(api, &mut listed, parts, node);
             let both = Scalars::of(own).zip(Scalars::of(&listed.shape));
             if both.is_some_and(|(own, other)| own.and(other).shape().is_some()) {
                 combine(api, schema, listed);
@@ -183,11 +174,11 @@ fn read_into(
 
 /// Whether the shape follows from nothing but keywords that restrict values of one type.
 fn is_guessed(schema: &Schema, node: &Tree) -> bool {
-    let stated = ["type", "allOf", "enum", "const", "properties", "items"];
+    let defining = ["type", "allOf", "enum", "const", "properties", "items"];
     let is_map = matches!(&schema.shape, Shape::Object(object) if matches!(object.additional, Additional::Schema(_)));
     !is_map
         && schema.properties().is_empty()
-        && stated.iter().all(|keyword| node.get(keyword).is_none())
+        && defining.iter().all(|keyword| node.get(keyword).is_none())
 }
 
 /// Whether a branch is just `{nullable: true}`, which documents before 3.1 use for null.
@@ -201,30 +192,30 @@ fn only_nullable(branch: &Tree) -> bool {
             .all(|(name, _)| neutral.contains(&name.as_ref()))
 }
 
-/// The shape of a schema that its branches alone describe.
-fn alternatives(api: &Api, schema: &mut Schema, rest: Vec<Part>, node: &Tree) {
-    if rest.is_empty() {
+/// Sets the shape of a `schema` that has no type of its own: one scalar type or enum if possible, otherwise a union.
+fn alternatives(api: &Api, schema: &mut Schema, parts: Vec<Part>, node: &Tree) {
+    if parts.is_empty() {
         return;
     }
-    let mut scalars = rest
+    let mut scalars = parts
         .iter()
-        .map(|Part { schema: branch, .. }| Scalars::of(&branch.shape))
+        .map(|part| Scalars::of(&part.schema.shape))
         .reduce(|one, other| Some(one?.or(other?)))
         .flatten();
     if let Some(shape) = scalars.take().and_then(Scalars::shape) {
         schema.shape = shape;
         if schema.format.is_empty() {
-            let formats = rest.iter().map(|part| part.schema.format.clone());
+            let formats = parts.iter().map(|part| part.schema.format.clone());
             schema.format = formats.reduce(format_of_either).unwrap_or_default();
         }
     } else {
-        let choice = choice(api, &schema.position, &rest, node);
+        let choice = choice(api, &schema.position, &parts, node);
         schema.shape = match &choice.properties[..] {
             // Object variants that differ only in their constraints.
             [] if !choice.can_be_told
-                && rest.iter().all(|Part { schema: branch, .. }| {
-                    matches!(branch.shape, Shape::Object(_))
-                }) =>
+                && parts
+                    .iter()
+                    .all(|part| matches!(part.schema.shape, Shape::Object(_))) =>
             {
                 Shape::Object(Object::default())
             }
@@ -232,21 +223,21 @@ fn alternatives(api: &Api, schema: &mut Schema, rest: Vec<Part>, node: &Tree) {
         };
         return;
     }
-    if rest
-        .iter()
-        .all(|Part { schema: branch, .. }| !branch.values.is_empty())
-    {
+    if parts.iter().all(|part| !part.schema.values.is_empty()) {
         let mut known: HashSet<Tree> = schema.values.iter().cloned().collect();
-        let values = rest.into_iter().flat_map(|part| part.schema.values);
+        let values = parts.into_iter().flat_map(|part| part.schema.values);
         let new = values.filter(|value| known.insert(value.clone()));
         schema.values.extend(new);
     }
 }
 
 /// Builds the choice, and names each variant.
-fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
+fn choice(api: &Api, place: &Position, parts: &[Part], node: &Tree) -> Choice {
     let discriminator = Discriminator::read(api, place, node);
-    let objects: Vec<&Part> = rest.iter().filter(|part| is_object(&part.schema)).collect();
+    let objects: Vec<&Part> = parts
+        .iter()
+        .filter(|part| is_object(&part.schema))
+        .collect();
     let mut values = discriminator.values(api, &objects);
     discriminator.add_listed(api, &objects, &mut values);
     let mut branches = Vec::new();
@@ -259,11 +250,11 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
             mapped,
             told_by: String::new(),
         };
-        let given = part.given.iter().filter(|given| !given.told_by.is_empty());
-        let given: Vec<&Branch> = given.collect();
+        let inner = part.inner.iter().filter(|inner| !inner.told_by.is_empty());
+        let inner: Vec<&Branch> = inner.collect();
         if !values.is_empty() {
             branches.extend(values.into_iter().map(|value| branch(value, true)));
-        } else if given.is_empty() {
+        } else if inner.is_empty() {
             let name = discriminator::name(api, &part.place);
             if name.is_none() && !has_constant(api, &part.schema, &discriminator.property) {
                 unidentified.get_or_insert(position.clone());
@@ -271,7 +262,7 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
             let title = || part.schema.title.clone();
             branches.push(branch(name.unwrap_or_else(title), false));
         } else {
-            branches.extend(given.into_iter().cloned());
+            branches.extend(inner.into_iter().cloned());
         }
     }
     let mut property = discriminator.property;
@@ -293,10 +284,10 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
         );
         property.clear();
     }
-    let all = rest.iter().flat_map(|part| part.schema.properties());
+    let all = parts.iter().flat_map(|part| part.schema.properties());
     let mut counted = merge_by_name(api, JoinKind::One, all.cloned().collect());
     for property in &mut counted {
-        property.required = rest
+        property.required = parts
             .iter()
             .filter(|Part { schema, .. }| is_object(schema))
             .all(|Part { schema, .. }| {
@@ -304,7 +295,7 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
                 own.is_some_and(|own| own.required)
             });
     }
-    let wholes = wholes(api, rest);
+    let wholes = wholes(api, parts);
     Choice {
         discriminator: property,
         can_be_told: wholes.is_some(),
@@ -342,11 +333,11 @@ fn is_object(schema: &Schema) -> bool {
 }
 
 /// The variants other than objects with properties. `None` if a value would not show which one it is.
-fn wholes(api: &Api, rest: &[Part]) -> Option<Vec<Whole>> {
+fn wholes(api: &Api, parts: &[Part]) -> Option<Vec<Whole>> {
     let mut found: Vec<Whole> = Vec::new();
     let mut single: Option<Scalars> = None;
     let mut singles = Vec::new();
-    for Part { place, schema, .. } in rest.iter().filter(|part| !is_object(&part.schema)) {
+    for Part { place, schema, .. } in parts.iter().filter(|part| !is_object(&part.schema)) {
         if let Some(scalars) = Scalars::of(&schema.shape) {
             single = Some(single.map_or(scalars, |known| known.or(scalars)));
             singles.push(place.clone());
@@ -359,7 +350,7 @@ fn wholes(api: &Api, rest: &[Part]) -> Option<Vec<Whole>> {
         };
         let taken = found.iter().any(|whole| whole.name == name);
         // A map may look like any of the objects.
-        if taken || name == "map" && rest.iter().any(|Part { schema, .. }| is_object(schema)) {
+        if taken || name == "map" && parts.iter().any(|Part { schema, .. }| is_object(schema)) {
             return None;
         }
         found.push(Whole {

@@ -40,12 +40,13 @@ pub fn format(node: &Tree) -> String {
     text("format").unwrap_or(implied).to_owned()
 }
 
-/// The inclusive and the exclusive bound. For an integer (`whole`), the latter becomes inclusive by adding `step`.
+/// Reads the inclusive bound `name` and the bound `exclusive`. For an integer, the latter becomes inclusive by adding
+/// `step`: `exclusiveMinimum: 0` gives a minimum of 1.
 pub fn bound(
     node: &Tree,
     name: &str,
     exclusive: &str,
-    whole: bool,
+    is_integer: bool,
     step: i128,
 ) -> (Option<String>, Option<String>) {
     let (inclusive, exclusive) = match node.get(exclusive) {
@@ -56,19 +57,18 @@ pub fn bound(
     };
     let moved = exclusive
         .as_ref()
-        .filter(|_| whole)
+        .filter(|_| is_integer)
         .and_then(|digits| digits.parse::<i128>().ok())
         .map(|value| value.saturating_add(step).to_string());
     match (inclusive, moved) {
         (inclusive, None) => (inclusive, exclusive),
         (None, Some(moved)) => (Some(moved), None),
-        // Both are stated: the narrower one holds.
-        (Some(stated), Some(moved)) => {
+        (Some(inclusive_bound), Some(moved)) => {
             let tighter = match step > 0 {
-                true => all_of::compared(&moved, &stated).is_gt(),
-                false => all_of::compared(&moved, &stated).is_lt(),
+                true => all_of::compared(&moved, &inclusive_bound).is_gt(),
+                false => all_of::compared(&moved, &inclusive_bound).is_lt(),
             };
-            (Some(if tighter { moved } else { stated }), None)
+            (Some(if tighter { moved } else { inclusive_bound }), None)
         }
     }
 }

@@ -83,7 +83,6 @@ pub(crate) fn normalise(schema: &mut Schema, node: &Tree, diagnostics: &mut Vec<
     );
 }
 
-/// The keyword that holds the values.
 fn keyword(node: &Tree) -> &'static str {
     match node.get("const") {
         Some(_) => "const",
@@ -91,15 +90,15 @@ fn keyword(node: &Tree) -> &'static str {
     }
 }
 
-/// The value as one of the shape; `None` if it cannot be one.
+/// Converts `value` to the type `shape`; `None` if that is impossible.
 fn typed(shape: &Shape, value: &Tree) -> Option<Tree> {
     match (shape, value) {
         (Shape::String, Tree::Number(text)) => Some(Tree::String(text.clone())),
         (Shape::String, Tree::Boolean(value)) => Some(Tree::String(value.to_string().into())),
         (Shape::Integer, Tree::String(text)) => {
             let digits = text.strip_prefix('-').unwrap_or(text);
-            let whole = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-            let plain = whole && (digits == "0" || !digits.starts_with('0'));
+            let is_integer = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+            let plain = is_integer && (digits == "0" || !digits.starts_with('0'));
             plain.then(|| Tree::Number(text.clone()))
         }
         (Shape::Number, Tree::String(text)) => {
@@ -119,8 +118,8 @@ fn typed(shape: &Shape, value: &Tree) -> Option<Tree> {
         | (Shape::Any | Shape::Scalar(_) | Shape::Union(_), _) => Some(value.clone()),
         (Shape::Integer, Tree::Number(digits)) => {
             let (_, rest) = digits.split_once('.').unwrap_or((digits, ""));
-            let whole = rest.bytes().all(|digit| digit == b'0');
-            whole.then(|| value.clone())
+            let is_integer = rest.bytes().all(|digit| digit == b'0');
+            is_integer.then(|| value.clone())
         }
         _ => None,
     }

@@ -53,7 +53,7 @@ fn any_of(api: &Api, places: Vec<Position>) -> Option<Position> {
     api.join_all(JoinKind::One, different.collect())
 }
 
-/// Members by the pattern of their names are a map of what any of the patterns allows.
+/// Turns `patternProperties` into a map whose values may have the schema of any pattern.
 fn patterns(api: &Api, schema: &mut Schema, node: &Tree) {
     let Shape::Object(object) = &mut schema.shape else {
         return;

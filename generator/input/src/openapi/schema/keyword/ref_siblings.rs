@@ -36,29 +36,29 @@ const RESTRICTING: [&str; 26] = [
     "uniqueItems",
 ];
 
-/// `schema` is the target of the reference at `position`. Since OpenAPI 3.1 all siblings apply. Earlier versions ignore
-/// them, but descriptions, flags and `required` are clearly intended, and are applied.
+/// Changes `schema`, the target of the reference at `position`, by the reference's siblings. Since OpenAPI 3.1 all
+/// apply. Earlier versions ignore them, but descriptions, flags and `required` are clearly intended, and are applied.
 pub fn read(
     api: &Api,
     schema: &mut Schema,
     position: &Position,
     node: &Tree,
-    open: &mut Vec<Position>,
+    stack: &mut Vec<Position>,
 ) {
     describe(schema, node);
     let members = node.members();
     let restricts = |name: &str| RESTRICTING.contains(&name);
     if api.dialect == Dialect::V31 && members.iter().any(|(name, _)| restricts(name)) {
-        if open.contains(position) {
+        if stack.contains(position) {
             api.work.cuts.set(api.work.cuts.get() + 1);
             return;
         }
-        open.push(position.clone());
+        stack.push(position.clone());
         let mut more = own_keywords(position, node);
         members::read(api, &mut more, node);
-        all_of::all_of(api, &mut more, node, open);
-        union::read(api, &mut more, node, open);
-        open.pop();
+        all_of::all_of(api, &mut more, node, stack);
+        union::read(api, &mut more, node, stack);
+        stack.pop();
         all_of::combine(api, schema, more);
     }
     let mut wanted = required::Wanted::default();

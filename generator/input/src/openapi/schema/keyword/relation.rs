@@ -5,9 +5,9 @@ use crate::source::Tree;
 /// A rule about several properties, by their names in the document.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Relation {
-    /// The first only together with all the others.
+    /// If the first is set, all the others must be.
     Requires(String, Vec<String>),
-    /// No two of them.
+    /// At most one of them may be set.
     Conflict(Vec<String>),
     AtLeastOne(Vec<String>),
     ExactlyOne(Vec<String>),
