@@ -138,13 +138,13 @@ impl Endpoint {
     /// Resolves `address`, a link in the response to a request for `path`.
     ///
     /// # Errors
-    /// The link's origin if that is another one, or an empty string if the link is invalid.
+    /// The link's origin if it is not the endpoint's, or an empty string if the link is invalid.
     pub(crate) fn resolve(&self, path: &str, address: &str) -> Result<Resolved, String> {
         let from = self.join(path);
         let mut url = from.join(address.trim()).map_err(|_| String::new())?;
         // A server behind a TLS-terminating proxy links to http.
-        let unaware = url.scheme() == "http" && url.port().is_none() && self.is_encrypted();
-        if unaware && url.host() == from.host() {
+        let is_downgraded = url.scheme() == "http" && url.port().is_none() && self.is_encrypted();
+        if is_downgraded && url.host() == from.host() {
             url.set_scheme("https").map_err(|()| String::new())?;
             let _ = url.set_port(from.port());
         }

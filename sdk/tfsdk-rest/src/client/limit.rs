@@ -16,7 +16,7 @@ pub(crate) struct Limit {
     /// The maximum of concurrent requests, and its semaphore.
     slots: Option<(u32, Arc<Semaphore>)>,
     pace: Option<Pace>,
-    /// The variants of this limit for users' `requests_per_second`, by the bits of the rate.
+    /// The limits that `paced` has made, by `f64::to_bits` of the user's `requests_per_second`.
     paced: std::sync::Mutex<BTreeMap<u64, Arc<Self>>>,
 }
 
@@ -29,7 +29,6 @@ struct Pace {
     begun: Mutex<VecDeque<Instant>>,
 }
 
-/// Permission to send one request.
 #[derive(Debug)]
 pub(super) struct Slot<'a> {
     _permit: Option<SemaphorePermit<'a>>,

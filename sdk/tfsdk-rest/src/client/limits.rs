@@ -8,9 +8,9 @@ use tfsdk::Context;
 pub(crate) struct Limits {
     pub connect: Duration,
     pub request: Duration,
-    /// Whether users can set `request` with `request_timeout`.
+    /// Whether the provider has the argument `request_timeout`, which sets `request`.
     pub offers_timeout: bool,
-    /// Whether users can set `requests_per_second` and `max_retries`.
+    /// Whether the provider has the arguments `requests_per_second` and `max_retries`.
     pub offers_pace: bool,
     /// How long a write in flight may still take after Ctrl-C. Giving up at once would lose a created object.
     pub grace: Duration,
@@ -18,10 +18,10 @@ pub(crate) struct Limits {
     pub pause: Duration,
     /// The longest pause before a retry, unless the server asks for another.
     pub longest_pause: Duration,
-    /// The longest pause that a server may ask for where the operation has no limit of its own.
+    /// The longest `Retry-After` that is honoured when the operation has no timeout.
     pub longest_asked: Duration,
     pub response_bytes: usize,
-    /// How many bytes of shared lists are cached; 0 turns that off.
+    /// The size of the cache for list responses that several resources read; 0 turns it off.
     pub list_bytes: usize,
     pub retry: RetryPolicy,
 }
@@ -61,12 +61,12 @@ impl Default for RetryPolicy {
 }
 
 impl Client {
-    /// The pause before the first retry.
     pub(crate) fn first_pause(&self) -> Duration {
         self.settings.limits.pause
     }
 
-    /// How long reads may confirm a write after a stop. With the write's own grace, that stays within the engine's.
+    /// How long reads may go on after Ctrl-C to confirm a write: 8 s by default. Added to `grace`, that must be less
+    /// than the time that `tfsdk` gives a cancelled RPC.
     pub(crate) fn confirming_grace(&self) -> Duration {
         self.settings.limits.grace * 2 / 5
     }

@@ -11,7 +11,6 @@ use http::header::HeaderMap;
 use std::time::Duration;
 use tfsdk::log::{Level, Logger};
 
-/// The logger for one request.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Log<'a> {
     pub logger: &'a Logger,
@@ -27,7 +26,6 @@ impl Log<'_> {
             .field_with("http_path", || self.secrets.mask(&self.request.path).into())
     }
 
-    /// Logs the request.
     pub(super) fn sending(&self, headers: &HeaderMap, credentials: &Credentials) {
         let request = self.request;
         self.entry(Level::Trace)
@@ -44,7 +42,6 @@ impl Log<'_> {
             .emit("sending HTTP request");
     }
 
-    /// Logs the response or the error.
     pub(super) fn done(&self, result: &Result<Response, SendError>, took: Duration) {
         let milliseconds = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
         let response = match result {
@@ -72,7 +69,6 @@ impl Log<'_> {
             .emit("HTTP response body");
     }
 
-    /// Logs a retry.
     pub(super) fn retry(&self, repetition: u32, wait: Duration) {
         self.entry(Level::Info)
             .field("http_repetition", repetition)

@@ -192,7 +192,7 @@ impl Client {
         }
     }
 
-    /// Whether parallel requests have used up the rate limit since `successes` were counted. The run
+    /// Whether this request was rate-limited while others succeeded, judged by `successes`, which it updates. The run
     /// is then making progress, and must not fail because one request keeps losing the race.
     fn lost_to_others(&self, result: &Result<Response, SendError>, successes: &mut u64) -> bool {
         let Ok(response) = result else { return false };
@@ -346,7 +346,6 @@ impl Client {
         ))))
     }
 
-    /// The base URL of `request`.
     fn endpoint(&self, request: &Request) -> Result<Endpoint, Failure> {
         let endpoint = match self.settings.servers.get(request.server) {
             Some(server) => server.clone(),

@@ -15,13 +15,17 @@ impl Client {
             return address.to_owned();
         };
         let choice = self.settings.authenticator.choose(signing);
-        let own = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
-        let signs = |pair: &&str| {
+        let credential_names = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
+        let is_credential = |pair: &&str| {
             let name = pair.split('=').next().unwrap_or_default();
-            own.iter()
-                .any(|own| *own == percent_decode_str(name).decode_utf8_lossy())
+            credential_names.iter().any(|credential_names| {
+                *credential_names == percent_decode_str(name).decode_utf8_lossy()
+            })
         };
-        let kept: Vec<_> = query.split('&').filter(|pair| !signs(pair)).collect();
+        let kept: Vec<_> = query
+            .split('&')
+            .filter(|pair| !is_credential(pair))
+            .collect();
         format!("{path}?{}", kept.join("&"))
     }
 

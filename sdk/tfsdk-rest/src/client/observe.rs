@@ -107,7 +107,7 @@ fn observed(response: &Response) -> HttpResponse {
     }
 }
 
-/// `relative` is the path below the endpoint, if it lies there.
+/// Converts `request` for an [`Observer`]. `relative` is its path below the endpoint, if it lies there.
 pub(crate) fn described(request: &Request, relative: Option<&str>) -> HttpRequest {
     let fixed = request
         .fixed_query
@@ -156,7 +156,7 @@ impl Client {
             body: (!request.body.is_empty()).then(|| request.body.clone().into()),
             media_type: media_type.pop().map_or(
                 HeaderValue::from_static("application/json"),
-                |(_, stated)| stated,
+                |(_, content_type)| content_type,
             ),
             server: self.server_named(&request.server),
             anonymous: false,
@@ -195,7 +195,11 @@ impl Client {
         request: &Request,
         secrets: &Secrets,
     ) -> Result<Response, Failure> {
-        let seen = self.describe_request(request);
+        let relative = match request.from {
+            From::Endpoint => Some(request.path.as_str()),
+            From::Host => self.below_endpoint(&request.path),
+        };
+        let seen = described(request, relative);
         observer.before(&seen).await.map_err(Failure::new)?;
         let result = self.send_with_retries(context, request, secrets).await;
         match &result {
@@ -203,14 +207,6 @@ impl Client {
             Err(failure) => observer.after(&seen, Err(&failure.to_string())),
         }
         result
-    }
-
-    fn describe_request(&self, request: &Request) -> HttpRequest {
-        let relative = match request.from {
-            From::Endpoint => Some(request.path.as_str()),
-            From::Host => self.below_endpoint(&request.path),
-        };
-        described(request, relative)
     }
 
     pub(crate) fn lag_pause(&self, usual: Duration) -> Duration {

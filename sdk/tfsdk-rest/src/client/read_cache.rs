@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 type Shared = Option<Arc<dyn Any + Send + Sync>>;
 
-/// One value, whose type belongs to a higher layer.
+/// Holds one value of any type, since the modules that use the cache define what it stores.
 #[derive(Debug, Default)]
 pub(crate) struct ReadCache(Mutex<Shared>);
 

@@ -10,12 +10,12 @@ pub(crate) struct Recent(Mutex<Creates>);
 #[derive(Debug, Default)]
 struct Creates {
     last: Option<Instant>,
-    /// Unix times in microseconds, which also distinguish the instances that have had one object.
+    /// The create time of each object in Unix microseconds. It also tells apart two resources that claim one object.
     by_object: BTreeMap<String, u64>,
 }
 
 impl Recent {
-    /// Returns the time of the create. `object` is `None` if nothing identifies it.
+    /// Records a create and returns its time. `object` is the object's key, or `None` if nothing identifies it.
     pub(crate) fn add(&self, object: Option<String>) -> u64 {
         let since = SystemTime::now()
             .duration_since(UNIX_EPOCH)

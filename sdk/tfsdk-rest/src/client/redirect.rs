@@ -42,7 +42,8 @@ pub(super) fn follow(
     secrets: &Secrets,
 ) -> Result<Url, SendError> {
     // These may lead to the result of the write, or to a login page.
-    let doubt = match request.method != Method::Get && matches!(status.as_u16(), 302 | 303) {
+    let may_be_applied = match request.method != Method::Get && matches!(status.as_u16(), 302 | 303)
+    {
         true => format!(
             " The API may still have applied the request. {}",
             super::CHECK_FIRST
@@ -52,7 +53,7 @@ pub(super) fn follow(
     let refuse = |place: &str, why: &str| {
         SendError::permanent(Failure::new(format!(
             "{} was redirected to {place}. The provider did not follow the redirect because \
-             {why}. Check the provider's `{}`.{doubt}",
+             {why}. Check the provider's `{}`.{may_be_applied}",
             request.describe(secrets),
             request.address()
         )))

@@ -67,8 +67,8 @@ pub(super) fn after(result: &Result<Response, SendError>, pause: Duration) -> Ne
     }
 }
 
-/// Whether an error response contains one of `texts`, by which the user says that the request may be sent again.
-/// A text with the status code may also be a part of the provider's own error, which starts with `call`.
+/// Whether an error response contains one of `texts`, the user's `retry_on_errors`. A text with the status code is also
+/// matched against the provider's own message, `GET /pets returned 500 …`, which starts with `call`.
 pub(super) fn matches_retry_text(
     texts: &[String],
     call: impl FnOnce() -> String,
@@ -85,13 +85,14 @@ pub(super) fn matches_retry_text(
     let message = response.explanation(&Secrets::default());
     let body = String::from_utf8_lossy(&response.body);
     let message = message.as_ref().map_or("", Shown::as_str);
-    let own = format!("{} returned {}: {message}", call(), response.status_text());
-    let [message, body, own] = [message, &body, &own].map(str::to_lowercase);
+    let provider_message = format!("{} returned {}: {message}", call(), response.status_text());
+    let [message, body, provider_message] =
+        [message, &body, &provider_message].map(str::to_lowercase);
     texts.iter().any(|text| {
         let has_status = text.contains(&response.status.to_string());
         message.contains(text)
             || body.contains(text)
-            || has_status && own.contains(text.trim_end_matches('.'))
+            || has_status && provider_message.contains(text.trim_end_matches('.'))
     })
 }
 

@@ -1,4 +1,5 @@
-//! Mismatches between the plan and the API's response, as data for tools that derive a mapping from them.
+//! Describes where the API's response to a write differs from the plan. A [`Difference`] has the values, for warnings.
+//! A [`Finding`] has none and is saved in the private state, for tools that suggest mapping entries.
 
 use crate::failure::{Observation, Trait};
 use crate::value::Resemblance;
@@ -14,7 +15,7 @@ pub enum Mismatch {
     Missing,
     /// The API has another value.
     Changed,
-    /// The API has a value that resembles the planned one, and may mean something else. It is no diff.
+    /// The API has a value that resembles the planned one but may mean something else. Later plans show no diff.
     Similar,
 }
 
@@ -23,7 +24,6 @@ pub fn is_similar(sent: &str, stored: &str) -> bool {
     Resemblance::of(sent, stored) == Resemblance::Similar
 }
 
-/// A value that differs from the plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Difference {
     pub path: AttributePath,
@@ -33,7 +33,6 @@ pub(crate) struct Difference {
 }
 
 impl Difference {
-    /// Whether it is in this top-level attribute.
     pub(crate) fn is_in(&self, attribute: &str) -> bool {
         matches!(self.path.steps(), [Step::Attribute(name), ..] if name == attribute)
     }
@@ -47,8 +46,8 @@ pub struct Finding {
     pub attribute: String,
     /// How it differs.
     pub mismatch: Mismatch,
-    /// The attribute's mapping entry that follows from this behaviour, such as `{volatile: true}`; `{}` if none
-    /// does, or none without the attribute's value.
+    /// A suggested mapping entry for the attribute, such as `{volatile: true}`. It is `{}` if there is no suggestion,
+    /// or if the suggestion would have to contain the attribute's value.
     pub mapping: String,
 }
 

@@ -52,16 +52,18 @@ impl<'a> Followers<'a> {
         following.map(|one| one.name)
     }
 
-    /// Gives the unknown slugs in `plan` their old values.
+    /// Gives the unknown slugs in `plan` their prior values. Links stay unknown, so the request omits them.
     pub(crate) fn send_back(&self, plan: &mut Value) {
         self.restore(plan, |value, tie| value.is_unknown() && tie < Tie::Link);
     }
 
-    /// Gives the slugs that the server has blanked, and so does not derive, their old values.
+    /// Restores in `stored` the prior value of each slug that the server blanked instead of deriving it again.
     pub(crate) fn restore_blanked(&self, stored: &mut Value) {
         self.restore(stored, |value, tie| is_zero(value) && tie < Tie::Link);
     }
 
+    /// Restores the prior value of each follower in `object` that `applies` accepts, given how it resembles the
+    /// argument.
     fn restore(&self, object: &mut Value, applies: impl Fn(&Value, Tie) -> bool) {
         if self.changes.is_empty() {
             return;
@@ -91,7 +93,8 @@ impl<'a> Followers<'a> {
         );
     }
 
-    /// The memory without the defaults that the server chose for the old values, which a removal would send back.
+    /// A copy of the memory without the recorded defaults that were derived from the old argument values, since
+    /// removing an argument would send such a default back. `None` if there are none.
     pub(crate) fn without_outdated_defaults(&self) -> Option<Memory> {
         self.memory.has_anywhere(Fact::Default).then_some(())?;
         let mut outdated = Vec::new();
@@ -106,7 +109,8 @@ impl<'a> Followers<'a> {
                     .value(&peers.key, Fact::Default, &attribute.kind);
                 let is_tied = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
                 if default.as_ref().is_some_and(|default| {
-                    is_tied(default) || is_link(default) && is_tied(peers.prior)
+                    let is_link = default.as_str().is_some_and(|text| text.contains('/'));
+                    is_tied(default) || is_link && is_tied(peers.prior)
                 }) {
                     outdated.push(peers.key.clone());
                 }
@@ -127,8 +131,4 @@ impl<'a> Followers<'a> {
             .for_each(|key| memory.unset(key, Fact::Default));
         Some(memory)
     }
-}
-
-fn is_link(value: &Value) -> bool {
-    value.as_str().is_some_and(|text| text.contains('/'))
 }

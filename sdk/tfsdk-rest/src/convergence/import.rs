@@ -66,7 +66,7 @@ pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state:
 /// boolean of a singleton. Plans would otherwise turn off those that are not configured.
 pub(crate) fn presume_defaults(
     resource: &Resource,
-    is_setting: bool,
+    is_singleton: bool,
     memory: &mut Memory,
     state: &Value,
 ) {
@@ -79,7 +79,7 @@ pub(crate) fn presume_defaults(
                 && attribute.is_reset()
                 && attribute.presence == Presence::OptionalComputed
                 && attribute.server_default().is_none()
-                && (is_setting || is_often_on(attribute))
+                && (is_singleton || is_often_on(attribute))
                 && !memory.has(&peers.key, Fact::Default)
             {
                 memory.set(&peers.key, Fact::Default, value);
@@ -113,7 +113,8 @@ pub(super) fn is_often_on(flag: &Attribute) -> bool {
     flag.name.split('_').any(|word| WORDS.contains(&word))
 }
 
-/// Like [`make_configurable`], for the values of an adopted object that `plan` lacks: a plan to create it did not show their removal.
+/// Moves the values of an adopted object that `plan` lacks from `state` to a new memory: the plan to create the object
+/// did not show their removal.
 pub(crate) fn hide_unconfigured(
     attributes: &'static [Attribute],
     plan: &Value,
@@ -171,8 +172,8 @@ pub(crate) fn hide_added(
     );
 }
 
-/// Whether the imported value `prior` already has what `plan` states. An import leaves out the members of a document
-/// that are null, and cannot know which members of a subset the configuration will have.
+/// Whether the imported value `prior` differs from `plan` only in ways that an import cannot avoid: it leaves out the
+/// null members of a JSON document, and cannot know which members of a subset the configuration will have.
 pub(crate) fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
     let lean = json_text::without_added_nulls(&attribute.kind, prior, plan);
     lean.is_some_and(|lean| !changed(attribute, &lean, prior))
@@ -293,7 +294,7 @@ fn implied_zero(attribute: &Attribute) -> Option<Value> {
     }
 }
 
-/// Servers return an object of zero values for one that is not set.
+/// Whether an all-zero object lacks a valid required member. Servers return such an object for one that is not set.
 fn lacks_required(attribute: &Attribute, value: &Value) -> bool {
     let Kind::Object(members) = attribute.kind else {
         return false;
@@ -304,8 +305,8 @@ fn lacks_required(attribute: &Attribute, value: &Value) -> bool {
     !attribute.inline
         && is_zero(value)
         && required.any(|one| {
-            let own = member(value, one.name);
-            own.is_null() || !is_valid(one, own)
+            let member_value = member(value, one.name);
+            member_value.is_null() || !is_valid(one, member_value)
         })
 }
 
@@ -322,14 +323,14 @@ fn excluded_members<'a>(
     };
     let rank = |one: &Attribute| (is_zero(member(object, one.name)), one.name);
     let excluded = members.iter().filter(move |one| {
-        let own = member(object, one.name);
+        let member_value = member(object, one.name);
         // Hiding the create-only value that the practitioner chose to configure would replace the object.
-        if own.is_null() || one.presence == Presence::Required || one.replaces && !is_zero(own) {
+        if member_value.is_null() || one.presence == Presence::Required || one.replaces && !is_zero(member_value) {
             return false;
         }
         let mut rivals = members.iter().filter(|other| conflicts(one, other) || conflicts(other, one));
         let lacks_companion = one.validators.iter().any(|rule| {
-            matches!(rule, Validator::Requires(names) if is_zero(own) && names.iter().any(|name| member(object, name).is_null()))
+            matches!(rule, Validator::Requires(names) if is_zero(member_value) && names.iter().any(|name| member(object, name).is_null()))
         });
         // The server has derived it from the id.
         let is_link = one.presence == Presence::Optional && is_link_of_reference(members, one, object);

@@ -10,11 +10,11 @@ use tfsdk::value::json::Json;
 /// A fact about one value. The names are part of the stored format.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Fact {
-    /// The configured value, for which the server stores [`Fact::Stored`].
+    /// The configured value, such as `Tea `. Null if the server filled the value in.
     Sent,
-    /// The server's form of [`Fact::Sent`].
+    /// What the server stored for [`Fact::Sent`], such as `Tea`.
     Stored,
-    /// Replaces the two above for a secret.
+    /// A digest of the sent and the stored value, recorded instead of both for a secret.
     Digest,
     /// The value that the server chose when none was configured.
     Default,
@@ -24,14 +24,14 @@ pub(super) enum Fact {
     Unordered,
     /// The server changes the letter case of the keys of this map.
     FoldsKeys,
-    /// The server stored a really different value than [`Fact::Sent`], and no update can change it.
+    /// The server replaced this create-only value with a different one, and no update can change that.
     Substituted,
-    /// This value came from an import, or appeared without the last update sending it, so it may be the server's own.
-    /// At the root: the response to the last update was lost.
+    /// This value came from an import, or appeared without the last update sending it, so the server may have set it.
+    /// On the root key: the response to the last update was lost.
     Unexplained,
-    /// At the root: the object has not been written since its import.
+    /// On the root key `""`: the object has not been written since its import.
     Imported,
-    /// At the root: a partial update blanks the values that it omits.
+    /// On the root key: a partial update blanks the values that it omits.
     BlanksOmitted,
 }
 
@@ -53,7 +53,7 @@ impl Fact {
     }
 }
 
-/// Facts by JSON pointer into the response, so that they survive the renaming of an attribute.
+/// Facts by *key*: a JSON pointer into the response, such as `/rules/0/port`, which survives renaming an attribute.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Memory(BTreeMap<String, Json>);
 
@@ -65,7 +65,6 @@ impl Memory {
         }
     }
 
-    /// `None` if there are no facts.
     pub(crate) fn encode(&self) -> Option<Json> {
         (!self.0.is_empty()).then(|| self.0.clone().into_iter().collect())
     }
@@ -108,7 +107,7 @@ impl Memory {
         next.is_some_and(|(found, _)| found.starts_with(key))
     }
 
-    /// Whether a normalisation is recorded below `key`.
+    /// Whether a rewrite by the server is recorded for any value below `key`.
     pub(super) fn has_normalised_parts(&self, key: &str) -> bool {
         let prefix = format!("{key}/");
         let mut below = self
@@ -178,7 +177,8 @@ impl Memory {
         }
     }
 
-    /// The sent value, if the server still has its recorded form. For a secret, `state` if the digest matches.
+    /// The value that was sent, if the server still has `stored` as recorded. For a secret, `state` if the digest
+    /// matches.
     pub(super) fn sent(
         &self,
         key: &str,

@@ -37,7 +37,7 @@ const FLAGS: [[&str; 2]; 7] = [
     ["active", "inactive"],
 ];
 
-/// A value to explain, with its context.
+/// A value that the API did not return as planned, with the context needed to suggest a mapping key.
 pub(crate) struct Case<'a> {
     pub resource: &'a Resource,
     pub secrets: &'a Secrets,
@@ -84,7 +84,7 @@ impl<'a> Case<'a> {
     }
 
     /// Whether the path ends at an attribute, and not at one of its elements.
-    fn is_whole(&self) -> bool {
+    fn ends_at_attribute(&self) -> bool {
         matches!(self.path.steps().last(), Some(Step::Attribute(_)))
     }
 
@@ -94,7 +94,7 @@ impl<'a> Case<'a> {
         !self.chain().iter().any(is_secret) && self.secrets.shown(text, 80).as_str() == text
     }
 
-    /// Explains a value that differs from the plan.
+    /// Returns the API behaviour that explains `difference`, if one is recognised.
     pub(crate) fn of_difference(&self, difference: &Difference) -> Option<Observation> {
         let attribute = *self.chain().last()?;
         let [config, prior, plan] = self.values();
@@ -109,8 +109,11 @@ impl<'a> Case<'a> {
             Mismatch::Kept => {
                 let has_stayed =
                     prior.is_some() && values.is_none_or(|[_, now]| Some(now) == prior);
-                (has_stayed && plan.is_none() && self.is_whole() && may_be_emptied(attribute))
-                    .then_some(Trait::KeptUnlessEmptied)
+                (has_stayed
+                    && plan.is_none()
+                    && self.ends_at_attribute()
+                    && may_be_emptied(attribute))
+                .then_some(Trait::KeptUnlessEmptied)
             }
             _ if config.is_none() => self
                 .follows_argument(values?)
@@ -137,7 +140,7 @@ impl<'a> Case<'a> {
         identity(self.resource).contains(&address.as_str()) || { names }.any(|one| *one == last)
     }
 
-    /// Whether a string has changed exactly as an argument that it contains.
+    /// Whether the string changed as an argument in it did: `/a/old` to `/a/new` when a name goes from `old` to `new`.
     fn follows_argument(&self, values: [&Value; 2]) -> bool {
         let [config, prior, _] = self.objects;
         let folded = |value: &Value| value.as_str().map(fold).filter(|text| !text.is_empty());
@@ -190,16 +193,17 @@ impl<'a> Case<'a> {
             return None;
         };
         let [.., planned] = self.values();
-        let planned = planned.filter(|one| self.is_whole() && !is_zero(one))?;
-        let (own, mut places) = (pointer::of_attribute(attribute), Vec::new());
-        let is_it = |json: &Json| decode_exactly(&attribute.kind, json).as_ref() == Some(planned);
-        search(object, "", &is_it, &mut places);
+        let planned = planned.filter(|one| self.ends_at_attribute() && !is_zero(one))?;
+        let (own, mut pointers) = (pointer::of_attribute(attribute), Vec::new());
+        let is_planned_value =
+            |json: &Json| decode_exactly(&attribute.kind, json).as_ref() == Some(planned);
+        search(object, "", &is_planned_value, &mut pointers);
         let all = || self.resource.attributes.iter();
-        places.retain(|place| !all().any(|one| pointer::of_attribute(one) == *place));
-        if places.iter().any(|place| place.ends_with(&own)) {
-            places.retain(|place| place.ends_with(&own));
+        pointers.retain(|place| !all().any(|one| pointer::of_attribute(one) == *place));
+        if pointers.iter().any(|place| place.ends_with(&own)) {
+            pointers.retain(|place| place.ends_with(&own));
         }
-        let [place] = <[String; 1]>::try_from(places).ok()?;
+        let [place] = <[String; 1]>::try_from(pointers).ok()?;
         let detour = fold(&place.replacen(&own, "", 1));
         (self.may_show(&place) && !NOT_IN_EFFECT.iter().any(|word| detour.contains(word)))
             .then_some(())?;
@@ -226,7 +230,7 @@ impl<'a> Case<'a> {
         let chain = self.chain();
         let attribute = *chain.last()?;
         let is_computed = chain.iter().any(|one| one.presence == Presence::Computed);
-        let is_scalar = self.is_whole() && attribute.kind.element().is_none();
+        let is_scalar = self.ends_at_attribute() && attribute.kind.element().is_none();
         let is_scalar = is_scalar && !matches!(attribute.kind, Kind::Object(_));
         let observed = match (attribute.kind, found) {
             (Kind::Boolean, Some(Json::String(word))) if let Some(words) = flag_words(word) => {
@@ -250,7 +254,7 @@ pub(crate) fn is_masked([planned, returned]: [&Value; 2]) -> bool {
     texts.is_some_and(|(planned, shown)| mask::covers(shown, planned))
 }
 
-/// Whether the empty value would stand for the null that the plan shows, and no removal sends it.
+/// Whether sending `""` or `[]` could stand for the planned null, and no removal has tried that yet.
 fn may_be_emptied(attribute: &Attribute) -> bool {
     matches!(attribute.kind, Kind::String | Kind::List(_) | Kind::Set(_))
         && attribute.presence == Presence::Optional
@@ -259,8 +263,8 @@ fn may_be_emptied(attribute: &Attribute) -> bool {
         && !removal::tries_empty(attribute)
 }
 
-/// The format in which the API has shown that it understands a string. One that only drops a zero, a unit or a dot
-/// may have misread it, as `1.1` does the version `1.10`.
+/// Recognises a string that came back in another notation of a known format, such as `60s` as `1m`. A server that only
+/// drops a zero, a unit or a dot may have misread it, as `1.1` for the version `1.10`, so that does not count.
 fn in_format(attribute: &Attribute, values: [&Value; 2]) -> Option<Trait> {
     (matches!(attribute.kind, Kind::String) && attribute.sameness() == Equality::Exact)
         .then_some(())?;
@@ -307,13 +311,13 @@ fn digits(number: &Number) -> usize {
 }
 
 /// Collects the pointers of the properties below `json` that `is_sought` accepts.
-fn search(json: &Json, at: &str, is_sought: &dyn Fn(&Json) -> bool, places: &mut Vec<String>) {
+fn search(json: &Json, at: &str, is_sought: &dyn Fn(&Json) -> bool, pointers: &mut Vec<String>) {
     for (name, member) in json.as_object().into_iter().flatten() {
         let place = format!("{at}/{}", pointer::escape(name));
         if is_sought(member) {
-            places.push(place);
+            pointers.push(place);
         } else if place.matches('/').count() <= MAX_DEPTH {
-            search(member, &place, is_sought, places);
+            search(member, &place, is_sought, pointers);
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::{View, canonical, elements, member};
 use tfsdk::Value;
 
-/// Whether `read`, the state for `stored`, differs from `state` by the order of a list.
+/// Whether `read`, the new state made from the response `stored`, differs from `state` in the order of a list.
 pub(crate) fn differs_by_order(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -30,7 +30,8 @@ pub(crate) fn differs_by_order(
     assumed != *memory && compare_read(attributes, &assumed, state, stored) != *read
 }
 
-/// Marks the lists that two responses have in different orders. Returns whether any is new.
+/// Marks as unordered in `memory` the lists whose order differs between two responses, and returns whether any mark is
+/// new. `objects` is the state, then both responses.
 pub(crate) fn learn_shuffled(
     attributes: &'static [Attribute],
     memory: &mut Memory,

@@ -92,11 +92,11 @@ pub(crate) fn removed_create_only<'a>(
         .filter(|one| one.replaces && one.is_reset())
         .filter(move |attribute| {
             let root = Peers::root(prior, config);
-            let own = root.attribute(attribute);
+            let peers = root.attribute(attribute);
             let is_default = attribute
                 .server_default()
-                .map_or_else(|| is_zero(own.prior), |default| default == *own.prior);
-            own.other.is_null() && memory.has(&own.key, Fact::Configured) && !is_default
+                .map_or_else(|| is_zero(peers.prior), |default| default == *peers.prior);
+            peers.other.is_null() && memory.has(&peers.key, Fact::Configured) && !is_default
         });
     removed.map(|attribute| attribute.name)
 }
@@ -134,8 +134,8 @@ pub(super) fn stale_members(
     })
 }
 
-/// Makes computed values unknown that the update outdates, such as a link or a slug with the old name,
-/// and keeps those that only identify the object.
+/// Makes the computed values in `plan` unknown that the update outdates, such as a link or a slug with the old name.
+/// Values that only identify the object keep their prior value.
 pub(crate) fn predict_computed(
     resource: &Resource,
     [config, prior]: [&Value; 2],
@@ -147,10 +147,10 @@ pub(crate) fn predict_computed(
     let identity = identity(resource);
     let changes = Changes::of(resource.attributes, config, prior);
     predict_identity(resource, &changes, prior, plan);
-    let stays = identity
+    let keeps_identity = identity
         .iter()
         .all(|name| look_up(plan, name) == look_up(prior, name));
-    let own_path = own_path(resource, prior).filter(|_| stays);
+    let own_path = own_path(resource, prior).filter(|_| keeps_identity);
     let ids: Vec<&Value> = identity
         .iter()
         .filter_map(|name| look_up(prior, name))
@@ -171,7 +171,9 @@ pub(crate) fn predict_computed(
             let is_id = || {
                 ids.iter().any(|id| {
                     std::ptr::eq(*id, peers.prior)
-                        || stays && *id == peers.prior && attribute.presence == Presence::Computed
+                        || keeps_identity
+                            && *id == peers.prior
+                            && attribute.presence == Presence::Computed
                 })
             };
             if attribute.presence == Presence::Computed && attribute.returned && is_own_link() {
@@ -231,13 +233,13 @@ fn is_servers_reference(attribute: &Attribute, peers: &Peers<'_>) -> bool {
 
 /// Whether the server chooses the value, and may choose another for the changed arguments.
 fn follows_changes(attribute: &Attribute, peers: &Peers<'_>, changes: &Changes) -> bool {
-    let is_open = match attribute.presence {
+    let is_server_chosen = match attribute.presence {
         Presence::OptionalComputed => {
             peers.other.is_null() && attribute.default.is_none() && !attribute.replaces
         }
         presence => presence == Presence::Computed,
     };
-    is_open
+    is_server_chosen
         && attribute.returned
         && changes.tie_of(attribute, peers.prior) >= Some(Tie::Slug)
         && (attribute.may_follow_name() && !peers.secret
@@ -256,7 +258,7 @@ pub(crate) fn follow_server(
         plan,
         &Peers::root(stored, config),
         &mut |attribute, value, peers| {
-            let is_servers = match attribute.presence {
+            let is_server_chosen = match attribute.presence {
                 Presence::Computed => true,
                 Presence::OptionalComputed => {
                     peers.other.is_null()
@@ -267,7 +269,7 @@ pub(crate) fn follow_server(
                 }
                 _ => false,
             };
-            if is_servers && attribute.returned {
+            if is_server_chosen && attribute.returned {
                 *value = peers.prior.clone();
             }
             value != peers.prior

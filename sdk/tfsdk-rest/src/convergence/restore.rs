@@ -42,12 +42,13 @@ pub(crate) fn restore_blanked(
     );
 }
 
-/// Skips the values that seem derived from a changed argument: those whose [`Tie`] to it is closer than `closest`.
+/// Fills the null values of `object` from `memory`. Skips those that seem derived from a changed argument, such as a
+/// link with the old name: their resemblance ([`Tie`]) to it is stronger than `max_tie`.
 fn restore(
     attributes: &'static [Attribute],
     memory: &Memory,
     root: &Peers<'_>,
-    closest: Tie,
+    max_tie: Tie,
     object: &mut Value,
 ) {
     if !memory.has_values() {
@@ -68,7 +69,7 @@ fn restore(
             &attribute.kind,
             [value, peers.prior, peers.other],
         ) {
-            if changes.tie_of(attribute, &filled) <= Some(closest) {
+            if changes.tie_of(attribute, &filled) <= Some(max_tie) {
                 *value = filled;
             }
             return false;
@@ -98,7 +99,7 @@ fn restore(
     });
 }
 
-/// The keys of the members of edited elements. The server fills those in again, to fit the edit.
+/// The memory keys of the members of edited list elements. The server fills those in again to fit the edit.
 pub(super) fn in_edited_elements(
     attribute: &Attribute,
     list: &Value,

@@ -68,8 +68,8 @@ impl CreateOnly {
     }
 }
 
-/// Records the create-only arguments in which `read`, the state that a read would give, differs from `state`. After an
-/// update, only those that its `earlier` memory has: any other has been changed from outside.
+/// Records a substitute in `memory` for each create-only argument where `read`, the state that a read would give,
+/// differs from `state`. After an update, only if the `earlier` memory has it: any other is an outside change.
 pub(crate) fn record(
     attributes: &'static [Attribute],
     earlier: Option<&Memory>,
@@ -77,14 +77,14 @@ pub(crate) fn record(
     memory: &mut Memory,
 ) {
     for one in create_only(attributes) {
-        let [sent, read, instead] = [state, read, stored].map(|object| at(object, &one.address));
+        let [sent, read, substitute] = [state, read, stored].map(|object| at(object, &one.address));
         if changed(one.attribute, read, sent)
             && earlier.is_none_or(|earlier| one.is_substituted(earlier, [state, stored]))
         {
             memory.record(
                 &one.key,
                 &one.attribute.kind,
-                [sent, instead],
+                [sent, substitute],
                 one.is_secret,
             );
             memory.mark(&one.key, Fact::Substituted);
@@ -122,16 +122,16 @@ pub(crate) fn is_planned(
     address: &str,
     plan: &Value,
 ) -> bool {
-    let is_it = |one: &CreateOnly| {
-        let is_around = address
+    let matches_plan = |one: &CreateOnly| {
+        let contains_address = address
             .strip_prefix(&one.address)
             .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']));
         let planned = at(plan, &one.address);
-        is_around
+        contains_address
             && planned.is_wholly_known()
             && memory
                 .sent(&one.key, &one.attribute.kind, [&Value::Null, planned])
                 .is_some()
     };
-    memory.has_values() && create_only(attributes).iter().any(is_it)
+    memory.has_values() && create_only(attributes).iter().any(matches_plan)
 }

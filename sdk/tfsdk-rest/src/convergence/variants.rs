@@ -19,38 +19,38 @@ pub(crate) fn drop_other_variants(attributes: &[Attribute], config: &Value, plan
         return;
     };
     for attribute in attributes {
-        let given = config.attribute(attribute.name).unwrap_or(&Value::Null);
+        let configured = config.attribute(attribute.name).unwrap_or(&Value::Null);
         let Some(planned) = members.get_mut(attribute.name) else {
             continue;
         };
-        if others.contains(&attribute.name) && given.is_null() {
+        if others.contains(&attribute.name) && configured.is_null() {
             *planned = Value::Null;
         } else {
-            inside(&attribute.kind, given, planned);
+            drop_in_nested(&attribute.kind, configured, planned);
         }
     }
 }
 
-fn inside(kind: &Kind, config: &Value, plan: &mut Value) {
+fn drop_in_nested(kind: &Kind, config: &Value, plan: &mut Value) {
     match (kind, config, plan) {
         (Kind::Object(attributes), config @ Value::Object(_), plan @ Value::Object(_)) => {
             drop_other_variants(attributes, config, plan);
         }
         (Kind::List(element), Value::List(configs), Value::List(plans)) => {
             for (config, plan) in configs.iter().zip(plans) {
-                inside(element, config, plan);
+                drop_in_nested(element, config, plan);
             }
         }
         (Kind::Map(element), Value::Map(configs), Value::Map(plans)) => {
             for (key, plan) in plans {
-                inside(element, configs.get(key).unwrap_or(&Value::Null), plan);
+                drop_in_nested(element, configs.get(key).unwrap_or(&Value::Null), plan);
             }
         }
         _ => {}
     }
 }
 
-/// A variant that the document lacks may have any attribute.
+/// Whether the planned discriminator value is a documented one. An undocumented variant may have any attribute.
 fn has_known_variant(siblings: &[Attribute], attribute: &Attribute, plan: &Value) -> bool {
     attribute
         .validators

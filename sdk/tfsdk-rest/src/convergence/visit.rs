@@ -19,13 +19,12 @@ pub(super) fn entry_key(parent: &str, name: &str) -> String {
     [parent, "/", &pointer::escape(name)].concat()
 }
 
-/// The counterparts of a visited value.
 #[derive(Clone, Debug)]
 pub(super) struct Peers<'a> {
     /// The key of the prior value in the memory.
     pub key: String,
     pub prior: &'a Value,
-    /// A second value of the same shape: the configuration or a response.
+    /// The counterpart in a second value that the caller chooses, usually the configuration or a response.
     pub other: &'a Value,
     pub secret: bool,
     /// Inside a set, or a list whose `other` has another order, `other` is only the best guess.
@@ -77,6 +76,7 @@ impl<'a> Peers<'a> {
 /// Returns whether to descend into the value.
 pub(super) type Visitor<'v> = dyn FnMut(&'static Attribute, &mut Value, &Peers<'_>) -> bool + 'v;
 
+/// Calls `visitor` for each attribute of `object`, parents first. The visitor may change the value.
 pub(super) fn visit(
     attributes: &'static [Attribute],
     object: &mut Value,

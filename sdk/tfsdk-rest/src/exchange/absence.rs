@@ -26,7 +26,7 @@ const REMOVE: &str =
     "If the object was deleted outside Terraform, remove it with `terraform state rm`.";
 
 impl Exchange<'_> {
-    /// For an error which says that the object at `path` is missing, and not its tenant, a token or a backend.
+    /// Suggests a `gone` entry if the error says that the object at `path` is missing, not a tenant, token or backend.
     pub(super) fn gone_by_error(
         &self,
         read: &Operation,
@@ -126,7 +126,7 @@ fn absence_in<'a>(text: &'a str, noun: &str, id: &str) -> Option<&'a str> {
     })
 }
 
-/// The `gone` list of `read` with one more response. A list in the mapping replaces the known ones, so it has all.
+/// The `gone` list of `read` plus one response. It repeats the defaults, because a list in the mapping replaces them.
 pub(crate) fn gone_with(read: &Operation, status: u16, body: Value) -> Vec<Value> {
     let entry = |status: u16, body| match body {
         Some(body) => Value::object([("status", status.into()), ("body", body)]),

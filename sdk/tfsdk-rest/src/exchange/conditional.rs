@@ -8,7 +8,8 @@ use crate::wire::response::Response;
 use http::header::{ACCEPT_ENCODING, HeaderValue, IF_MATCH};
 
 impl Exchange<'_> {
-    /// Sends a request for the managed object, with its `ETag` if `operation` takes one.
+    /// Sends a request, with `If-Match` if `operation` takes it, and saves the response's `ETag` in the private state.
+    /// A weak `ETag` is sent only after the server has demanded one.
     pub(super) async fn send_conditional(
         &self,
         operation: &Operation,
@@ -46,7 +47,6 @@ impl Exchange<'_> {
         Ok(reply)
     }
 
-    /// Explains a 428 response.
     pub(super) fn explain_missing_precondition(
         &self,
         failure: Failure,
@@ -74,7 +74,6 @@ fn demands_condition(response: &Response) -> bool {
     }
 }
 
-/// Explains a 412 response to a conditional request.
 pub(super) fn explain_failed_precondition(
     failure: Failure,
     request: &Request,

@@ -4,6 +4,7 @@ use super::Exchange;
 use tfsdk::Context;
 
 impl Exchange<'_> {
+    /// Gives the reads that follow a grace period after Ctrl-C.
     pub(super) fn note_accepted_write(&self) {
         let grace = self.client.confirming_grace();
         self.after_write

@@ -24,7 +24,7 @@ pub(crate) fn of(resource: &Resource) -> impl Iterator<Item = &'static Operation
     operations.filter(|operation| !supplied(operation).is_empty())
 }
 
-/// Completes `object`, which the main read returned for `known`.
+/// Sends each further read, and merges its attributes into `object`, which the main read returned for `known`.
 pub(crate) async fn complete(
     resource: &'static Resource,
     exchange: &Exchange<'_>,

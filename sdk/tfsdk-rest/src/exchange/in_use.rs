@@ -35,7 +35,7 @@ impl Exchange<'_> {
     }
 }
 
-/// Also in codes such as `ResourceInUse` and `DEPENDENCY_VIOLATION`.
+/// Whether `text` has one of the [`PHRASES`], also as a code such as `ResourceInUse` or `DEPENDENCY_VIOLATION`.
 fn says_in_use(text: &str) -> bool {
     let (mut words, mut last) = (String::from(" "), ' ');
     for sign in text.chars() {

@@ -69,7 +69,7 @@ pub(crate) struct Exchange<'a> {
 }
 
 impl<'a> Exchange<'a> {
-    /// The secrets in `known` are masked in all messages and logs.
+    /// Starts an exchange. The secrets in `known` are masked in all its messages and logs.
     pub(crate) fn new(
         client: &'a Client,
         context: &'a Context,
@@ -78,7 +78,7 @@ impl<'a> Exchange<'a> {
         known: &[&Value],
     ) -> Self {
         let mut secrets = Secrets::of(attributes);
-        // Plans show an unmarked secret anyway, but logs get passed on, so they mask likely ones too.
+        // Plans show unmarked secrets anyway. Logs get shared, so with logging on, likely secrets are masked too.
         let is_secret = match context.logger().is_silent() {
             true => is_sensitive,
             false => may_be_secret,

@@ -8,6 +8,7 @@ use crate::wire::response::{Response, says_gone};
 use tfsdk_conventions::absence::WITH_ID;
 
 impl Exchange<'_> {
+    /// Saves a 404 for `take_not_found`, unless the mapping recognises its body. Any other response clears it.
     pub(super) fn note_not_found(&self, request: &Request, response: &Response) {
         let mut by_body = request.gone.iter().filter(|gone| !gone.body.is_empty());
         let is_bare = response.status == 404 && !by_body.any(|gone| says_gone(&[*gone], response));

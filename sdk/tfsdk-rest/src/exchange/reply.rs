@@ -3,7 +3,6 @@
 use crate::failure::Failure;
 use crate::wire::response::Response;
 
-/// A successful response.
 #[derive(Debug)]
 pub(crate) struct Accepted {
     pub response: Response,
@@ -11,7 +10,6 @@ pub(crate) struct Accepted {
     pub call: String,
 }
 
-/// A classified response.
 #[derive(Debug)]
 pub(crate) enum Reply {
     Accepted(Box<Accepted>),
@@ -20,7 +18,6 @@ pub(crate) enum Reply {
     Refused(Failure, Refusal),
 }
 
-/// The reason why a request was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Refusal {
     /// 409 Conflict.

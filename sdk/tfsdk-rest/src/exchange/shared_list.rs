@@ -91,14 +91,15 @@ impl<'a> SharedList<'a> {
         }
     }
 
-    /// Takes the element that has `key`. `key_of` gives that of an element, if it has one.
+    /// Removes and returns the element with `key`, reading more pages as the budget allows. `key_of` gives an element's
+    /// key. With `None`, the caller must read the object itself.
     pub(crate) async fn take(
         &self,
         key: &str,
         key_of: impl Fn(&Json) -> Option<String>,
     ) -> Option<Json> {
         if !self.list.asked().insert(key.to_owned()) {
-            // Terraform reads an object once in a run. A test may keep the provider for the next one.
+            // A second read of one object means a new Terraform run, as in a test, so the cache is outdated.
             self.exchange.client.until_write.discard();
             return None;
         }
@@ -136,7 +137,7 @@ impl<'a> SharedList<'a> {
         self.list.saved.fetch_add(1, Relaxed);
     }
 
-    /// A list does not pay for one object, nor for a few if it is unpaginated and may have any size.
+    /// How many objects are read singly first. Listing saves nothing for one, nor for a few if it is unpaginated.
     fn reads_before_listing(&self) -> usize {
         match self.operation.pages.map(|paging| paging.pages) {
             None | Some(crate::declaration::Pages::Whole) => ADVANCE,

@@ -9,10 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{OwnedMutexGuard, watch};
 
-/// The running writes by family, shared by all provider blocks of this process.
+/// The running writes of each [`Family`], shared by all provider blocks of this process.
 static ALL: Mutex<BTreeMap<Family, Arc<Siblings>>> = Mutex::new(BTreeMap::new());
 
-/// A base URL and the collection at the start of a path, which parents and their children share.
+/// Identifies related objects: a base URL and the fixed start of the create path, such as `/firewalls`.
 type Family = (String, &'static str);
 
 #[derive(Debug, Default)]
@@ -33,13 +33,13 @@ struct Writes {
 #[derive(Debug)]
 pub(crate) struct Writing {
     siblings: Arc<Siblings>,
-    own: Mutex<Own>,
+    progress: Mutex<Progress>,
 }
 
 #[derive(Debug, Default)]
-struct Own {
+struct Progress {
     number: u64,
-    began_beside_others: bool,
+    overlapped_at_start: bool,
     turn: Option<OwnedMutexGuard<()>>,
 }
 
@@ -52,7 +52,7 @@ impl Writing {
                 .entry((url, collection.trim_end_matches('/')))
                 .or_default()
                 .clone(),
-            own: Mutex::default(),
+            progress: Mutex::default(),
         };
         writing.resume();
         writing
@@ -60,28 +60,29 @@ impl Writing {
 
     /// Whether another write has run since this one began or last resumed.
     pub(crate) fn has_overlapped(&self) -> bool {
-        let own = self.own();
-        own.began_beside_others || self.siblings.writes.borrow().begun > own.number
+        let progress = self.progress();
+        progress.overlapped_at_start || self.siblings.writes.borrow().begun > progress.number
     }
 
     fn resume(&self) {
-        let mut own = self.own();
+        let mut progress = self.progress();
         self.siblings.writes.send_modify(|writes| {
             writes.begun += 1;
-            (own.number, own.began_beside_others) = (writes.begun, !writes.running.is_empty());
-            writes.running.insert(own.number);
+            (progress.number, progress.overlapped_at_start) =
+                (writes.begun, !writes.running.is_empty());
+            writes.running.insert(progress.number);
         });
     }
 
     fn suspend(&self) -> Option<OwnedMutexGuard<()>> {
-        let mut own = self.own();
+        let mut progress = self.progress();
         self.siblings
             .writes
-            .send_modify(|writes| _ = writes.running.remove(&own.number));
-        own.turn.take()
+            .send_modify(|writes| _ = writes.running.remove(&progress.number));
+        progress.turn.take()
     }
 
-    /// Waits for the refused writes before it, and for those that are running then. Later ones cannot starve it.
+    /// Waits for the writes refused earlier, then for those running at that moment. Later ones cannot starve it.
     async fn await_turn(&self) {
         let turn = match self.suspend() {
             Some(turn) => turn,
@@ -92,12 +93,12 @@ impl Writing {
         let have_ended = |now: &Writes| now.running.first().is_none_or(|first| *first > last);
         // The sender lives as long as `self`.
         _ = writes.wait_for(have_ended).await;
-        self.own().turn = Some(turn);
+        self.progress().turn = Some(turn);
         self.resume();
     }
 
-    fn own(&self) -> MutexGuard<'_, Own> {
-        self.own.lock().unwrap_or_else(PoisonError::into_inner)
+    fn progress(&self) -> MutexGuard<'_, Progress> {
+        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -114,8 +115,8 @@ impl Exchange<'_> {
         self
     }
 
-    /// Sends a write, and repeats it if it conflicts while a sibling is written. A conflict that outlasts the siblings
-    /// by the usual pauses has another cause.
+    /// Sends a write, and repeats it if it conflicts while a sibling is being written. A conflict that remains after
+    /// the siblings have ended and the usual retries are used up has another cause, and is returned.
     pub(super) async fn send_in_turn(
         &self,
         operation: &Operation,

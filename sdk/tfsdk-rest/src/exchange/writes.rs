@@ -18,11 +18,11 @@ use tfsdk_conventions::fold;
 pub(crate) struct Writes {
     /// The unmanaged properties that the create or the main update sends back, so that they are not erased.
     pub kept: Vec<Kept>,
-    /// The unmanaged properties that it cannot send, or that the server rejects.
+    /// The unmanaged properties that are not sent back: the provider cannot send them, or the server rejects them.
     pub withheld: Vec<Kept>,
     /// The pointers of the properties that a rejection has named.
     pub rejected: BTreeSet<String>,
-    /// Whether a write with members that were sent back has failed with 500.
+    /// Whether a write with `kept` properties has failed with 500.
     pub has_failed: bool,
     /// Whether the body has only changes, and so replaces only the objects in it.
     pub is_partial: bool,
@@ -38,7 +38,7 @@ pub(crate) struct Writes {
     pub patience: Option<Duration>,
     /// If `Some`, receives the JSON of the next object that is decoded.
     pub object: Option<Json>,
-    /// The folded words of the last error response.
+    /// The words of the last error response, normalised by `fold`.
     rejection: BTreeSet<String>,
 }
 
@@ -48,7 +48,8 @@ impl Writes {
         self.rejection.contains(&fold(property))
     }
 
-    /// Stops sending back the members that the last error response names, or whose values it names. Returns whether there were any.
+    /// Moves the properties whose name or value is in the last error from `kept` to `withheld`. Returns whether any
+    /// were.
     pub(crate) fn withhold_named(&mut self) -> bool {
         let (named, others): (Vec<_>, _) =
             std::mem::take(&mut self.kept).into_iter().partition(|one| {

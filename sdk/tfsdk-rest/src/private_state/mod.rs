@@ -19,15 +19,15 @@ use tfsdk::value::json::Json;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Record {
-    /// Terraform created the object, so an unreturned attribute that is null is not set. Creates are marked and not
-    /// imports, so that a state of unknown origin is never replaced for this.
+    /// Terraform created the object, so null for an attribute that reads do not return means "not set". Creates are
+    /// marked rather than imports, so that setting such an attribute never replaces an object of unknown origin.
     pub created: bool,
     /// A digest of the base URL at which the object was last written, imported or found changed.
     pub endpoint: Option<String>,
     pub etag: Option<String>,
     /// The differences that remained after the last write.
     pub findings: Vec<Finding>,
-    /// The object was imported, so the state may lack secrets that it has. Until the first update, the memory says so.
+    /// The object was imported, so the state may lack its secrets. Set by the first update; `memory` has it until then.
     pub imported: bool,
     /// How the server has rewritten this object's values in earlier writes.
     pub memory: Arc<Memory>,
@@ -123,7 +123,7 @@ impl Record {
     }
 
     /// Discards what a refresh of an unchanged object has recorded, because Terraform counts any change of the private
-    /// state as drift. Only the end of an operation is kept; a write must find out the rest by itself.
+    /// state as drift. Only `underway` keeps its new value; the next write has to learn the rest again.
     pub(crate) fn revert_to(&mut self, loaded: Self) {
         *self = Self {
             underway: self.underway.take(),

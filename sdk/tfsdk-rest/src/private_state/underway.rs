@@ -11,19 +11,20 @@ const STEPS: [(Step, &str); 3] = [
     (Step::Delete, "delete"),
 ];
 
+/// The progress of waiting for one create, update or delete.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Underway {
     pub step: Step,
-    /// The unfinished operations: the position of each one's wait, and its URL.
+    /// Each unfinished operation: the index of the declared wait that polls it, and the URL to poll.
     pub operations: Vec<(usize, String)>,
-    /// The pause that the API asked for before the first poll. It is not stored.
+    /// The pause that the API asked for before the first poll. Not saved in the private state.
     pub retry_after: Option<Duration>,
-    /// Whether the operations are done and have returned the object. It is not stored.
+    /// Whether the operations are done and have returned the object. Not saved either.
     pub has_finished: bool,
 }
 
 impl Underway {
-    /// Without asynchronous operations.
+    /// A wait after the write `step` that has no operation to poll.
     pub(crate) fn after(step: Step) -> Self {
         Self {
             step,

@@ -33,6 +33,7 @@ fn with_in_use_advice(failure: Failure) -> Failure {
 }
 
 impl RestResource {
+    /// Carries out `on_destroy`. After a delete request, waits until the object is gone.
     pub(super) async fn delete_object(
         &self,
         request: DeleteRequest<'_>,

@@ -21,7 +21,7 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<Reply, Failure> {
-        // Keep the ETag of the plan: the body does not reflect a later version that this read may find.
+        // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.
         let planned = self.private.etag();
         let completed = self
             .with_foreign(exchange, update, arguments, content)

@@ -10,7 +10,6 @@ use crate::wire::request::{Content, Phase, Request, argument, element_body, is_m
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The change to the element.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Intent<'a> {
     /// Create or update it.
@@ -20,8 +19,7 @@ pub(super) enum Intent<'a> {
 }
 
 impl RestResource {
-    /// Writes the parent with the element as intended. A parent that has changed meanwhile is read and
-    /// written once more.
+    /// Reads the parent, applies `intent` and writes the parent back. Starts over once if it has changed meanwhile.
     pub(super) async fn write_element(
         &self,
         exchange: &Exchange<'_>,
@@ -95,7 +93,7 @@ impl RestResource {
         }
     }
 
-    /// Applies `intent` to the element in `parent`. Returns `Some` failure if the element is missing.
+    /// Applies `intent` to the element in `parent`. Returns `Ok(Some(failure))` if the element is missing.
     fn change_element(
         &self,
         exchange: &Exchange<'_>,
@@ -131,8 +129,8 @@ impl RestResource {
         };
         match (parent.pointer_mut(&at), read.entries, read.among) {
             (Some(Json::Array(elements)), None, _) => {
-                let is_it = |one: &Json| wanted.iter().all(|wanted| wanted.is_in(one));
-                let mut indexes = (0..elements.len()).filter(|index| is_it(&elements[*index]));
+                let is_wanted = |one: &Json| wanted.iter().all(|wanted| wanted.is_in(one));
+                let mut indexes = (0..elements.len()).filter(|index| is_wanted(&elements[*index]));
                 match (indexes.next(), indexes.next()) {
                     (None, _) if is_new => elements.extend(intended(None)?),
                     (None, _) => return Ok(Some(gone())),
@@ -221,9 +219,9 @@ impl Request {
         body.insert(&pointer::of(operation.wraps), parent);
         self.body = Some(body.to_string().into());
         if operation.media_type.contains("json")
-            && let Ok(stated) = operation.media_type.parse()
+            && let Ok(media_type) = operation.media_type.parse()
         {
-            self.media_type = stated;
+            self.media_type = media_type;
         }
         self.headers
             .retain(|(name, _)| *name != http::header::IF_MATCH);

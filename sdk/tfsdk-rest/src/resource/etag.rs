@@ -15,7 +15,6 @@ use tfsdk::Value;
 /// Parallel writes to an object's children can move its version several times in a row.
 const MAX_RETRIES: usize = 5;
 
-/// A write to an existing object.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Write {
     Update(&'static Operation),
@@ -56,7 +55,7 @@ pub(super) fn explain_version_conflict(reply: Reply, operation: &Operation) -> R
 }
 
 impl RestResource {
-    /// Sends a write, and recovers from rejections that are not conflicts.
+    /// Sends a write. Repeats it, up to [`MAX_RETRIES`] times, if it is rejected only because the version has changed.
     pub(super) async fn send_write(
         &self,
         exchange: &Exchange<'_>,
@@ -101,7 +100,7 @@ impl RestResource {
                 }
                 Recovery::Done(reply) => return Ok(reply),
                 Recovery::Failed(failure) => {
-                    // The state has not seen the newer version, so it must not be stored with it.
+                    // Restore the ETag: the state lacks the changes of the newer version that was just read.
                     self.private.get().etag = sent;
                     return Ok(Reply::Refused(failure, refusal));
                 }
@@ -109,6 +108,7 @@ impl RestResource {
         }
     }
 
+    /// Reads the object after a rejection, to see whether the write was applied after all or can be retried.
     async fn recover(
         &self,
         exchange: &Exchange<'_>,
@@ -128,7 +128,7 @@ impl RestResource {
             }
             None => false,
         };
-        // The retry of an applied write fails its own `If-Match`, or a JSON Patch `remove` or `test`.
+        // If a lost first attempt was applied, its retry fails on `If-Match`, or on a JSON Patch `remove` or `test`.
         let may_be_applied = is_update && exchange.is_doubtful() && refusal != Refusal::Fault;
         if !(is_stale || may_be_applied) || self.declaration.binding.read.is_none() {
             return Recovery::Failed(failure);
@@ -163,7 +163,7 @@ impl RestResource {
         }
     }
 
-    /// Evaluates the precondition here, because the server cannot do so for a weak tag.
+    /// Checks for concurrent changes by a read, because `If-Match` does not work with a weak ETag.
     async fn check_weak_tag(
         &self,
         exchange: &Exchange<'_>,

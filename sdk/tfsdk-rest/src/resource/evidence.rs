@@ -104,6 +104,7 @@ impl Evidence {
         Some(from_text(&self.attribute.kind, &candidate.text)).filter(|value| !value.is_null())
     }
 
+    /// Adds a candidate in the order of its source. Of two with the same text, the one with the better source stays.
     pub(super) fn add(&mut self, text: String, source: Source, selector: String) {
         let is_known = |known: &Candidate| known.text == text && known.source <= source;
         if matches!(text.trim(), "" | "." | "..") || self.candidates.iter().any(is_known) {
@@ -159,6 +160,7 @@ impl Evidence {
         }
     }
 
+    /// Adds the candidates in `json`, which is at the pointer `at`. A plain `id` there gets the source `weight`.
     fn search(&mut self, json: &Json, at: &str, weight: Source) {
         let members = match json {
             _ if at.matches('/').count() > 4 => return,
@@ -243,7 +245,7 @@ impl Evidence {
     }
 }
 
-/// No server truncates a string to less.
+/// Servers do not truncate strings to fewer bytes than this.
 const SHORTEST_LIMIT: usize = 4;
 
 /// How the configured scalars of an object compare with those of one that was read.
@@ -258,7 +260,7 @@ pub(super) struct Likeness {
 }
 
 impl Likeness {
-    /// Compares the scalar arguments but `id`, without booleans and defaults, which many objects share.
+    /// Counts equal and different scalar arguments. Skips `id`, and booleans and defaults, which many objects share.
     pub(super) fn of(attributes: &[Attribute], id: &str, expected: &Value, found: &Value) -> Self {
         let mut likeness = Self::default();
         let arguments = attributes.iter().filter(|one| {

@@ -83,7 +83,7 @@ impl RestResource {
         Ok(self.search(exchange, list, known, None).await?.found())
     }
 
-    /// Like `find`, but ignores the object `except`.
+    /// Reads all pages of `list` for the one element that matches `known`, ignoring `except`. Fails if several match.
     pub(super) async fn search(
         &self,
         exchange: &Exchange<'_>,
@@ -108,11 +108,13 @@ impl RestResource {
                 }
                 Found::End => break,
             };
-            let sign = self.declaration.binding.soft_delete;
-            if sign.is_some_and(|sign| response::is_deleted(sign, &element.json)) {
+            let soft_delete = self.declaration.binding.soft_delete;
+            if soft_delete
+                .is_some_and(|soft_delete| response::is_deleted(soft_delete, &element.json))
+            {
                 continue;
             }
-            let is_it = |other| {
+            let has_id_of = |other| {
                 self.has_same_id(
                     other,
                     &response::decode(attributes, &element.json, "").value,
@@ -124,7 +126,7 @@ impl RestResource {
                     .iter()
                     .any(|one| one.name == name && one.is_in(&element.json))
             };
-            if criteria.iter().all(|one| has(one.name)) && !except.is_some_and(is_it) {
+            if criteria.iter().all(|one| has(one.name)) && !except.is_some_and(has_id_of) {
                 count += 1;
                 let read = self.declaration.binding.read.as_ref();
                 if read.is_some_and(|read| std::ptr::eq(read, list)) {

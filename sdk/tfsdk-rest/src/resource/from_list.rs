@@ -15,7 +15,8 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 impl RestResource {
-    /// The object, if the list shows it as it is in `prior`, or if it was read to check the list.
+    /// Returns the listed object if it equals `prior`, or the result of a real read that was sent to check whether the
+    /// list shows the same as reads. With `None`, the caller must read the object.
     pub(super) async fn read_from_list(
         &self,
         exchange: &Exchange<'_>,
@@ -58,17 +59,17 @@ impl RestResource {
         let element = shared.take(&key(&of_element, prior)?, key_of).await?;
         let mut listed = response::decode(self.declaration.attributes, &element, "");
         self.keep_identity(&mut listed.value, prior);
-        let mut own = None;
+        let mut read = None;
         let compare = async {
-            own = Box::pin(self.fetch(exchange, prior)).await.ok().flatten();
-            own.as_mut().is_some_and(|own| {
-                self.keep_identity(&mut own.value, prior);
-                own.value == listed.value && self.lacks_no_more(&listed, own)
+            read = Box::pin(self.fetch(exchange, prior)).await.ok().flatten();
+            read.as_mut().is_some_and(|read| {
+                self.keep_identity(&mut read.value, prior);
+                read.value == listed.value && self.is_as_complete(&listed, read)
             })
         };
         let equals_reads = shared.equals_reads(compare).await;
-        if own.is_some() || !equals_reads || !self.is_unchanged(&listed, prior) {
-            return own;
+        if read.is_some() || !equals_reads || !self.is_unchanged(&listed, prior) {
+            return read;
         }
         shared.count_saved();
         Some(listed)
@@ -107,7 +108,7 @@ impl RestResource {
         Some(values?.to_string())
     }
 
-    fn lacks_no_more(&self, listed: &Decoded, read: &Decoded) -> bool {
+    fn is_as_complete(&self, listed: &Decoded, read: &Decoded) -> bool {
         let identity = self.identity();
         (listed.lacks.iter()).all(|name| read.lacks.contains(name) || identity.contains(name))
     }

@@ -66,24 +66,24 @@ impl RestResource {
     pub(super) fn differing_ids(
         &self,
         plan: &Value,
-        answer: &Value,
+        returned: &Value,
     ) -> Vec<(&'static str, Value, Value)> {
         let differing = self.identity().into_iter().filter_map(|name| {
             let planned = look_up(plan, name).filter(|value| value.is_wholly_known())?;
-            let answered = look_up(answer, name).filter(|value| !is_unusable_id(value))?;
-            let differs = !is_unusable_id(planned) && planned != answered;
-            differs.then(|| (name, planned.clone(), answered.clone()))
+            let returned_id = look_up(returned, name).filter(|value| !is_unusable_id(value))?;
+            let differs = !is_unusable_id(planned) && planned != returned_id;
+            differs.then(|| (name, planned.clone(), returned_id.clone()))
         });
         differing.collect()
     }
 
-    /// Clears the ids in `answer` that cannot be used in a path, and returns them.
-    pub(super) fn take_unusable_ids(&self, answer: &mut Value) -> Vec<(&'static str, Value)> {
+    /// Clears the ids in `returned` that cannot be used in a path, and returns them.
+    pub(super) fn take_unusable_ids(&self, returned: &mut Value) -> Vec<(&'static str, Value)> {
         let mut taken = Vec::new();
         for name in self.identity() {
-            let found = look_up(answer, name).filter(|found| !found.is_null());
+            let found = look_up(returned, name).filter(|found| !found.is_null());
             if let Some(found) = found.filter(|found| is_unusable_id(found)).cloned() {
-                put(answer, name, Value::Null);
+                put(returned, name, Value::Null);
                 taken.push((name, found));
             }
         }

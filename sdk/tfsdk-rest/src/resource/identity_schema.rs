@@ -15,7 +15,6 @@ pub(super) fn names_in(template: &str) -> impl Iterator<Item = &str> {
     .map(|(_, name, _)| name)
 }
 
-/// One attribute of an identity.
 #[derive(Clone, Debug)]
 struct Part {
     /// Its name in the identity, which cannot contain dots.
@@ -30,7 +29,7 @@ fn parts(resource: &Resource) -> Option<Vec<Part>> {
     let mut parts = Vec::<Part>::new();
     let addresses = match resource.binding.identity {
         [] => names_in(resource.binding.import_id).collect(),
-        stated => stated.to_vec(),
+        declared_parts => declared_parts.to_vec(),
     };
     for address in addresses {
         let attribute = declared(resource.attributes, address)?;
@@ -70,7 +69,6 @@ fn may_change(resource: &Resource, attribute: &Attribute) -> bool {
     }
 }
 
-/// The identity schema of `resource`, if it has an identity.
 pub(super) fn schema(resource: &Resource) -> Option<IdentitySchema> {
     let mut schema = IdentitySchema::new().version(resource.schema_version);
     if resource.schema_version > 0 {
@@ -104,10 +102,8 @@ pub(super) fn of_state(resource: &Resource, state: &Value) -> Value {
         let value = value.filter(|value| !value.is_null())?;
         Some((part.own.into_owned(), value.clone()))
     };
-    let members: Option<Vec<_>> = parts(resource).and_then(|parts| {
-        let members = parts.into_iter().map(known);
-        members.collect()
-    });
+    let members: Option<Vec<_>> =
+        parts(resource).and_then(|parts| parts.into_iter().map(known).collect());
     members.map_or(Value::Null, Value::object)
 }
 

@@ -116,10 +116,10 @@ impl RestResource {
             return None;
         }
         let part = |name: &str| {
-            let is_it = |parameter| {
+            let is_for_name = |parameter| {
                 parameter_attribute(parameter, attributes, binding.path_parameters) == Some(name)
             };
-            let (_, text) = found.iter().find(|(parameter, _)| is_it(parameter))?;
+            let (_, text) = found.iter().find(|(parameter, _)| is_for_name(parameter))?;
             Some((
                 name.to_owned(),
                 typed(declared(attributes, name), name, text).ok()?,
@@ -175,7 +175,7 @@ impl RestResource {
     }
 }
 
-/// Tries the formats with most fixed text first, because `{id}` alone would fit any id.
+/// Parses `id` by the first import format that fits. Most fixed text first, because `{id}` alone fits any id.
 fn parse_any(resource: &Resource, id: &str) -> Result<Vec<(String, Value)>, Failure> {
     let binding = resource.binding;
     if binding.other_import_ids.is_empty() {

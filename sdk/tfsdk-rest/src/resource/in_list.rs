@@ -13,7 +13,6 @@ use crate::wire::response;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Whether the list contains an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Listed {
     Yes,
@@ -85,7 +84,8 @@ impl RestResource {
         Some((name, at(known, name))).filter(|(_, id)| !id.is_null())
     }
 
-    /// Like `listed`, with how much was read. `found` gets the object's element, and `see` each id.
+    /// Searches the list for the object, and also returns how much of the list was read. Sets `found` to the object's
+    /// element, and calls `see` with each listed id.
     pub(super) async fn walk_list(
         &self,
         exchange: &Exchange<'_>,
@@ -100,12 +100,12 @@ impl RestResource {
         let mut listed = Listed::No;
         let seen = self.each_listed(exchange, known, |element, json| {
             let is_elsewhere = |name: &str| {
-                let [own, other] = [known, &element].map(|object| at(object, name));
-                !own.is_null() && !other.is_null() && !is_respelled(own, other)
+                let [wanted, other] = [known, &element].map(|object| at(object, name));
+                !wanted.is_null() && !other.is_null() && !is_respelled(wanted, other)
             };
-            let [own, other] = [known, &element].map(|object| at(object, id));
+            let [wanted, other] = [known, &element].map(|object| at(object, id));
             see(other);
-            if own == other
+            if wanted == other
                 && !identity
                     .iter()
                     .copied()
@@ -113,7 +113,7 @@ impl RestResource {
                     .any(is_elsewhere)
             {
                 (listed, *found) = (Listed::Yes, Some(json.clone()));
-            } else if other.is_null() || is_respelled(own, other) {
+            } else if other.is_null() || is_respelled(wanted, other) {
                 listed = Listed::Unknown;
             }
             listed != Listed::Yes

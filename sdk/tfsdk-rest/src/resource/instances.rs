@@ -14,8 +14,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
-/// The creation times of the objects that this process has since read. A refresh cannot store that, and a process that
-/// serves many runs, as in `gen test`, would wait for each deleted object as if its reads lagged.
+/// The creation times of the new objects that this process has read since. A refresh cannot save that in the private
+/// state. Without it, a long-lived process, as in `gen test`, would wait for each deleted object as if it were new.
 fn found() -> MutexGuard<'static, BTreeSet<u64>> {
     static FOUND: Mutex<BTreeSet<u64>> = Mutex::new(BTreeSet::new());
     FOUND.lock().unwrap_or_else(PoisonError::into_inner)

@@ -12,7 +12,8 @@ use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
-    /// If `write` could erase properties, reads and returns the object, and stores them in `exchange`.
+    /// If `write` could erase unmanaged properties, reads and returns the object. Records in `exchange.writes()` which
+    /// properties to send back (`kept`) and which cannot be sent (`withheld`).
     pub(super) async fn read_before_write(
         &self,
         exchange: &Exchange<'_>,
@@ -57,7 +58,7 @@ impl RestResource {
         exchange: &Exchange<'_>,
         known: &Value,
     ) -> Result<Option<(Value, Json)>, Failure> {
-        // The state has not seen a later version that this read may find.
+        // Keep the ETag from the plan: this read may find a newer version than the state has.
         let planned = self.private.etag();
         exchange.writes().object = Some(Json::Null);
         let found = self.fetch_main(exchange, known).await;
@@ -68,8 +69,8 @@ impl RestResource {
         Ok(found?.map(|found| (found.value, json.unwrap_or_default())))
     }
 
-    /// The whole object after a write. A stale read looks the same as a fresh one if the write has changed no argument
-    /// that a read shows, so the last of a few reads is taken then.
+    /// Reads the object's JSON until it shows the write. If the write changed nothing that reads return, a stale read
+    /// looks like a fresh one, so the last of a few reads is taken.
     async fn read_written(
         &self,
         exchange: &Exchange<'_>,

@@ -37,9 +37,10 @@ impl RestListResourceType {
     /// `None` if the resource has no list operation or no identity.
     pub fn new(declaration: &'static declaration::Resource) -> Option<Self> {
         let list = declaration.binding.list.as_ref()?;
-        let bound = declaration.binding.path_parameters;
-        let mut parents = path::parameters(list.path)
-            .filter_map(|parameter| parameter_attribute(parameter, declaration.attributes, bound));
+        let path_parameters = declaration.binding.path_parameters;
+        let mut parents = path::parameters(list.path).filter_map(|parameter| {
+            parameter_attribute(parameter, declaration.attributes, path_parameters)
+        });
         // A `list` block has no nested arguments.
         if parents.any(|name| name.contains('.')) {
             return None;
@@ -61,8 +62,8 @@ impl ListResourceType<Client> for RestListResourceType {
     fn schema(&self) -> Schema {
         let declaration = self.declaration;
         let parents = path::parameters(self.list.path).filter_map(|parameter| {
-            let bound = declaration.binding.path_parameters;
-            parameter_attribute(parameter, declaration.attributes, bound)
+            let path_parameters = declaration.binding.path_parameters;
+            parameter_attribute(parameter, declaration.attributes, path_parameters)
         });
         let filters = self
             .list
@@ -83,9 +84,9 @@ impl ListResourceType<Client> for RestListResourceType {
             .filter_map(|(name, presence)| {
                 let attribute = named(declaration.attributes, name)?;
                 let kind = schema::attribute(attribute, Sets::AsDeclared).kind;
-                let mut own = tfsdk::schema::Attribute::new(kind, presence);
-                own.description = Cow::Borrowed(attribute.doc);
-                Some((Cow::Borrowed(attribute.name), own))
+                let mut argument_schema = tfsdk::schema::Attribute::new(kind, presence);
+                argument_schema.description = Cow::Borrowed(attribute.doc);
+                Some((Cow::Borrowed(attribute.name), argument_schema))
             })
             .collect();
         Schema::new(schema::block(attributes, declaration.doc, ""))
@@ -274,7 +275,6 @@ impl RestListResource {
     }
 }
 
-/// The top-level attribute called `name`.
 fn named(attributes: &'static [Attribute], name: &str) -> Option<&'static Attribute> {
     attributes.iter().find(|attribute| attribute.name == name)
 }

@@ -14,7 +14,6 @@ use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard};
 
 static ALL: Mutex<BTreeMap<String, Weak<AsyncMutex<()>>>> = Mutex::new(BTreeMap::new());
 
-/// A held lock. Dropping it releases the lock.
 pub(super) type Lock = OwnedMutexGuard<()>;
 
 /// Waits for the lock `name`.

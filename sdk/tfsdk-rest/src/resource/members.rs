@@ -11,7 +11,6 @@ use crate::wire::request::{Content, Phase, parameter_attribute, path};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// What a request does with one element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Edit {
     Add,
@@ -72,9 +71,10 @@ fn performs(resource: &Resource, operation: &Operation, attribute: &Attribute, e
         return false;
     }
     let placeholder = format!("{}.{}", attribute.name, edit.placeholder());
-    let bound = resource.binding.path_parameters;
-    let in_path = path::parameters(operation.path)
-        .filter_map(|parameter| parameter_attribute(parameter, resource.attributes, bound));
+    let path_parameters = resource.binding.path_parameters;
+    let in_path = path::parameters(operation.path).filter_map(|parameter| {
+        parameter_attribute(parameter, resource.attributes, path_parameters)
+    });
     let arguments = [operation.query, operation.headers, operation.cookies]
         .into_iter()
         .flatten();
@@ -95,9 +95,9 @@ fn partition(attribute: &Attribute, all: &[Value], others: &[Value]) -> (Vec<Val
         .partition(|one| others.contains(&key(one)))
 }
 
-/// The requests that lead from `stored` to `planned`, and remove nothing but `removable` elements.
-/// Additions come first, because APIs refuse to remove the last owner. But an element that is only
-/// respelled is removed first: a server that ignores letter case would lose it otherwise.
+/// The requests that turn `stored` into `planned`, removing only `removable` elements. Additions come first, because
+/// APIs refuse to remove the last owner. But `Bob` is removed before `bob` is added, or a server that ignores case
+/// would lose both.
 fn edits_between(
     attribute: &Attribute,
     [stored, planned, removable]: [&[Value]; 3],
@@ -147,7 +147,8 @@ impl RestResource {
         Applied(sets.filter(changes).map(before).collect())
     }
 
-    /// Brings the sets in `applied` to their planned elements. Returns whether there was such a set.
+    /// Adds and removes elements until each set in `applied` is as planned, and records the progress there. Returns
+    /// whether there was such a set.
     pub(super) async fn write_members(
         &self,
         exchange: &Exchange<'_>,

@@ -17,11 +17,11 @@ impl RestResource {
         plan: &Value,
         prior: &Value,
     ) -> Result<Option<Value>, Failure> {
-        let is_open = self
+        let may_change_id = self
             .identity()
             .last()
             .is_some_and(|id| at(plan, id).is_unknown());
-        if !is_open
+        if !may_change_id
             || self.declaration.binding.read.is_none()
             || self.fetch_main(exchange, prior).await?.is_some()
         {
@@ -83,10 +83,10 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         plan: &Value,
-        answer: &Value,
+        returned: &Value,
         state: &mut Value,
     ) -> Result<(), Failure> {
-        let other = self.differing_ids(plan, answer);
+        let other = self.differing_ids(plan, returned);
         if other.is_empty() || self.declaration.binding.read.is_none() {
             return Ok(());
         }

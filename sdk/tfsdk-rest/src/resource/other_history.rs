@@ -82,7 +82,7 @@ impl Differences {
     /// A missing attribute that no read restores, if the state seems to have it under another name.
     fn lost(&self, resource: &Resource, version: i64) -> Option<&String> {
         let outer = |address: &str| address.rfind('.').map(|dot| address[..dot].to_owned());
-        // No step is derived for what the provider adds to the API's properties.
+        // The provider itself adds `timeouts` and `*_all`, so they are never the old name of a property.
         let unknown = self
             .surplus
             .iter()
@@ -95,8 +95,8 @@ impl Differences {
         lost.find(|lost| has_skipped || unknown.clone().any(|one| outer(one) == outer(lost)))
     }
 
-    /// Every state of this provider has the targets of the moves up to its version. This is the only sign in a state of the
-    /// present version, from which Terraform has removed the attributes that the schema lacks.
+    /// Whether the state lacks the target of a move up to its `version`, and so has skipped that step. In a state of
+    /// the current version this is the only sign, because Terraform has removed the attributes that the schema lacks.
     fn lacks_a_target(&self, resource: &Resource, version: i64) -> bool {
         let mut targets = Vec::new();
         for (since, steps) in resource.upgrades {

@@ -41,13 +41,17 @@ impl RestResource {
         }
     }
 
-    /// Removes the foreign elements from `answer`, an object that was read.
-    pub(super) fn take_foreign(&self, expected: &Value, answer: &mut Value) {
+    /// Removes the foreign elements from `object_read`, an object that was read.
+    pub(super) fn take_foreign(&self, expected: &Value, object_read: &mut Value) {
         for (name, attribute) in self.shared_collections() {
-            let own = self
-                .split((name, attribute), &[at(expected, name)], at(answer, name))
+            let managed = self
+                .split(
+                    (name, attribute),
+                    &[at(expected, name)],
+                    at(object_read, name),
+                )
                 .0;
-            put(answer, name, own);
+            put(object_read, name, managed);
         }
     }
 
@@ -98,8 +102,8 @@ impl RestResource {
             let foreign = self
                 .split((name, attribute), &[plan, prior], at(&current.value, name))
                 .1;
-            for (object, own) in [(&mut completed.plan, plan), (&mut completed.prior, prior)] {
-                let all = joined(own.clone(), &foreign);
+            for (object, managed) in [(&mut completed.plan, plan), (&mut completed.prior, prior)] {
+                let all = joined(managed.clone(), &foreign);
                 if !all.is_null() {
                     put_into(attributes, object, name, all);
                 }
@@ -109,74 +113,63 @@ impl RestResource {
     }
 }
 
-/// Splits `answered` into the elements that one of `known` has, and the rest.
-fn partition_elements(attribute: &Attribute, known: &[&Value], answered: &Value) -> (Value, Value) {
-    match (attribute.kind, answered) {
+/// Splits `stored` into the elements that one of `known` has, and the rest.
+fn partition_elements(attribute: &Attribute, known: &[&Value], stored: &Value) -> (Value, Value) {
+    match (attribute.kind, stored) {
         (Kind::Map(_), Value::Map(members)) => {
             let is_own = |name: &String| {
                 let mut known = known.iter().filter_map(|value| value.as_map());
                 known.any(|members| members.contains_key(name))
             };
-            let (own, foreign) = members
+            let (managed, foreign) = members
                 .clone()
                 .into_iter()
                 .partition(|(name, _)| is_own(name));
             (
-                unless_unconfigured(known, Value::Map(own)),
+                unless_unconfigured(known, Value::Map(managed)),
                 Value::Map(foreign),
             )
         }
         (Kind::List(element), Value::List(all)) | (Kind::Set(element), Value::Set(all)) => {
-            let (own, foreign) = elements_of(attribute, element, known, all);
-            let [own, foreign] = [own, foreign].map(|part| collection(&attribute.kind, part));
-            (unless_unconfigured(known, own), foreign)
+            let key = |value: &Value| identifying(attribute, element, value);
+            let keys = BTreeSet::from_iter(known.iter().flat_map(|one| elements(one)).map(key));
+            let (managed, foreign) = all
+                .iter()
+                .cloned()
+                .partition(|one| keys.contains(&key(one)));
+            let [managed, foreign] =
+                [managed, foreign].map(|part| collection(&attribute.kind, part));
+            (unless_unconfigured(known, managed), foreign)
         }
-        (_, answered) => (answered.clone(), Value::Null),
+        (_, stored) => (stored.clone(), Value::Null),
     }
 }
 
-/// Null if the collection is not configured, else `own`.
-fn unless_unconfigured(known: &[&Value], own: Value) -> Value {
+/// Null if the collection is not configured, else `managed`.
+fn unless_unconfigured(known: &[&Value], managed: Value) -> Value {
     match known.iter().all(|value| value.is_null()) {
         true => Value::Null,
-        false => own,
+        false => managed,
     }
 }
 
-fn elements_of(
-    attribute: &Attribute,
-    element: &Kind,
-    known: &[&Value],
-    answered: &[Value],
-) -> (Vec<Value>, Vec<Value>) {
-    let sign = |value: &Value| identifying(attribute, element, value);
-    let own: BTreeSet<Value> = known
-        .iter()
-        .flat_map(|value| elements(value))
-        .map(sign)
-        .collect();
-    let all = answered.iter().cloned();
-    all.partition(|value| own.contains(&sign(value)))
-}
-
-/// Appends `foreign` to `own`.
-fn joined(own: Value, foreign: &Value) -> Value {
-    match (own, foreign) {
+fn joined(managed: Value, foreign: &Value) -> Value {
+    match (managed, foreign) {
         (Value::Null, Value::List(elements) | Value::Set(elements)) if elements.is_empty() => {
             Value::Null
         }
         (Value::Null, Value::Map(members)) if members.is_empty() => Value::Null,
         (Value::Null, foreign) => foreign.clone(),
-        (Value::Map(mut own), Value::Map(foreign)) => {
-            own.extend(foreign.clone());
-            Value::Map(own)
+        (Value::Map(mut managed), Value::Map(foreign)) => {
+            managed.extend(foreign.clone());
+            Value::Map(managed)
         }
-        (Value::List(own), Value::List(foreign)) => {
-            Value::list(own.into_iter().chain(foreign.clone()))
+        (Value::List(managed), Value::List(foreign)) => {
+            Value::list(managed.into_iter().chain(foreign.clone()))
         }
-        (Value::Set(own), Value::Set(foreign)) => {
-            Value::set(own.into_iter().chain(foreign.clone()))
+        (Value::Set(managed), Value::Set(foreign)) => {
+            Value::set(managed.into_iter().chain(foreign.clone()))
         }
-        (own, _) => own,
+        (managed, _) => managed,
     }
 }

@@ -13,6 +13,7 @@ use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
 impl RestResource {
+    /// Adjusts `response.plan` and `requires_replace` for an existing object, and adds the warnings.
     pub(super) async fn plan_update(
         &self,
         record: &Record,
@@ -108,7 +109,8 @@ impl RestResource {
         }
     }
 
-    /// An import cannot distinguish the server's defaults from values that someone has set.
+    /// Warns if the plan resets unconfigured values after an import, which cannot tell defaults from values someone
+    /// set.
     fn warn_of_resets(
         &self,
         memory: &Memory,

@@ -7,7 +7,7 @@ use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
 impl RestResource {
-    /// Plans the provider's value for the unconfigured ones. If it no longer has one, the prior value stays.
+    /// Plans the provider's value for each such attribute that is not configured. Without one, the prior value stays.
     pub(super) fn plan_provided(
         &self,
         request: &ModifyPlanRequest<'_>,

@@ -15,10 +15,9 @@ use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
 use tfsdk::value::json::Json;
 
-/// Two shuffled elements keep their order over this many further reads once in 65,536 times.
+/// The most extra reads to detect shuffling. Two shuffled elements keep their order that often once in 65,536 times.
 const SHUFFLE_READS: usize = 16;
 
-/// The result of looking for an object.
 #[derive(Debug)]
 pub(super) enum Lookup {
     Found(Decoded),
@@ -48,6 +47,7 @@ impl Lookup {
 }
 
 impl RestResource {
+    /// Reads the object and sets `response.state`, to `None` if it is gone. First resumes an interrupted wait.
     pub(super) async fn refresh(
         &self,
         request: ReadRequest<'_>,
@@ -116,7 +116,7 @@ impl RestResource {
         Ok(())
     }
 
-    /// Ignores `timeouts`, which no response has.
+    /// Whether two states are equal apart from `timeouts`, which no response has.
     pub(super) fn is_same_state(&self, one: &Value, other: &Value) -> bool {
         let mut names = self.declaration.attributes.iter().map(|one| one.name);
         names.all(|name| at(one, name) == at(other, name))
@@ -219,10 +219,10 @@ impl RestResource {
             Reply::Gone(_) => return Ok(Lookup::NotFound),
             reply => reply.accepted()?,
         };
-        if let Some(sign) = self.declaration.binding.soft_delete
+        if let Some(soft_delete) = self.declaration.binding.soft_delete
             && let Some(json) = exchange.json(read, &accepted, self.declaration.attributes)?
             && response::unwrap(&json, read.unwraps)
-                .is_some_and(|object| response::is_deleted(sign, object))
+                .is_some_and(|object| response::is_deleted(soft_delete, object))
         {
             return Ok(Lookup::Absent);
         }

@@ -124,11 +124,11 @@ fn changes_at(
     let Some(attribute) = attributes.iter().find(|one| one.name == name.as_str()) else {
         return true;
     };
-    let own = member(values, name);
-    changes(attribute, own, gaps)
-        && match (&attribute.kind, own) {
+    let nested = member(values, name);
+    changes(attribute, nested, gaps)
+        && match (&attribute.kind, nested) {
             (Kind::Object(members), [_, Value::Object(_), Value::Object(_)]) => {
-                changes_at(members, rest, own, gaps)
+                changes_at(members, rest, nested, gaps)
             }
             _ => true,
         }

@@ -27,7 +27,6 @@ pub(super) struct Written<'a> {
     pub requests: &'a [Sending<'a>],
 }
 
-/// The object after a write.
 pub(super) struct Observed {
     /// The object as the server returns it.
     pub stored: Value,
@@ -74,7 +73,8 @@ impl RestResource {
         stored
     }
 
-    /// The state after a write. Repairs the object once if it is not as planned, and warns of what remains.
+    /// Returns the state after a write, and the values that the server enforced. Repairs the object once if it is not
+    /// as planned, warns of what still differs, and saves the findings and the new memory in the private state.
     pub(super) async fn settle(
         &self,
         written: Written<'_>,
@@ -173,7 +173,7 @@ impl RestResource {
         );
     }
 
-    /// Accepts the values of unknown origin that the write could not remove as the server's, and warns once.
+    /// Compares again, accepting values that the write could not remove if the server may have set them. Warns once.
     fn accept_survivors(
         &self,
         written: Written<'_>,
@@ -357,7 +357,7 @@ impl RestResource {
     }
 }
 
-/// Whether an object has nothing but empty members and numbers from before, which have no empty value.
+/// Whether the server cleared an object as far as it can: only numbers, which have no empty value, are unchanged.
 fn is_half_cleared((stored, prior): (&Value, &Value)) -> bool {
     stored.as_object().is_some_and(|members| {
         members.iter().all(|(name, one)| {
@@ -366,7 +366,7 @@ fn is_half_cleared((stored, prior): (&Value, &Value)) -> bool {
     })
 }
 
-/// Whether an object has all its members from before. The state may have hidden those that the server filled in.
+/// Whether an object still has all its prior members. It may have more: the state hides those that the server fills in.
 fn is_completed((stored, prior): (&Value, &Value)) -> bool {
     let is_kept = |(name, one): (&String, &Value)| one.is_null() || one == member(stored, name);
     !is_zero(prior) && prior.as_object().is_some_and(|all| all.iter().all(is_kept))
@@ -388,8 +388,8 @@ pub(super) fn plan_or_prior(
 ) -> Value {
     let mut state = plan.clone();
     fill_unknown(&mut state, prior);
-    let answer = state.clone();
-    compare(attributes, &state, &answer, Against::Plan).value
+    let stored = state.clone();
+    compare(attributes, &state, &stored, Against::Plan).value
 }
 
 pub(super) fn fill_unknown(object: &mut Value, known: &Value) {

@@ -16,7 +16,7 @@ impl RestResource {
             .as_ref()
             .filter(|_| binding.lock.is_empty())?;
         let writing = Arc::new(Writing::begin(client.base_url(create)?, create));
-        // An element holds the lock of its parent, which its siblings would wait for.
+        // An element's write holds its parent's lock. Waiting for siblings that need that lock would deadlock.
         if binding.element.is_none() {
             *self.writing.lock().unwrap_or_else(PoisonError::into_inner) = Arc::downgrade(&writing);
         }

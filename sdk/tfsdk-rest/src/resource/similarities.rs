@@ -61,8 +61,8 @@ fn accepting_entry(attribute: &Attribute, difference: &Difference) -> &'static s
     let is_plain = matches!(kind, Kind::String) && attribute.sameness() == Equality::Exact;
     let is_document = is_plain && sent.as_str().and_then(json_text::parse_document).is_some()
         || matches!(kind, Kind::Json | Kind::Dynamic);
-    let stated = json_text::stated_part(kind, sent, stored).filter(|_| is_document);
-    // `order` would replace another equality.
+    let sent_part = json_text::stated_part(kind, sent, stored).filter(|_| is_document);
+    // `order: ignore` would replace any other declared equality.
     let has_order = matches!(kind, Kind::List(_))
         && matches!(
             attribute.sameness(),
@@ -74,7 +74,7 @@ fn accepting_entry(attribute: &Attribute, difference: &Difference) -> &'static s
         .find(|(one, _)| is_plain && accepts(*one, stored))
     {
         _ if attribute.is_argument() && is_masked([sent, stored]) => "{sensitive: true}",
-        _ if stated
+        _ if sent_part
             .as_ref()
             .is_some_and(|part| accepts(Equality::Json, part)) =>
         {

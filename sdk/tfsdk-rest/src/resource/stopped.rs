@@ -1,5 +1,5 @@
-//! Writes that Ctrl-C ends early. The next run resumes a wait and reads the object, but has no configuration to build
-//! requests from. So a write fails only if requests were still to come.
+//! Handles a create or update that Ctrl-C ends early. The next run can resume a wait and read the object, but has no
+//! configuration to build requests from. So the write fails only if some of its requests were not sent yet.
 
 use super::RestResource;
 use crate::convergence::{Carried, Leniency, Memory, compare_write};
@@ -13,7 +13,7 @@ use tfsdk::resource::CreateResponse;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
-    /// Records the server's rewrites in `seen`, the last response for a new object, or the next plan would show them.
+    /// Saves how the server rewrote values in `seen`, the last response for a new object, so that they cause no diff.
     pub(super) fn learn_unconfirmed(
         &self,
         content: Content<'_>,
@@ -79,9 +79,9 @@ impl RestResource {
             .iter()
             .filter(|one| one.is_shown())
         {
-            let late = attribute.sent == Sent::OnUpdate
+            let is_sent_later = attribute.sent == Sent::OnUpdate
                 || self.is_sent_by_follow_up(When::Create, attribute);
-            if late && !configured(attribute, config).is_null() {
+            if is_sent_later && !configured(attribute, config).is_null() {
                 due = true;
                 if !self.identity().contains(&attribute.name) {
                     put(&mut state, attribute.name, Value::Null);

@@ -73,14 +73,14 @@ impl RestResource {
             let mut sent = self.sent_by(then).peekable();
             let always = sent.peek().is_none();
             let mut prior = created.clone();
-            let mut given = Vec::new();
+            let mut configured_names = Vec::new();
             for attribute in sent {
                 put(&mut prior, attribute.name, Value::Null);
                 if !configured(attribute, content.config).is_null() {
-                    given.push(attribute.name);
+                    configured_names.push(attribute.name);
                 }
             }
-            if given.is_empty() && !always {
+            if configured_names.is_empty() && !always {
                 continue;
             }
             let content = Content {
@@ -95,7 +95,7 @@ impl RestResource {
                 .await_follow_up(Step::Create, exchange, reply, created)
                 .await;
             done.map_err(|failure| {
-                failure.and(&match given.as_slice() {
+                failure.and(&match configured_names.as_slice() {
                     [] => "The object was created, but this follow-up request did not complete."
                         .to_owned(),
                     names => format!(

@@ -10,11 +10,6 @@ pub(super) fn needs_record(resource: &Resource, config: &Value) -> bool {
         .attributes
         .iter()
         .any(|one| one.kind.has(|inner| !inner.returned));
-    is_nested || unset(resource, config).next().is_some()
-}
-
-fn unset(resource: &Resource, object: &Value) -> impl Iterator<Item = &'static str> {
-    let unreturned = resource.attributes.iter().filter(|one| !one.returned);
-    let names = unreturned.map(|one| one.name);
-    names.filter(|name| object.attribute(name).is_none_or(Value::is_null))
+    let mut unreturned = resource.attributes.iter().filter(|one| !one.returned);
+    is_nested || unreturned.any(|one| config.attribute(one.name).is_none_or(Value::is_null))
 }

@@ -93,6 +93,7 @@ pub(super) fn path_of(step: Migration) -> &'static str {
     }
 }
 
+/// Applies one migration step to `state`.
 pub(super) fn apply(step: Migration, state: &mut Json) -> Outcome {
     let path: Vec<&str> = path_of(step).split('.').collect();
     let change: fn(&mut Json) -> Outcome = match step {

@@ -29,10 +29,10 @@ pub(super) fn plan_increments(
         // Terraform plans the new object of a replacement with the private data of the old one, and again
         // without them before it applies.
         let digest = digests.get(*secret).filter(|_| !request.prior.is_null());
-        let is_new = !request.prior.is_null() && is_create_only && digest.is_none();
+        let lacks_digest = !request.prior.is_null() && is_create_only && digest.is_none();
         let planned = match text(value) {
             // After an import there is no digest, which is no reason to replace the object.
-            _ if is_new => prior.clone(),
+            _ if lacks_digest => prior.clone(),
             _ if !value.is_wholly_known() => Value::unknown(),
             None => prior.clone(),
             Some(text) if digest.is_some_and(|digest| digest::matches(digest, &text)) => {

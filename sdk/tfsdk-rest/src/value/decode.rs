@@ -50,7 +50,7 @@ impl Misfit {
     }
 }
 
-/// The value of `kind` in `json`. What does not fit becomes null and is added to `misfits`.
+/// Decodes `json`, which is at the pointer `at`, as `kind`. What does not fit becomes null and is added to `misfits`.
 pub(crate) fn value(
     kind: &Kind,
     json: &Json,

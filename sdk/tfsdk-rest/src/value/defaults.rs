@@ -38,14 +38,14 @@ pub(crate) fn configured<'a>(attribute: &Attribute, config: &'a Value) -> Cow<'a
 
 /// `config` with the defaults of the unset arguments.
 pub(crate) fn with_defaults(arguments: &'static [Attribute], config: &Value) -> Value {
-    let mut given = config.clone();
+    let mut completed = config.clone();
     for argument in arguments {
         let value = configured(argument, config).into_owned();
-        if let Some(members) = given.as_object_mut() {
+        if let Some(members) = completed.as_object_mut() {
             members.insert(argument.name.to_owned(), value);
         }
     }
-    given
+    completed
 }
 
 impl Attribute {

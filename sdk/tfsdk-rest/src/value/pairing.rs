@@ -8,10 +8,11 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::value::correlate;
 
-/// A value that more elements share distinguishes none, and would make pairing quadratic.
+/// A scalar that occurs in more elements than this is ignored: it identifies none, and makes pairing quadratic.
 const MOST_SHARING: usize = 32;
 
-/// Pairs each expected element with a stored one, in passes. With `is_last`, a pass pairs the rest in order.
+/// Pairs each expected element with a stored one. Each `by_*` method is one pass that fills in `partners`. Its
+/// `is_last` means that no pass follows, so leftover elements may be paired by their order.
 pub(crate) struct Pairing<'a> {
     /// For each expected element, a position among the stored ones.
     pub partners: Vec<Option<usize>>,
@@ -48,7 +49,7 @@ impl<'a> Pairing<'a> {
         (0..taken.len()).filter(|at| !taken[*at]).collect()
     }
 
-    /// Pairs equal elements at the same position; then all others.
+    /// Pairs equal elements at the same position. With `is_last`, also unequal ones.
     pub(crate) fn by_position(&mut self, is_last: bool) {
         for (at, (own, other)) in self.expected.iter().zip(self.stored).enumerate() {
             if is_last || equal(self.kind, self.equality, own, other, View::Returned) {
@@ -91,7 +92,7 @@ impl<'a> Pairing<'a> {
         self.in_order(|value| is_last && key(value).is_none());
     }
 
-    /// Pairs the remaining elements with the most similar ones. `like` has a stand-in for each expected element.
+    /// Pairs the remaining elements with the most similar ones. `like[i]` is compared in place of expected element `i`.
     pub(crate) fn by_similarity(&mut self, like: &[Value]) {
         let free = self.unpaired();
         let open = self

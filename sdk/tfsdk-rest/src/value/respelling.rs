@@ -7,7 +7,7 @@ use percent_encoding::percent_decode_str;
 use tfsdk::{Number, Value};
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
-/// The weakest first, so a value with several parts has the least of theirs.
+/// How well a stored value matches the sent one. Ordered from worst to best, so `min` combines several parts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Resemblance {
     /// A truncated or another value.
@@ -34,9 +34,9 @@ impl Resemblance {
         }
     }
 
-    /// The best verdict for a value that may have a part which is not proven equal.
-    pub(crate) fn similar_if(has_doubt: bool) -> Self {
-        if has_doubt {
+    /// `Similar` if the condition holds, else `Equal`.
+    pub(crate) fn similar_if(is_unproven: bool) -> Self {
+        if is_unproven {
             Self::Similar
         } else {
             Self::Equal
@@ -81,13 +81,14 @@ fn plain(text: &str) -> String {
         .fold(text.trim_end_matches('=').to_lowercase(), unescape)
 }
 
-/// Other signs, such as `*` and `+`, belong to the value.
+/// Splits at spaces and punctuation. Other characters, such as `*` and `+`, belong to the value.
 fn words(text: &str) -> Vec<&str> {
     let all = text.split(|sign: char| sign.is_whitespace() || "-_.,:;/()[]{}\"'".contains(sign));
     all.filter(|word| !word.is_empty()).collect()
 }
 
-/// Other separators, or lines or items in another order. `1.10.0` is not `11.0.0`, and `10.0.1.2` is not `10.0.2.1`.
+/// Whether they differ only in separators, or in the order of lines or items. But `1.10.0` is not `11.0.0`, and
+/// `10.0.1.2` is not `10.0.2.1`.
 fn has_same_parts(sent: &str, stored: &str) -> bool {
     let is_reordered = |separator| {
         let [sent, stored] = [sent, stored].map(|text| {
@@ -106,8 +107,8 @@ fn has_same_parts(sent: &str, stored: &str) -> bool {
         || ['\n', ',', ' '].into_iter().any(is_reordered)
 }
 
-/// `main` and `refs/heads/main`, or `read` and `read-write`. A server may also drop a prefix; a dropped suffix
-/// cannot be distinguished from truncation.
+/// Whether the server added a qualifier (`main` to `refs/heads/main`, `read` to `read-write`) or dropped a prefix. A
+/// dropped suffix does not count, because it looks like truncation.
 fn is_qualified(sent: &str, stored: &str) -> bool {
     let is_boundary = |sign: Option<char>| sign.is_none_or(|sign| "-_.:/@#?()[]<>".contains(sign));
     let gains = !words(sent).is_empty()

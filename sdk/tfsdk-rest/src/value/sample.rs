@@ -57,7 +57,7 @@ fn members(
 fn value(kind: &Kind, attribute: &Attribute, address: &str, version: Version) -> Value {
     let is_first = version == Version::First;
     let element = |kind| value(kind, attribute, address, version);
-    let tracer = match version {
+    let label = match version {
         Version::First => address.to_uppercase(),
         Version::Changed => format!("NEW_{}", address.to_uppercase()),
     };
@@ -66,9 +66,9 @@ fn value(kind: &Kind, attribute: &Attribute, address: &str, version: Version) ->
         Kind::Integer | Kind::Number => {
             Value::Number(Number::from(if is_first { 1 } else { 2_i64 }))
         }
-        Kind::Json => Value::String(format!("\"{tracer}\"")),
+        Kind::Json => Value::String(format!("\"{label}\"")),
         Kind::String | Kind::Scalar(_) | Kind::Dynamic => {
-            Value::String(allowed(attribute, version).map_or(tracer, str::to_owned))
+            Value::String(allowed(attribute, version).map_or(label, str::to_owned))
         }
         Kind::List(inner) | Kind::Set(inner) => collection(kind, vec![element(inner)]),
         Kind::Map(inner) => Value::map([("KEY", element(inner))]),

@@ -55,13 +55,13 @@ impl CreationTime {
             .duration_since(SystemTime::UNIX_EPOCH)
             .unwrap_or_default();
         let is_date = since.as_secs().is_multiple_of(DAY.as_secs());
-        let doubt = zones + if is_date { DAY } else { Duration::ZERO };
+        let uncertainty = zones + if is_date { DAY } else { Duration::ZERO };
         other
             .duration_since(self.time)
-            .is_ok_and(|age| age > margin + doubt)
+            .is_ok_and(|age| age > margin + uncertainty)
     }
 
-    /// Whether it is `other`, within `margin`, in the local time of some zone.
+    /// Whether it could be `other`, within `margin`, written in the local time of some zone.
     pub(crate) fn is_local(self, other: SystemTime, margin: Duration) -> bool {
         const STEP: u64 = 15 * 60;
         let age = other
@@ -78,7 +78,7 @@ impl CreationTime {
     }
 }
 
-/// A quick test that every name of a creation time passes.
+/// A cheap prefilter for `created_at`, `creationTime` and the like, in a name or a whole body.
 pub(crate) fn may_name_creation(text: &str) -> bool {
     text.contains("reat")
 }

@@ -21,7 +21,7 @@ pub(crate) fn claim(
 ) -> Claim {
     let mut best = Claim::Undocumented;
     for attribute in attributes {
-        let own = match (attribute.kind, attribute.wire) {
+        let found = match (attribute.kind, attribute.wire) {
             (Kind::Object(members), _) if attribute.inline && !attribute.whole => {
                 claim(members, path)
             }
@@ -40,10 +40,10 @@ pub(crate) fn claim(
                 false => continue,
             },
         };
-        match (own, best) {
-            (Claim::Attribute(_), _) => return own,
+        match (found, best) {
+            (Claim::Attribute(_), _) => return found,
             (Claim::Undocumented, _) | (_, Claim::Around) => {}
-            _ => best = own,
+            _ => best = found,
         }
     }
     best

@@ -46,7 +46,7 @@ pub(crate) fn contracted(
     takes(&variant.kind, key).then(|| decode_quietly(&variant.kind, key))
 }
 
-/// `response` with the expected scalar variant, if it has an object with that key.
+/// `response` with the expected scalar variant restored, if the server expanded it to an object with that key.
 fn with_expected_key(
     attributes: &[Attribute],
     expected: &Value,
@@ -129,7 +129,8 @@ fn names(attribute: &Attribute) -> Vec<String> {
     }
 }
 
-/// `response` with at most one variant: the one that `expected` has, or else a scalar key, or the one with most values.
+/// Reduces `response` to one variant if several match. Prefers the one that `expected` has, then a scalar variant, then
+/// the one with the most values.
 pub(crate) fn chosen<'a>(
     attributes: &[Attribute],
     expected: &Value,
@@ -138,13 +139,13 @@ pub(crate) fn chosen<'a>(
     if let Some(contracted) = with_expected_key(attributes, expected, response) {
         return Cow::Owned(contracted);
     }
-    let given = |value: &Value, variant: &Attribute| {
+    let has_variant = |value: &Value, variant: &Attribute| {
         let variant = value.attribute(variant.name);
         variant.is_some_and(|variant| !variant.is_null())
     };
     let variants = attributes.iter().filter(|attribute| attribute.is_form());
     let possible: Vec<&Attribute> = variants
-        .filter(|variant| given(response, variant))
+        .filter(|variant| has_variant(response, variant))
         .collect();
     if possible.len() < 2 {
         return Cow::Borrowed(response);
@@ -154,7 +155,9 @@ pub(crate) fn chosen<'a>(
         _ if is_key(variant) => usize::MAX,
         _ => 0,
     };
-    let wanted = possible.iter().find(|variant| given(expected, variant));
+    let wanted = possible
+        .iter()
+        .find(|variant| has_variant(expected, variant));
     // In a tie, the first.
     let best = wanted.or_else(|| {
         possible

@@ -106,16 +106,17 @@ impl Authenticator {
         secrets
     }
 
-    /// Chooses the credentials for the security requirement `own`, or else for the default one.
+    /// Chooses the credentials for the operation's security requirement `required`, or else for the default one.
     ///
     /// # Errors
     /// The credentials are incomplete or unknown, or cannot be sent.
-    pub(crate) fn choose(&self, own: Signing) -> Result<Choice, Failure> {
-        let own: Vec<Vec<&'static str>> = own.iter().map(|names| names.to_vec()).collect();
-        if let Some(choice) = self.best(&own)? {
+    pub(crate) fn choose(&self, required: Signing) -> Result<Choice, Failure> {
+        let required: Vec<Vec<&'static str>> =
+            required.iter().map(|names| names.to_vec()).collect();
+        if let Some(choice) = self.best(&required)? {
             return Ok(choice);
         }
-        let lacking = self.describe_alternatives(&own);
+        let lacking = self.describe_alternatives(&required);
         match self.best(&self.signing)? {
             Some(choice) => Ok(Choice { lacking, ..choice }),
             None => match self.incomplete_failure() {
@@ -129,8 +130,8 @@ impl Authenticator {
     }
 
     /// Like `choose`, for a request to another host, which never gets the default credentials in place of its own.
-    pub(crate) fn choose_elsewhere(&self, own: Signing) -> Result<Choice, Failure> {
-        let choice = self.choose(own)?;
+    pub(crate) fn choose_elsewhere(&self, required: Signing) -> Result<Choice, Failure> {
+        let choice = self.choose(required)?;
         Ok(match choice.lacking.is_empty() {
             true => choice,
             false => Choice {
@@ -194,14 +195,14 @@ impl Authenticator {
         let mut best: Option<(Place, Vec<&Scheme>)> = None;
         for names in signing {
             let members = self.members(names);
-            let whole = members.len() == names.len()
+            let is_complete = members.len() == names.len()
                 && !members
                     .iter()
                     .any(|scheme| matches!(scheme.status, Status::Missing));
             let Some(place) = members.iter().map(|scheme| scheme.place).min() else {
                 continue;
             };
-            if whole && best.as_ref().is_none_or(|(before, _)| place < *before) {
+            if is_complete && best.as_ref().is_none_or(|(before, _)| place < *before) {
                 best = Some((place, members));
             }
         }
@@ -223,7 +224,7 @@ impl Authenticator {
 
     /// The error for an alternative whose arguments are only partly set.
     fn incomplete_failure(&self) -> Option<Failure> {
-        let halves: Vec<Vec<Parameter>> = self
+        let incomplete: Vec<Vec<Parameter>> = self
             .signing
             .iter()
             .filter_map(|names| {
@@ -233,8 +234,8 @@ impl Authenticator {
                 begun.then(|| missing.collect())
             })
             .collect();
-        let blamed = halves.first()?.first()?.source.0;
-        let options = halves.iter().map(|missing| {
+        let blamed = incomplete.first()?.first()?.source.0;
+        let options = incomplete.iter().map(|missing| {
             let named = missing.iter().map(|parameter| {
                 let (attribute, variable) = parameter.source;
                 format!("`{attribute}` as well, or the environment variable {variable}")

@@ -330,12 +330,12 @@ impl TokenSource {
             let value = self.values.get(index).and_then(|words| words.first());
             value.map_or("", String::as_str)
         };
-        let beside = match self.grant.flow {
+        let client_index = match self.grant.flow {
             Flow::RefreshToken => 1,
             _ => 2,
         };
-        let own = self.grant.flow == Flow::ClientCredentials;
-        let id = if own { 0 } else { beside };
+        let is_client_flow = self.grant.flow == Flow::ClientCredentials;
+        let id = if is_client_flow { 0 } else { client_index };
         let secret = match self.key {
             Some(_) => "",
             None => value(id + 1),
@@ -343,7 +343,7 @@ impl TokenSource {
         Inputs {
             first: value(0),
             second: value(1),
-            client: Some((value(id), secret)).filter(|(id, _)| own || !id.is_empty()),
+            client: Some((value(id), secret)).filter(|(id, _)| is_client_flow || !id.is_empty()),
             refresh,
         }
     }

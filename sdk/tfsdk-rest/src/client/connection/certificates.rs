@@ -17,7 +17,6 @@ const LIMIT: u64 = 4 << 20;
 const UNSUPPORTED_KEY: &str = "the client key must be RSA (2048 to 4096 bits), P-256, P-384 or Ed25519; \
                                P-521 client keys are not supported";
 
-/// Certificates as they are configured.
 #[derive(Clone, Default)]
 pub(crate) struct Certificates {
     /// Trusted in addition to the system's.

@@ -97,24 +97,26 @@ impl Servers<'_> {
         Ok(Some(moved.variable.attribute).filter(|_| !follows))
     }
 
-    /// Another scheme or port is meant for a server of the user's, so the default of a variable host does not apply,
-    /// unless that is this machine. `endpoint` is `template` with its variables filled in.
+    /// Fails if the user changed the scheme or port but left the host variable at its non-local default: the change is
+    /// meant for the user's own server. `endpoint` is `template` with its variables filled in.
     pub(super) fn expect_host(&self, template: &str, endpoint: &Endpoint) -> Result<(), Failure> {
         let all = self.uses(template)?;
         let mut hosts = all.iter().filter(|one| one.is_free(Part::Host));
         let changed = all
             .iter()
             .find(|one| one.is_changed && matches!(one.part, Part::Scheme | Part::Port));
-        let is_open = !endpoint.is_local() && !hosts.clone().any(|one| one.is_set);
+        let has_default_host = !endpoint.is_local() && !hosts.clone().any(|one| one.is_set);
         match (changed, hosts.next()) {
-            (Some(changed), Some(Use { variable, .. })) if is_open => Err(Failure::of_attribute(
-                variable.attribute,
-                format!(
-                    "The provider's `{}` is set, so the default host does not apply. Set `{}` in \
+            (Some(changed), Some(Use { variable, .. })) if has_default_host => {
+                Err(Failure::of_attribute(
+                    variable.attribute,
+                    format!(
+                        "The provider's `{}` is set, so the default host does not apply. Set `{}` in \
                      the provider block, or the environment variable {}.",
-                    changed.variable.attribute, variable.attribute, variable.environment
-                ),
-            )),
+                        changed.variable.attribute, variable.attribute, variable.environment
+                    ),
+                ))
+            }
             _ => Ok(()),
         }
     }

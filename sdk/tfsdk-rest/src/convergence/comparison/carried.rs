@@ -7,7 +7,6 @@ use crate::convergence::plan::stale_members;
 use crate::declaration::Kind;
 use std::collections::BTreeSet;
 
-/// The values that a write has sent.
 #[derive(Clone, Debug)]
 pub(crate) enum Carried {
     /// A create: nobody else can have changed the object yet.
@@ -44,7 +43,7 @@ impl Carried {
 }
 
 impl Comparison<'_> {
-    /// Whether the write left out `node`, a member of an object or an entry of a map.
+    /// Whether the write did not send `node`, a member of an object or an entry of a map. Always false for a create.
     pub(super) fn omits(&self, node: &Node<'_>) -> bool {
         let (
             Carried::Update {
@@ -57,7 +56,7 @@ impl Comparison<'_> {
         else {
             return false;
         };
-        // An unconfigured value may then have been set by someone else.
+        // Someone else has changed this attribute, so an unconfigured value in it may be theirs.
         if node.config.is_null() && contested.contains(node.outermost().name) {
             return true;
         }
@@ -69,9 +68,9 @@ impl Comparison<'_> {
             return parent.within.omitted;
         }
         // A further key of a new map may be someone else's, unless the mapping says that the server adds some.
-        let is_completed = node.within.accepts_similar && !parent.config.is_null();
+        let server_adds_keys = node.within.accepts_similar && !parent.config.is_null();
         let is_new_object =
-            (matches!(parent.kind, Kind::Object(_)) || is_completed) && parent.prior.is_null();
+            (matches!(parent.kind, Kind::Object(_)) || server_adds_keys) && parent.prior.is_null();
         let is_left_to_derive = || {
             let mut stale = stale_members(parent.attribute, parent.expected, parent.prior);
             matches!(step, Step::Attribute) && stale.any(|one| one.name == node.attribute.name)
@@ -80,9 +79,9 @@ impl Comparison<'_> {
             let keys = node.keys.as_ref();
             keys.is_some_and(|keys| self.memory.filled(&keys.old, node.kind).is_some())
         };
-        let is_open = node.expected.is_unknown() && node.prior.is_null();
+        let is_left_to_server = node.expected.is_unknown() && node.prior.is_null();
         let is_sent = node.expected != node.prior
             || !has_only_changes && (!node.expected.is_null() || is_sent_back());
-        !(is_new_object || is_sent && !is_open || is_left_to_derive())
+        !(is_new_object || is_sent && !is_left_to_server || is_left_to_derive())
     }
 }

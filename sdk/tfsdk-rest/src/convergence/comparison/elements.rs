@@ -55,23 +55,24 @@ impl Comparison<'_> {
 
         let start = self.result.differences.len();
         let mut compared = Vec::new();
-        for (index, (own, partner)) in expected.iter().zip(partners).enumerate() {
+        for (index, (element_value, partner)) in expected.iter().zip(partners).enumerate() {
             let Some(at) = *partner else {
                 if self.against == Against::Plan {
                     let kind = node.kind.element().unwrap_or(node.kind);
-                    compared.push((index, resolve_unknowns(kind, own, &Value::Null)));
+                    compared.push((index, resolve_unknowns(kind, element_value, &Value::Null)));
                 }
                 continue;
             };
-            let mut element = node.element(index, own, &stored[at]);
+            let mut element = node.element(index, element_value, &stored[at]);
             if let Some(counterparts) = &counterparts {
                 counterparts.track(node, index, &mut element);
             }
             let count = self.result.differences.len();
             compared.push((at, self.value(&element)));
-            // A similar element that differs may be another one, so the collection is reported instead.
-            let is_certain =
-                exact[index] || node.is_ordered() && is_complete || !own.is_wholly_known();
+            // A pair matched only by similarity may be two unrelated elements, so report the whole collection.
+            let is_certain = exact[index]
+                || node.is_ordered() && is_complete
+                || !element_value.is_wholly_known();
             if !is_certain && self.result.differences.len() > count {
                 self.result.differences.truncate(count);
                 differs = true;
@@ -159,7 +160,7 @@ impl Comparison<'_> {
             }
             _ => {
                 pairing.by_content(!is_tracked);
-                // A read cannot return a normalised element as it is in the state, so an equal one is another element.
+                // The server rewrites this element, so a stored one that equals the state must be a different element.
                 if let Some(keys) = node
                     .keys
                     .as_ref()
@@ -198,7 +199,7 @@ impl Comparison<'_> {
                 Kind::List(_) if configs.len() == expected.len() => configs.to_vec(),
                 // Computed members can give a planned set another order.
                 _ => (expected.iter().zip(pair(expected, configs)))
-                    .map(|(own, at)| at.map_or(own, |at| &configs[at]).clone())
+                    .map(|(element_value, at)| at.map_or(element_value, |at| &configs[at]).clone())
                     .collect(),
             };
             Counterparts {

@@ -11,7 +11,8 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 
 impl Comparison<'_> {
-    /// Records whether an argument is configured, and its default. Marks `node` if its value is left to the server.
+    /// Records the argument's default and whether it is configured. If the server chooses its value, sets `node.role`
+    /// to `LeftToServer` and, except for an object or a derived link, clears `node.keys`.
     pub(super) fn learn_argument(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
         let attribute = node.attribute;
         let Some(keys) = node.keys.take() else {
@@ -65,7 +66,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Records that the server stores the node's value for `sent`.
+    /// Records that the server turned `sent` into `node.stored`, and whether it reordered a list.
     pub(super) fn learn_normalisation(&mut self, node: &Node<'_>, sent: &Value) {
         let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning()) else {
             return;

@@ -10,7 +10,8 @@ use tfsdk::Value;
 type Entries = BTreeMap<String, Value>;
 
 impl Comparison<'_> {
-    /// The stored map with Terraform's keys, if any differs and a write has shown that the server changes case.
+    /// The stored map with its keys in the configured case (`x-id` as `X-Id`). `None` if no key changes, or no write
+    /// has shown that the server changes case.
     pub(super) fn rekeyed(&self, node: &Node<'_>, keys: &Keys) -> Option<Value> {
         let (Kind::Map(_), Value::Map(stored)) = (node.kind, node.stored) else {
             return None;
@@ -22,8 +23,9 @@ impl Comparison<'_> {
         let renamed = Vec::from_iter(stored.keys().map(|key| {
             let has =
                 |map: &&Entries| map.contains_key(key) || spellings(map, key).next().is_some();
-            let own = known.into_iter().flatten().find(has);
-            own.and_then(|own| only_spelling(own, stored, key))
+            let known_keys = known.into_iter().flatten().find(has);
+            known_keys
+                .and_then(|known_keys| only_spelling(known_keys, stored, key))
                 .unwrap_or(key)
         }));
         let differs = !renamed.iter().copied().eq(stored.keys());
@@ -31,12 +33,16 @@ impl Comparison<'_> {
     }
 }
 
-/// The key of `own` that differs from the stored `key` only in case, unless either map has several such keys.
-fn only_spelling<'a>(own: &'a Entries, stored: &Entries, key: &'a str) -> Option<&'a String> {
-    if own.contains_key(key) {
+/// The key of `known_keys` that differs from the stored `key` only in case, unless either map has several such keys.
+fn only_spelling<'a>(
+    known_keys: &'a Entries,
+    stored: &Entries,
+    key: &'a str,
+) -> Option<&'a String> {
+    if known_keys.contains_key(key) {
         return None;
     }
-    let mut found = spellings(own, key);
+    let mut found = spellings(known_keys, key);
     let first = found.next()?;
     (found.next().is_none() && spellings(stored, key).count() == 1).then_some(first)
 }

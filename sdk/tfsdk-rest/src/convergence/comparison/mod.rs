@@ -32,7 +32,6 @@ use crate::declaration::Attribute;
 use node::Node;
 use tfsdk::Value;
 
-/// Whether the expected object is a plan or a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Against {
     /// The plan of a create or update.
@@ -45,12 +44,11 @@ pub(crate) enum Against {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Leniency {
     Usual,
-    /// Also accepts a *survivor*: a removed value that the server keeps, if it may be the server's own. That is one
-    /// that appeared during the last update, and after an import a nullable one or a string in a map or a list element.
+    /// Also accepts a *survivor*, a removed value that the server keeps, if the server may have set it: one that
+    /// appeared during the last update or, after an import, a nullable one or a string in a map or list element.
     Survivors,
 }
 
-/// The result of a comparison.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Compared {
     /// The new state. Nothing in it is unknown.
@@ -63,7 +61,6 @@ pub(crate) struct Compared {
     pub learned: Memory,
 }
 
-/// A comparison in progress.
 struct Comparison<'a> {
     against: Against,
     /// The memory before this RPC.
@@ -85,7 +82,7 @@ pub(crate) fn compare(
     Comparison::new(against, &Memory::default(), None).run(attributes, &root)
 }
 
-/// The state after a read. Only what `memory` does not explain is drift.
+/// Returns the state after a read. A difference from `state` is drift unless `memory` has it as a known rewrite.
 pub(crate) fn compare_read(
     attributes: &'static [Attribute],
     memory: &Memory,

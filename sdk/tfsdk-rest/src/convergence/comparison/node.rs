@@ -32,7 +32,6 @@ pub(super) struct Node<'a> {
     pub parent: Option<(&'a Node<'a>, Step<'a>)>,
 }
 
-/// What the rules must know about a node beyond its values.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
     Plain,
@@ -97,7 +96,7 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// The same node, with the memory applied to it.
+    /// The same node with the root's memory keys, so that the comparison uses the memory.
     pub(super) fn tracked(mut self) -> Self {
         self.keys = Some(Keys::default());
         self

@@ -38,7 +38,7 @@ pub(super) enum Verdict {
 }
 
 impl Comparison<'_> {
-    /// The first rule that applies decides.
+    /// Returns the verdict on one pair of values, without recording anything. The first rule that applies decides.
     pub(super) fn classify(&self, node: &Node<'_>) -> Verdict {
         if let Some(verdict) = self.normalisation(node) {
             return verdict;
@@ -86,7 +86,7 @@ impl Comparison<'_> {
             || is_same_enum_member(node)
     }
 
-    /// The verdict if the server has rewritten the sent value. A write judges that anew; a read uses the memory.
+    /// The verdict if the server rewrote the sent value. A write grades the rewrite; a read looks it up in the memory.
     fn normalisation(&self, node: &Node<'_>) -> Option<Verdict> {
         if !node.within.strict && !node.stored.is_null() && is_derived_link(node) {
             return Some(Verdict::Normalised(Value::Null));
@@ -130,7 +130,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Whether the server has added a key or objects to a configured collection, and no write has warned of it.
+    /// Whether the server has added a key or objects to a configured collection, and no earlier write warned of that.
     fn is_new_addition(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let was_configured = match (node.role, node.parent) {
             (Role::ExtraElements, _) => true,
@@ -170,11 +170,11 @@ impl Comparison<'_> {
             return Resemblance::similar_if(!is_unordered || node.config != node.prior);
         }
         let stored_before = self.stored_before(node, keys);
-        let stated = self
+        let trimmed = self
             .without_added_nulls(node)
             .filter(|_| !node.config.is_null());
         let write = Write {
-            stored: stated.as_ref().unwrap_or(node.stored),
+            stored: trimmed.as_ref().unwrap_or(node.stored),
             may_merge: self.carried.is_partial() && !node.within.list,
             ..Write::of(node, &stored_before)
         };
@@ -213,7 +213,7 @@ impl Comparison<'_> {
         {
             return Some(true);
         }
-        // The plan has kept the object, so the secret is one that its import could not read.
+        // The plan did not replace the object, so this create-only secret is one that the import could not read.
         if within.create_only
             && sent != node.prior
             && !sent.is_null()
@@ -254,25 +254,22 @@ impl Comparison<'_> {
     fn judge_survivor(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
         let is_clearable = node.within.collection && node.stored.as_str().is_some()
             || node.attribute.clear == Clear::Null;
+        let grade_as_create = || {
+            let write = Write {
+                sent_before: &Value::Null,
+                ..Write::of(node, &Value::Null)
+            };
+            write.verdict(node.attribute, node.kind)
+        };
         if self.leniency != Some(Leniency::Survivors) {
             Resemblance::Different
         } else if self.memory.has_missed_write() && node.config.is_null() && is_clearable {
             Resemblance::Equal
         } else if self.memory.has_around(&keys.old, Fact::Unexplained) {
-            let first = Write {
-                sent_before: &Value::Null,
-                ..Write::of(node, &Value::Null)
-            };
-            first.verdict(node.attribute, node.kind)
+            grade_as_create()
         } else if self.memory.has_missed_write() && !node.config.is_null() {
-            // The state has the server's form, and not what was sent. So the write is judged like a create.
-            let first = Write {
-                sent_before: &Value::Null,
-                ..Write::of(node, &Value::Null)
-            };
-            first
-                .verdict(node.attribute, node.kind)
-                .min(Resemblance::Similar)
+            // The state has the server's value, not the one last sent, so the write is graded like a create.
+            grade_as_create().min(Resemblance::Similar)
         } else {
             Resemblance::Different
         }
@@ -316,8 +313,8 @@ impl Comparison<'_> {
         !node.within.strict && keys.is_some_and(|keys| self.memory.has(&keys.old, Fact::Unordered))
     }
 
-    /// Whether a write has shown that the server reorders a list of objects. The order from before the write only
-    /// shows that it ignored the write. `partners` and `before` are the positions in the response and the prior state.
+    /// Whether this write shows that the server reorders a list of objects. If the old order comes back, the server
+    /// only ignored the write. `partners` and `before` are each element's position in the response and the prior state.
     pub(super) fn reorders(
         &self,
         node: &Node<'_>,
@@ -330,7 +327,7 @@ impl Comparison<'_> {
     }
 }
 
-/// Equal as the attribute declares it. Servers often omit `false`, 0 and empty values.
+/// Whether `value` equals the stored one by the declared equality. Servers often omit `false`, 0 and empty values.
 fn is_equal(node: &Node<'_>, value: &Value) -> bool {
     is_zero(value) && is_empty(node.stored)
         || equal(node.kind, node.equality, value, node.stored, View::Whole)
@@ -371,7 +368,7 @@ fn is_same_enum_member(node: &Node<'_>) -> bool {
     })
 }
 
-/// Whether the node is an unconfigured URL that only repeats the id beside it. This needs no record in the memory.
+/// Whether the node is an unconfigured URL that only repeats a sibling id. This needs no record in the memory.
 pub(super) fn is_derived_link(node: &Node<'_>) -> bool {
     let is_unset = node.attribute.presence == Presence::Optional
         && node.expected.is_null()

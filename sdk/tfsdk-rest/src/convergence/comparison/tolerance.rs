@@ -163,6 +163,7 @@ impl<'a> Write<'a> {
         }
     }
 
+    /// Grades `stored` against `sent` by their types, descending into maps, lists and JSON strings.
     fn grade_values(self, is_enum: bool) -> Resemblance {
         let (sent, stored) = (self.sent.undynamic(), self.stored.undynamic());
         match (sent, stored) {
@@ -203,8 +204,8 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// Grades two strings. If a new string was sent and the server kept the old one, that may be its spelling of the
-    /// new one, so only the two strings decide.
+    /// Grades two strings. If a new string was sent and the server kept the old one, the old one may be its spelling of
+    /// the new one, so the history is ignored and only the two strings are compared.
     fn grade_strings(self, sent: &str, stored: &str, is_enum: bool) -> Resemblance {
         let is_document = |text| json_text::parse_document(text).is_some();
         let is_new = self.sent != self.sent_before;
@@ -247,7 +248,7 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// A removed list is still there if the server has each element, in any order and completed.
+    /// Whether the server still has each element of the prior list, in any order and perhaps with added members.
     fn keeps_all_elements(self) -> bool {
         let (before, stored) = (elements(self.sent_before), elements(self.stored));
         !before.is_empty()
@@ -256,7 +257,8 @@ impl<'a> Write<'a> {
                 .all(|one| stored.iter().any(|stored| includes(stored, one)))
     }
 
-    /// Whether a new sent value changed the stored one, or an unchanged one had been rewritten before too.
+    /// Whether the server reacts to this value: a changed one changed the stored one, or an unchanged one was rewritten
+    /// in the earlier write too.
     fn follows_request(self) -> bool {
         match self.sent == self.sent_before {
             true => self.sent_before != self.stored_before,
@@ -268,7 +270,7 @@ impl<'a> Write<'a> {
     fn grade_elements(self, is_enum: bool) -> Resemblance {
         let [sent, stored, before] = [self.sent, self.stored, self.sent_before]
             .map(|list| elements(list).iter().map(folded).collect::<BTreeSet<_>>());
-        // An element is not kept if it is the server's form of a new one.
+        // A removed element does not count as kept if it may be the server's spelling of a newly sent one.
         let missing = without(self.sent, self.stored);
         let is_kept = |one: &&Value| {
             let own = folded(one);
@@ -345,7 +347,7 @@ impl<'a> Write<'a> {
     }
 }
 
-/// The elements of `list` that are left when each of `other` has cancelled an identical one.
+/// The multiset difference: `[a, a, b]` without `[a]` is `[a, b]`.
 fn without<'a>(list: &'a Value, other: &Value) -> Vec<&'a Value> {
     let mut counts = BTreeMap::<_, usize>::new();
     for one in elements(other) {

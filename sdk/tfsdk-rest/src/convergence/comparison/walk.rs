@@ -15,7 +15,7 @@ use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
 
 impl Comparison<'_> {
-    /// Compares one value, and returns its value for the state.
+    /// Compares one value and returns it for the state. Adds differences and learned facts to `self.result`.
     pub(super) fn value(&mut self, node: &Node<'_>) -> Value {
         let verdict = self.classify(node);
         self.resolve(verdict, node)
@@ -106,27 +106,28 @@ impl Comparison<'_> {
         }
     }
 
+    /// Compares an object attribute by attribute, and returns it for the state.
     pub(super) fn object(&mut self, attributes: &'static [Attribute], node: &Node<'_>) -> Value {
         let stored = chosen(attributes, node.expected, node.stored);
         // A variant that responses cannot show may come back as another one, which is no drift.
         let has_unreturned_variant = attributes.iter().any(|one| {
-            let is_given = |expected: &Value| !expected.is_null() && !expected.is_unknown();
-            one.is_form() && !one.returned && is_given(member(node.expected, one.name))
+            let is_set = |expected: &Value| !expected.is_null() && !expected.is_unknown();
+            one.is_form() && !one.returned && is_set(member(node.expected, one.name))
         });
         let shown = attributes.iter().filter(|attribute| attribute.is_shown());
         Value::object(shown.map(|attribute| {
             let config = self
                 .is_learning()
                 .then(|| configured(attribute, node.config));
-            let mut own = node.member(attribute, &stored);
+            let mut child = node.member(attribute, &stored);
             if let Some(config) = config.as_deref() {
-                own.config = config;
-                own.within.omitted = self.omits(&own);
+                child.config = config;
+                child.within.omitted = self.omits(&child);
                 if attribute.returned && !attribute.write_only {
-                    self.learn_argument(node, &mut own);
+                    self.learn_argument(node, &mut child);
                 }
             } else {
-                own.keys.take_if(|keys| !self.memory.covers(&keys.old));
+                child.keys.take_if(|keys| !self.memory.covers(&keys.old));
             }
             let is_computed = matches!(
                 attribute.presence,
@@ -134,15 +135,15 @@ impl Comparison<'_> {
             );
             let stays_null = node.within.plain_type && is_computed
                 || has_unreturned_variant && attribute.is_form();
-            let value = match stays_null && own.expected.is_null() {
+            let value = match stays_null && child.expected.is_null() {
                 true => Value::Null,
-                false => self.attribute(&own, node.expected.is_unknown()),
+                false => self.attribute(&child, node.expected.is_unknown()),
             };
             (attribute.name, value)
         }))
     }
 
-    /// `is_new` if nothing was expected of the whole object.
+    /// Compares one attribute, allowing for those that reads do not return. `is_new`: the whole object was unknown.
     fn attribute(&mut self, node: &Node<'_>, is_new: bool) -> Value {
         let attribute = node.attribute;
         let is_first_read = self.against == Against::State && (is_new || node.expected.is_null());
@@ -158,8 +159,8 @@ impl Comparison<'_> {
         }
     }
 
-    /// A map that first enters the state by a read has all its keys there. If it hid those that the server has filled in,
-    /// a configuration could match it without any write having reported them.
+    /// Compares a map. When a read first puts a map into the state, the keys that the server filled in are not hidden.
+    /// Otherwise a configuration could match the map without any write having warned of those keys.
     fn map(&mut self, stored: &BTreeMap<String, Value>, node: &Node<'_>) -> Value {
         let found = self.entries(stored, node);
         if self.against != Against::State || node.keys.is_none() || is_empty(&found) {
@@ -184,12 +185,12 @@ impl Comparison<'_> {
             .collect();
         let entries = names.into_iter().filter_map(|name| {
             let mut entry = node.entry(name);
-            let is_stated = expected.is_some_and(|expected| expected.contains_key(name));
-            if is_absent(&entry, name) && !is_stated {
+            let has_expected_key = expected.is_some_and(|expected| expected.contains_key(name));
+            if is_absent(&entry, name) && !has_expected_key {
                 return None;
             }
             let is_stored = stored.contains_key(name) || entry.expected.is_null();
-            let is_expected = is_stated || expected.is_none();
+            let is_expected = has_expected_key || expected.is_none();
             if is_expected != is_stored {
                 entry.role = Role::OneSidedEntry;
             }

@@ -15,7 +15,6 @@ use std::fmt::Display;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// A list that is being read.
 #[derive(Debug)]
 pub(crate) struct Elements<'a> {
     exchange: &'a Exchange<'a>,
@@ -32,11 +31,10 @@ pub(crate) struct Elements<'a> {
     unread: Option<String>,
     /// Whether it is still to be checked that no page precedes the first one.
     may_have_page_zero: bool,
-    /// Whether to send requests that only confirm where the list starts and ends.
+    /// Whether to send *probes*: extra requests that only check for a page 0, or for a page after the last.
     probes: bool,
 }
 
-/// The result of asking for the next element.
 #[derive(Debug)]
 pub(crate) enum Found {
     Element(Element),
@@ -45,7 +43,6 @@ pub(crate) enum Found {
     End,
 }
 
-/// An element of a list.
 #[derive(Debug)]
 pub(crate) struct Element {
     pub json: Json,
@@ -54,7 +51,7 @@ pub(crate) struct Element {
 }
 
 impl<'a> Elements<'a> {
-    /// The list that `operation` returns.
+    /// Prepares to read the list that `operation` returns. Sends nothing yet.
     pub(crate) fn new(
         exchange: &'a Exchange<'a>,
         operation: &'static Operation,
@@ -98,7 +95,7 @@ impl<'a> Elements<'a> {
         self.probes = false;
     }
 
-    /// The next element.
+    /// Returns the next element, and requests the next page when needed.
     pub(crate) async fn next(&mut self) -> Result<Found, Failure> {
         let most = self.operation.pages.map_or(0, |paging| paging.most);
         loop {
@@ -300,7 +297,6 @@ fn array<'j>(
     }
 }
 
-/// Takes the elements out of a page.
 fn take_elements(json: &mut Json, operation: &Operation) -> Vec<Json> {
     match json.pointer_mut(&pointer::of(operation.unwraps)) {
         Some(Json::Array(elements)) => std::mem::take(elements),

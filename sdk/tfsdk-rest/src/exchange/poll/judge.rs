@@ -15,7 +15,6 @@ pub(crate) enum Verdict {
     NoStatus,
 }
 
-/// Judges a status value.
 pub(crate) fn of_state(wait: &Wait, state: &str, message: Option<String>) -> Verdict {
     if wait.fail.contains(&state) {
         Verdict::Failed(state.to_owned(), message)

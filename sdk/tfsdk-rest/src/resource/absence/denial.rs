@@ -16,14 +16,14 @@ impl RestResource {
         known: &Value,
         listed: Listed,
     ) -> Result<Existence, Failure> {
-        let doubt = match listed {
+        let reason = match listed {
             Listed::Yes => "The API's list still has the object",
             Listed::Unknown if self.is_all_denied(exchange, known).await => {
                 "The list and the paths above the object are denied too"
             }
             Listed::No | Listed::Unknown => return Ok(Existence::Gone),
         };
-        Err(denial.and(&format!("{doubt}, so it does not count as deleted.")))
+        Err(denial.and(&format!("{reason}, so it does not count as deleted.")))
     }
 
     /// Whether the list and all paths above the object fail, at least one with 401 or 403. After the deletion of a

@@ -23,14 +23,14 @@ use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::suggestion;
 
 impl RestResource {
-    /// Records that the object exists at the configured endpoint.
+    /// Saves in the private state that the object exists at the configured endpoint.
     pub(super) fn remember_endpoint(&self) {
         if let Some(digest) = self.endpoint_digest() {
             self.private.get().endpoint = Some(digest);
         }
     }
 
-    /// The URL itself is not stored, because its path may hold a secret.
+    /// A digest of the base URL. The URL itself is not stored, because its path may hold a secret.
     fn endpoint_digest(&self) -> Option<String> {
         let binding = self.declaration.binding;
         let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
@@ -144,7 +144,8 @@ impl RestResource {
         self.listed_in(&shared, exchange, known, &mut None).await
     }
 
-    /// Reads again while the list has the object or the object is new, and checks that a 404 came from the API.
+    /// Decides whether an object that the read did not find is gone. Reads again while the list has the object or the
+    /// object is new, and then checks that the 404 came from the API and not from a proxy.
     async fn verify_absence(
         &self,
         exchange: &Exchange<'_>,
@@ -190,11 +191,11 @@ impl RestResource {
             return self.keep_listed_object(exchange, &missing, element.as_ref(), diagnostics);
         }
         let wording = Some(exchange.wording(&missing));
-        let mut proof = match self.listed_id(known) {
+        let mut verified_404 = match self.listed_id(known) {
             Some((_, id)) => shared.proof_for(id).await,
             None => None,
         };
-        if proof.as_deref() == Some(&wording) {
+        if verified_404.as_deref() == Some(&wording) {
             return Ok(Existence::Gone);
         }
         if listed == Listed::Unknown {
@@ -202,13 +203,13 @@ impl RestResource {
         }
         // The route may have come back between the read and the probe.
         let found = self.fetch(exchange, known).await?;
-        if let (None, Some(proof)) = (&found, &mut proof) {
-            **proof = wording;
+        if let (None, Some(verified_404)) = (&found, &mut verified_404) {
+            **verified_404 = wording;
         }
         Ok(found.map_or(Existence::Gone, Existence::Read))
     }
 
-    /// Polls for a recently created object. A read that had to wait for another read's polling tries at once.
+    /// Polls for a recently created object, one resource at a time. One that had to wait for its turn reads at once.
     async fn await_new(
         &self,
         shared: &SharedWalk,

@@ -20,20 +20,21 @@ struct Parent {
 }
 
 impl RestResource {
-    /// Finds the nearest parent that is not denied. If it is gone, returns its request for messages.
+    /// Reads the parents from the nearest up, skipping those that return 403. If the first other one is gone, returns
+    /// its request as text, such as `GET /projects/7`.
     pub(super) async fn gone_parent(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
     ) -> Option<String> {
         let binding = self.declaration.binding;
-        let own = binding.read.as_ref().or(binding.delete.as_ref())?;
-        let item = exchange.request(own, known, None).ok()?;
-        let (template, filled) = (segments(own.path), segments(&item.path));
+        let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
+        let item = exchange.request(operation, known, None).ok()?;
+        let (template, filled) = (segments(operation.path), segments(&item.path));
         // A parameter with slashes moves the segments after it.
         (template.len() == filled.len()).then_some(())?;
         for length in (1..template.len()).rev() {
-            let Some(parent) = parent_at(exchange, own, &template[..length]) else {
+            let Some(parent) = parent_at(exchange, operation, &template[..length]) else {
                 continue;
             };
             let slash = if parent.read.path.ends_with('/') {
@@ -109,14 +110,14 @@ fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> O
         resource: None,
     });
     resources.chain(sources).find(|Parent { read, .. }| {
-        let own = segments(read.path);
+        let read_path = segments(read.path);
         let is_same = |(a, b): (&&str, &&str)| a == b || a.starts_with('{') && b.starts_with('{');
         read.method == Method::Get
             && read.server == child.server
             && read.among.is_empty()
             && !read.path.contains('?')
-            && own.len() == template.len()
-            && own.iter().zip(template).all(is_same)
+            && read_path.len() == template.len()
+            && read_path.iter().zip(template).all(is_same)
     })
 }
 

@@ -11,7 +11,7 @@ use crate::wire::response::{Response, may_lack_object};
 use tfsdk::Value;
 
 impl RestResource {
-    /// Whether a 404 needs more evidence.
+    /// Whether to check that the 404 in `missing` came from the API before believing it.
     pub(super) fn is_suspect(
         &self,
         exchange: &Exchange<'_>,
@@ -66,7 +66,7 @@ impl RestResource {
         )))
     }
 
-    /// The list, then each path above `item` up to the first without parameters: parents may be gone too.
+    /// The requests to try: the list, then each path above `item` up to one without parameters, as parents may be gone.
     pub(super) fn probes(
         &self,
         exchange: &Exchange<'_>,

@@ -38,7 +38,8 @@ enum Progress {
 }
 
 impl SharedWalk {
-    /// Locks the verified not-found response, if `id` is not listed. Other reads wait while the caller verifies one.
+    /// Locks the last 404 known to come from the API, if `id` is not listed. Other reads wait while the caller checks
+    /// one.
     pub(super) async fn proof_for(
         &self,
         id: &Value,
@@ -73,7 +74,7 @@ impl RestResource {
         all.entry(digest.finish()).or_default().clone()
     }
 
-    /// Like [`listed`](Self::listed). `found` gets the object's element.
+    /// Whether the list has the object, using the `shared` walk if that can decide it. Sets `found` to its element.
     pub(super) async fn listed_in(
         &self,
         shared: &SharedWalk,

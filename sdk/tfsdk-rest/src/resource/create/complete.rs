@@ -31,7 +31,7 @@ impl RestResource {
             Ok(done) => return Ok(Some(done)),
             Err(error) => error,
         };
-        // After a failed job, an object with the configured id is ours only if the id was free.
+        // After a failed job, an object with the configured id is this create's only if the id was free before.
         let may_be_foreign = matches!(error, WaitFailure::Failed(_, None))
             && self.missing_identity(creation.request.plan).is_empty()
             && (creation.before != Before::Vacant || error.is_conflict());
@@ -59,7 +59,7 @@ impl RestResource {
         };
         let create = self.declaration.binding.create.as_ref();
         let path = create.map_or("", |create| create.path);
-        let late: Vec<_> = self
+        let update_only: Vec<_> = self
             .declaration
             .attributes
             .iter()
@@ -69,11 +69,11 @@ impl RestResource {
             .filter(|attribute| !path.contains(&format!("{{{}}}", attribute.name)))
             .filter(|attribute| !configured(attribute, request.config).is_null())
             .collect();
-        if late.is_empty() {
+        if update_only.is_empty() {
             return Ok(false);
         }
         let mut prior = created.clone();
-        for attribute in late {
+        for attribute in update_only {
             put(&mut prior, attribute.name, Value::Null);
         }
         let content = Content {

@@ -52,7 +52,8 @@ impl RestResource {
         Some(evidence)
     }
 
-    /// Reads the object by its id, unless that is certain. Switches to another candidate if only that one finds it.
+    /// Checks the new object's id by reading it, unless the id is certain. If only another candidate finds the object,
+    /// switches `object` and the state in `response` to that id. Fails if no id leads to the object.
     pub(super) async fn confirm_id(
         &self,
         creation: &Creation<'_>,
@@ -61,7 +62,7 @@ impl RestResource {
         response: &mut CreateResponse,
     ) -> Result<(), Failure> {
         // An object that is still being created is read back after its operation.
-        if object.underway.has_operations() || is_stated(creation, evidence, &object.state) {
+        if object.underway.has_operations() || is_id_certain(creation, evidence, &object.state) {
             return Ok(());
         }
         let is_trusted =
@@ -99,8 +100,8 @@ impl RestResource {
             .waits
             .iter()
             .any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation());
-        // A taint would not make an unproven id safer: the next apply would delete by it.
-        let is_undisputed = || exchange.is_cut_short() && link.is_none();
+        // After Ctrl-C, keep an id that no link contradicts. Tainting is no safer: the next apply would delete by it.
+        let keeps_id_after_stop = || exchange.is_cut_short() && link.is_none();
         let mut retries = self.read_retries(exchange);
         loop {
             let mut read = self.fetch_main(exchange, &object.state).await;
@@ -116,11 +117,9 @@ impl RestResource {
                 }
                 match &read {
                     Ok(Some(read))
-                        if is_same_object(
-                            evidence,
-                            (read, likeness(read)),
-                            (&other.read, likeness(&other.read)),
-                        ) => {}
+                        if likeness(read) == likeness(&other.read)
+                            && look_up(&read.value, evidence.name)
+                                == look_up(&other.read.value, evidence.name) => {}
                     Err(failure) if failure.is_transient() => {}
                     _ => return self.switch_id(creation, evidence, other, object, response),
                 }
@@ -140,7 +139,7 @@ impl RestResource {
                 }
                 // The declared wait polls for longer.
                 _ if waits => return Ok(()),
-                _ if is_undisputed() => return Ok(()),
+                _ if keeps_id_after_stop() => return Ok(()),
                 Err(failure) if is_trusted => return Err(failure),
                 Err(failure) => {
                     let failure = failure.and(&format!(
@@ -153,7 +152,7 @@ impl RestResource {
                     if self
                         .pause_for_new(exchange, &mut retries, &object.state)
                         .await => {}
-                Ok(None) if is_undisputed() => return Ok(()),
+                Ok(None) if keeps_id_after_stop() => return Ok(()),
                 Ok(None) => {
                     let failure = self.not_found_failure(creation, &object.state);
                     return self
@@ -237,7 +236,8 @@ impl RestResource {
         Some(state)
     }
 
-    /// Takes the id of `found`. For a configured id the create fails: only then does Terraform accept another.
+    /// Switches `object` to the id of `found`. If the id was configured, saves that state and fails instead, because
+    /// Terraform accepts a state that differs from the plan only together with an error.
     fn switch_id(
         &self,
         creation: &Creation<'_>,
@@ -332,8 +332,8 @@ fn other_candidates<'e>(
         .filter(move |one| Some(&one.text) != id.as_ref())
 }
 
-/// Whether the mapping or a link states the id.
-fn is_stated(creation: &Creation<'_>, evidence: &Evidence, state: &Value) -> bool {
+/// Whether the id is certain: the mapping says where it is, or it comes from a link to the object.
+fn is_id_certain(creation: &Creation<'_>, evidence: &Evidence, state: &Value) -> bool {
     let id = look_up(state, evidence.name).and_then(argument);
     let best = evidence.candidates.first();
     creation.operation.told.is_some() && is_unknown_in(creation.request.plan, evidence.name)
@@ -354,13 +354,4 @@ pub(super) fn expected(creation: &Creation<'_>, object: &NewObject) -> Value {
         }
     }
     expected
-}
-
-fn is_same_object(
-    evidence: &Evidence,
-    one: (&Decoded, Likeness),
-    other: (&Decoded, Likeness),
-) -> bool {
-    one.1 == other.1
-        && look_up(&one.0.value, evidence.name) == look_up(&other.0.value, evidence.name)
 }

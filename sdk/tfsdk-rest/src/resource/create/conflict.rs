@@ -13,7 +13,6 @@ use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{CreateRequest, CreateResponse, UpdateRequest, UpdateResponse};
 
-/// The result of an attempt to adopt an existing object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Adoption {
     /// No object exists, so it must be created.
@@ -100,7 +99,7 @@ impl RestResource {
         )))
     }
 
-    /// The object that a server which folds the case of ids would overwrite.
+    /// The object with the planned id in lower case, which a server that ignores case would overwrite.
     async fn lower_case_namesake(&self, exchange: &Exchange<'_>, plan: &Value) -> Option<Value> {
         let name = self
             .identity()
@@ -178,8 +177,8 @@ impl RestResource {
         let mut prior = self.known(request.plan, &decoded);
         let memory = hide_unconfigured(self.declaration.attributes, request.plan, &mut prior);
         self.private.get().memory = memory.into();
-        let which = self.shown_ids(exchange, &prior);
-        self.check_updatable(request.plan, &prior, &which)?;
+        let shown_ids = self.shown_ids(exchange, &prior);
+        self.check_updatable(request.plan, &prior, &shown_ids)?;
         let mut plan = request.plan.clone();
         for name in self.identity() {
             if let Some(value) = look_up(&prior, name).filter(|value| !value.is_null()) {
@@ -201,7 +200,7 @@ impl RestResource {
             .await
             .map_err(|failure| {
                 failure.and(&format!(
-                    "The object{which} already exists, and the provider could not adopt it. It is \
+                    "The object{shown_ids} already exists, and the provider could not adopt it. It is \
                  not in the state, and the next apply tries again."
                 ))
             })?;
@@ -212,7 +211,7 @@ impl RestResource {
                 self.declaration.type_name
             ),
             format!(
-                "The object{which} already existed, and the provider updated it to match the \
+                "The object{shown_ids} already existed, and the provider updated it to match the \
                  configuration. Terraform now manages it: destroying the resource destroys the \
                  object. If that is not intended, run `terraform state rm`, and change or remove the \
                  resource block."
@@ -238,22 +237,22 @@ impl RestResource {
         }
     }
 
-    /// The state of an object that was found.
+    /// Converts an object that was found to a state, with the ids of `plan` where it has none.
     fn known(&self, plan: &Value, decoded: &Decoded) -> Value {
         let attributes = self.declaration.attributes;
-        let mut answer = decoded.value.clone();
-        fill(&mut answer, &self.identity(), plan);
+        let mut found = decoded.value.clone();
+        fill(&mut found, &self.identity(), plan);
         let mut start = nothing(attributes);
         for name in self.identity() {
-            if let Some(value) = look_up(&answer, name) {
+            if let Some(value) = look_up(&found, name) {
                 put_into(attributes, &mut start, name, value.clone());
             }
         }
-        compare(attributes, &start, &answer, Against::State).value
+        compare(attributes, &start, &found, Against::State).value
     }
 
     /// Fails if the existing object `prior` differs from the plan in an attribute that forces replacement.
-    fn check_updatable(&self, plan: &Value, prior: &Value, which: &str) -> Result<(), Failure> {
+    fn check_updatable(&self, plan: &Value, prior: &Value, shown_ids: &str) -> Result<(), Failure> {
         let identity = self.identity();
         let fixed = self.declaration.attributes.iter().filter(|attribute| {
             let planned = plan.attribute(attribute.name).unwrap_or(&Value::Null);
@@ -278,7 +277,7 @@ impl RestResource {
         match names.is_empty() {
             true => Ok(()),
             false => Err(Failure::new(format!(
-                "The object{which} already exists, but the provider cannot adopt it: it differs \
+                "The object{shown_ids} already exists, but the provider cannot adopt it: it differs \
                  in {}, which cannot be updated. Change the configuration to match the object, \
                  or delete the object first.",
                 names.join(" and ")

@@ -19,7 +19,6 @@ use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
-/// What is known of the new object.
 pub(super) struct NewObject {
     /// The plan, completed from the response to the create.
     pub state: Value,
@@ -42,7 +41,7 @@ impl NewObject {
 }
 
 impl RestResource {
-    /// Finds the id of the new object.
+    /// Determines and verifies the new object's id. May send reads, and may set the state in `response` before failing.
     pub(super) async fn identify_created(
         &self,
         creation: &Creation<'_>,
@@ -158,7 +157,8 @@ impl RestResource {
             && Likeness::of(self.declaration.attributes, evidence.name, plan, returned).same == 0
     }
 
-    /// Looks for an id that is not where the declaration expects it.
+    /// Fills in an id that the response lacks at the declared location: from the result of the asynchronous operation,
+    /// from other values of the response, or by the `find` operation.
     async fn discover_id(
         &self,
         creation: &Creation<'_>,
@@ -187,7 +187,7 @@ impl RestResource {
             for operation in &finished {
                 evidence.add_body(operation, "", Source::Hint);
             }
-            // A name is the id only of an API that shows no other.
+            // Try the configured name as the id only if the API returns no id at all.
             if find.is_none() && !evidence.attribute.returned {
                 evidence.add_names(plan);
             }
@@ -210,7 +210,7 @@ impl RestResource {
 
     /// Handles a response whose ids differ from the planned ones; `other` has the name, the planned and the returned
     /// value of each. Unless the planned ids also find the object, saves it under the returned ids and fails, because
-    /// the next refresh would take it for deleted.
+    /// the next refresh would consider it deleted.
     async fn check_returned_ids(
         &self,
         exchange: &Exchange<'_>,
@@ -221,17 +221,17 @@ impl RestResource {
         if other.is_empty() || self.declaration.binding.read.is_none() {
             return Ok(());
         }
-        let mut there = first.clone();
+        let mut with_returned_ids = first.clone();
         for (name, _, answered) in other {
-            put(&mut there, name, answered.clone());
+            put(&mut with_returned_ids, name, answered.clone());
         }
         // Save the state now, in case a later step fails.
-        response.created(there.clone());
+        response.created(with_returned_ids.clone());
         if let Some(decoded) = self.fetch(exchange, first).await? {
-            let is_it = other.iter().all(|(name, _, answered)| {
+            let is_same_object = other.iter().all(|(name, _, answered)| {
                 look_up(&decoded.value, name).is_none_or(|found| found == answered)
             });
-            if is_it {
+            if is_same_object {
                 return Ok(());
             }
         }
@@ -242,7 +242,7 @@ impl RestResource {
             ids.collect::<Vec<_>>().join(" and ")
         };
         let (planned, answered) = (ids(|id| &id.1), ids(|id| &id.2));
-        let fate = match self.fetch_new(exchange, &there).await? {
+        let fate = match self.fetch_new(exchange, &with_returned_ids).await? {
             Some(decoded) => {
                 check_types(exchange, &decoded)?;
                 "is saved as tainted with the API's ID"

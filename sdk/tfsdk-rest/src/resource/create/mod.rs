@@ -61,6 +61,7 @@ impl RestResource {
         .with_hooks(Owner::Resource(self.declaration), known)
     }
 
+    /// Runs the steps of a create. Sets the state in `response` once the id is known, so a later error only taints it.
     pub(super) async fn create_object(
         &self,
         request: CreateRequest<'_>,
@@ -112,11 +113,11 @@ impl RestResource {
             accepted,
         };
         let object = self.identify_created(&creation, response).await?;
-        let doubt = self.check_origin(&creation, &object, response)?;
+        let origin_warning = self.check_origin(&creation, &object, response)?;
         response.created(object.state.clone());
         let completed = self.complete_created(&creation, object, response).await;
-        if let Some(doubt) = doubt {
-            doubt.report(
+        if let Some(origin_warning) = origin_warning {
+            origin_warning.report(
                 completed.as_deref().unwrap_or_default(),
                 &mut response.diagnostics,
             );
@@ -124,7 +125,8 @@ impl RestResource {
         completed.map(drop)
     }
 
-    /// Waits, sends follow-ups, reads back and stores. Returns the values that the server kept against a retry.
+    /// Waits, sends follow-ups, reads back and stores. Returns the values that the server kept even after a second
+    /// write.
     async fn complete_created(
         &self,
         creation: &Creation<'_>,

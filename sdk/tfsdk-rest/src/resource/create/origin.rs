@@ -17,7 +17,7 @@ use std::time::Duration;
 use tfsdk::resource::CreateResponse;
 use tfsdk::{Diagnostics, Value};
 
-/// For clocks that differ between the API's hosts.
+/// Allows for clocks that differ between the API's hosts.
 const MARGIN: Duration = Duration::from_secs(30);
 
 /// The warning that a create may have returned an existing object.
@@ -29,7 +29,7 @@ pub(super) struct OriginWarning {
 }
 
 impl OriginWarning {
-    /// Warns, unless the server enforced all differing values against an update too: then no user chose them.
+    /// Warns, unless an update could not change the differing values either: then the server chose them, not a user.
     pub(super) fn report(self, enforced: &[Enforced], diagnostics: &mut Diagnostics) {
         let is_explained = |all: Vec<Enforced>| all.iter().all(|one| enforced.contains(one));
         if !self.values.is_some_and(is_explained) {
@@ -48,8 +48,8 @@ impl Creation<'_> {
         })
     }
 
-    /// Whether the age of `object` proves that it existed before the create. Unless `has_other_text`, only numbers
-    /// differ from the configuration, and a server may have rounded or limited them.
+    /// Whether `object`, which seems older than the request, certainly existed before. That takes two of three signs:
+    /// it is very old, the status is not 201, and a string differs (`has_other_text`; numbers may just be rounded).
     fn has_existed(&self, object: &Value, has_other_text: bool) -> bool {
         let response = &self.accepted.response;
         creation_time(object).is_some_and(|created| {
@@ -93,16 +93,16 @@ impl RestResource {
         else {
             return Ok(None);
         };
-        let whole = creation_time(&found.value)
+        let with_undeclared = creation_time(&found.value)
             .is_none()
             .then(|| creation.whole_response())
             .flatten();
         let dated = [&found.value]
             .into_iter()
-            .chain(&whole)
+            .chain(&with_undeclared)
             .find(|one| creation_time(one).is_some());
         let is_older = dated.is_some_and(|one| creation.is_older(one));
-        // A get-or-create finds its object by one of the values. In a new object, the create has ignored the others.
+        // A get-or-create finds its object by one configured value. If none matches, the create just ignored them.
         let (attributes, config) = (self.declaration.attributes, creation.request.config);
         let may_be_found = is_older
             || dated.is_none() && Likeness::of(attributes, "", config, &found.value).same > 0;

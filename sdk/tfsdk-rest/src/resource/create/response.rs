@@ -134,7 +134,7 @@ impl RestResource {
         }
     }
 
-    /// Adds the values that only the create returns, such as a secret key, also from the object's envelope.
+    /// Adds to `object` the values that only the create returns, such as a secret key. Also searches the envelope.
     pub(super) fn add_shown_once(
         &self,
         exchange: &Exchange<'_>,

@@ -13,6 +13,7 @@ use crate::wire::request::Content;
 use tfsdk::Value;
 
 impl RestResource {
+    /// Sends the create, again with a simpler body if the API rejects a part that the provider added.
     pub(super) async fn request_create(
         &self,
         exchange: &Exchange<'_>,
@@ -23,7 +24,7 @@ impl RestResource {
         if *before == Before::Unknown && self.is_created_in_place() && !self.needs_free_id() {
             Box::pin(self.read_singleton(exchange, create, content)).await?;
         }
-        // The parent in the path may be new.
+        // The parent in the path may be new and not visible yet, so allow time for retries.
         if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
             exchange.writes().patience = Some(exchange.client.first_pause() * 7);
         }

@@ -8,8 +8,8 @@ use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
 impl RestResource {
-    /// `first` is the state after the create's response, `last` the object as the API has it now.
-    /// `followed` is whether other writes came in between.
+    /// Compares `last`, the object as the API has it now, with the plan, and sets the state in `response`. `first` is
+    /// the state after the create's response, and `followed` is whether other writes came in between.
     pub(super) async fn store_created(
         &self,
         creation: &Creation<'_>,

@@ -14,7 +14,7 @@ pub(crate) struct Entries {
     pair: Option<[&'static str; 2]>,
 }
 
-/// The key is missing in an element that is null or unknown.
+/// A key and its entry. The key is `None` for an element that is null or unknown.
 type Entry<'a> = (Option<&'a str>, &'a Value);
 
 impl Entries {

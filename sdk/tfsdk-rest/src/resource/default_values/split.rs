@@ -83,6 +83,7 @@ impl Split {
         all.iter().filter(|one| one.is_shown())
     }
 
+    /// `object` with `labels` set to `own` and `labels_all` to `all`.
     fn with(&self, mut object: Value, own: Value, all: Value) -> Value {
         put(&mut object, self.own, own);
         put(&mut object, &self.all, all);

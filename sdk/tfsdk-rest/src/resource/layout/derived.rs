@@ -60,7 +60,8 @@ impl Translator {
         parameters(template).filter(is_missing).collect()
     }
 
-    /// A value in `known` stays while its sources do: another provider may have spelled it differently.
+    /// Adds the derived attributes to `object`. A value in `known` is kept while its sources are unchanged, because
+    /// another provider may have spelled it differently.
     pub(super) fn add_derived(&self, object: &mut Value, known: &Value) {
         if self.layout.derived.is_empty() || object.as_object().is_none() {
             return;
@@ -82,7 +83,7 @@ impl Translator {
     }
 }
 
-/// Unknown if a source is unknown, and otherwise null if one is null.
+/// Fills in `template`. The result is unknown if a source is unknown, and otherwise null if one is null.
 fn joined(template: &str, object: &Value) -> Value {
     if parameters(template).any(|source| planned_at(object, source).is_unknown()) {
         return Value::unknown();

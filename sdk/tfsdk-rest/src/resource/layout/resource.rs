@@ -126,7 +126,7 @@ impl Drop for Creating<'_> {
     }
 }
 
-/// Whether only the spelling of an empty value changes at `path`.
+/// Whether the value at `path` is empty in both objects, so that a change is only one such as `""` to null.
 fn stays_empty(path: &AttributePath, objects: [&Value; 2]) -> bool {
     objects.iter().all(|object| {
         let value = object.get(path).unwrap_or(&Value::Null);

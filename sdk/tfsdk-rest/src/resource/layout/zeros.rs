@@ -20,7 +20,7 @@ pub(super) enum Known {
     PriorMembers,
 }
 
-/// Copies values from `known` to `result` as `role` says. Both have the form that Terraform sees.
+/// Copies values from `known` to `result` as `role` specifies. Both have the form that Terraform sees.
 pub(super) fn restore(blocks: &Blocks, role: Known, known: &Value, result: &mut Value) {
     Restorer { role }.value(None, Some(blocks), known, result);
 }

@@ -39,7 +39,7 @@ impl RestResource {
             let accepted = self.send_planned(exchange, update, known, content).await?;
             self.read_rewritten(exchange, &accepted, known).await
         };
-        let mut missing = None;
+        let mut to_restore = None;
         for suspect in self.suspects(exchange, content, &stored) {
             let ignored = self.ignored_changes(content, &stored.value).len();
             if ignored == 0 {
@@ -50,18 +50,18 @@ impl RestResource {
                 exchange
                     .writes()
                     .withheld
-                    .extend(missing.into_iter().chain([suspect]));
+                    .extend(to_restore.into_iter().chain([suspect]));
                 return stored;
             };
             let is_alias = self.ignored_changes(content, &found.value).len() < ignored;
-            missing = (!is_alias).then_some(suspect);
-            exchange.writes().kept.extend(missing.clone());
+            to_restore = (!is_alias).then_some(suspect);
+            exchange.writes().kept.extend(to_restore.clone());
             stored = found;
         }
-        if missing.is_some() {
+        if to_restore.is_some() {
             match Box::pin(write()).await {
                 Ok(found) => return found,
-                Err(_) => exchange.writes().withheld.extend(missing),
+                Err(_) => exchange.writes().withheld.extend(to_restore),
             }
         }
         stored

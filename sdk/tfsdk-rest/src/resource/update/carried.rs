@@ -20,7 +20,7 @@ impl RestResource {
         names.extend(self.planned_changes(written.content));
         // The server derives these attributes from the sent ones, as a slug from a name.
         names.extend(self.followers(&self.memory(), written.content).names());
-        // Requests for single members leave those that someone else has added.
+        // A set that is edited one member at a time keeps what someone else added, so it was not sent in full.
         let has_members = |name| {
             declared(self.declaration.attributes, name).is_some_and(|one| self.has_members(one))
         };
@@ -35,8 +35,8 @@ impl RestResource {
         }
     }
 
-    /// Whether the object lacks a change of the update. It may then be an older version, which shows nothing about the
-    /// values that were only sent along.
+    /// Whether the object lacks a change of the update. The read may then be stale, and so proves nothing about the
+    /// unchanged values that the request also had.
     pub(in crate::resource) fn may_be_stale(
         &self,
         written: Written<'_>,

@@ -91,8 +91,8 @@ impl RestResource {
                 && !std::mem::replace(&mut writes.sends_all, true)
     }
 
-    /// Sends back what the server has for the arguments that a rejection names, and that the state has no value for: an
-    /// empty one, or one that someone has set since the plan. Returns whether there is any.
+    /// Handles a rejection that names arguments for which the state has no value: reads the server's values, and adds
+    /// them to `exchange.writes().kept` for the next attempt. Returns whether it found any.
     async fn keep_demanded(
         &self,
         exchange: &Exchange<'_>,
@@ -138,8 +138,8 @@ impl RestResource {
         !found.is_empty()
     }
 
-    /// After a rejection that names no such property, switches to the plainest body: the whole object, and nothing sent
-    /// back. Returns whether to send the write again.
+    /// After a rejection that names no property to drop or add, switches to the plainest body: all arguments, and no
+    /// unmanaged properties. Returns whether to send the write again.
     pub(in crate::resource) fn simplify_body(
         &self,
         exchange: &Exchange<'_>,

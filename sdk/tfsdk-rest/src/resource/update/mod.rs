@@ -25,7 +25,6 @@ use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
 
-/// An update between its steps.
 struct Progress {
     /// The values for paths, queries and headers.
     arguments: Value,
@@ -36,6 +35,7 @@ struct Progress {
 }
 
 impl RestResource {
+    /// Takes the resource's lock, updates the object, and sets the new state in `response`.
     pub(super) async fn update_object(
         &self,
         request: UpdateRequest<'_>,
@@ -62,6 +62,7 @@ impl RestResource {
         updated
     }
 
+    /// Runs the steps. `response.state` is kept current after each, so that a failure saves what has been done.
     async fn update_in_steps(
         &self,
         request: UpdateRequest<'_>,
@@ -193,7 +194,7 @@ impl RestResource {
         Ok(())
     }
 
-    /// Takes the object and its id from the response, since an update may change the id.
+    /// Takes the object and its id from the response into `progress` and `state`, since an update may change the id.
     async fn locate_updated(
         &self,
         exchange: &Exchange<'_>,
@@ -241,7 +242,7 @@ impl RestResource {
         Ok(())
     }
 
-    /// Returns false if Terraform stopped the wait.
+    /// Runs the declared waits, and keeps the object that they read in `progress`. Returns false after Ctrl-C.
     async fn await_update(
         &self,
         exchange: &Exchange<'_>,
@@ -399,14 +400,14 @@ impl RestResource {
             };
         };
         let is_argument = |attribute: &Attribute| {
-            let mut given = update.query.iter().chain(update.headers);
+            let mut parameters = update.query.iter().chain(update.headers);
             let named = |(_, argument): &(_, Argument)| {
                 argument
                     .source()
                     .and_then(|address| address.split('.').next())
                     == Some(attribute.name)
             };
-            given.any(named) || update.cookies.iter().any(named)
+            parameters.any(named) || update.cookies.iter().any(named)
         };
         let mut sent = attributes.iter().filter(|attribute| {
             let is_sendable = carries(update, attribute, Phase::Update) || is_argument(attribute);
@@ -437,9 +438,8 @@ impl RestResource {
     fn returned_attributes(&self) -> Vec<&'static str> {
         let identity = self.identity();
         let attributes = self.declaration.attributes.iter();
-        let told = attributes.filter(|attribute| attribute.returned);
-        let names = told.map(|attribute| attribute.name);
-        names.filter(|name| !identity.contains(name)).collect()
+        let returned = attributes.filter(|one| one.returned && !identity.contains(&one.name));
+        returned.map(|one| one.name).collect()
     }
 }
 

@@ -10,8 +10,8 @@ use crate::wire::request::Content;
 use tfsdk::Value;
 
 impl RestResource {
-    /// Reads if the update could erase undocumented properties, or leaves a value to the server. Afterwards, such a
-    /// value counts as the server's default only if nobody else has set it since the plan.
+    /// Reads the object if the update could erase undocumented properties, or leaves a value to the server. Records
+    /// what others have changed since the plan, so that their values are not later learned as the server's defaults.
     pub(super) async fn read_first(
         &self,
         exchange: &Exchange<'_>,
@@ -28,11 +28,11 @@ impl RestResource {
             .attributes
             .iter()
             .filter(|_| update.if_match.is_none());
-        let open: Vec<_> = attributes
+        let left_to_server: Vec<_> = attributes
             .filter(|one| leaves_to_server(one, [content.plan, content.prior], true))
             .collect();
-        if current.is_none() && !open.is_empty() {
-            // The update may succeed all the same.
+        if current.is_none() && !left_to_server.is_empty() {
+            // A failed read is ignored: the update may still succeed.
             current = self
                 .read_whole(exchange, arguments)
                 .await
@@ -40,8 +40,8 @@ impl RestResource {
                 .flatten()
                 .map(|(value, _)| value);
         }
-        if let Some(current) = current.filter(|_| !open.is_empty()) {
-            self.mark_contested(exchange, open, content.prior, current);
+        if let Some(current) = current.filter(|_| !left_to_server.is_empty()) {
+            self.mark_contested(exchange, left_to_server, content.prior, current);
         }
         Ok(())
     }

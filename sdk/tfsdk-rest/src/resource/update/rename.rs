@@ -32,8 +32,8 @@ impl RestResource {
             return Ok(());
         };
         // A server that ignores case, or redirects a former name, returns the object itself.
-        let own = self.fetch(exchange, request.prior).await?;
-        if own.is_none_or(|own| own.value == occupant.value) {
+        let current = self.fetch(exchange, request.prior).await?;
+        if current.is_none_or(|current| current.value == occupant.value) {
             return Ok(());
         }
         Err(Failure::new(format!(

@@ -42,7 +42,7 @@ impl RestResource {
             .as_ref()
             .filter(|update| update.told.is_none())?;
         let (content, memory) = (written.content, self.memory());
-        // Without a memory, nothing was left to the server that it could have kept or blanked.
+        // With no differences and an empty memory, the server had no values of its own to keep or blank.
         let followers = self.followers(&memory, content);
         let left_out = Vec::from_iter(followers.names());
         let is_as_planned =
@@ -50,15 +50,15 @@ impl RestResource {
         if is_as_planned || binding.element.is_some() || binding.read.is_none() {
             return None;
         }
-        let recalled = self.as_refreshed(content.plan, observed);
+        let refreshed = self.as_refreshed(content.plan, observed);
         let planned = compare(
             attributes,
             &self.with_removals(content),
-            &recalled,
+            &refreshed,
             Against::Plan,
         );
         let mut target = planned.value;
-        follow_server(attributes, [content.config, &recalled], &mut target);
+        follow_server(attributes, [content.config, &refreshed], &mut target);
         let mut restored = target.clone();
         restore_blanked(
             attributes,
@@ -70,11 +70,12 @@ impl RestResource {
         if planned.differences.is_empty() && restored == target {
             return None;
         }
-        let differences = compare(attributes, &target, &recalled, Against::Plan).differences;
+        let differences = compare(attributes, &target, &refreshed, Against::Plan).differences;
         let removal = self.removal(update, &memory, content.prior);
         let first = removal.first(&restored);
-        let plan = removal.second(&restored, &recalled);
-        let foreign = self.changed_by_others(written, [&target, &recalled], restored != target);
+        let plan = removal.second(&restored, &refreshed);
+        let changed_by_others =
+            self.changed_by_others(written, [&target, &refreshed], restored != target);
         let mut repair = Repair {
             update,
             prior: plan.clone(),
@@ -90,7 +91,7 @@ impl RestResource {
             let name = attribute.name;
             repair.clear_again(
                 attribute,
-                [&first, content.prior, &recalled].map(|one| member(one, name)),
+                [&first, content.prior, &refreshed].map(|one| member(one, name)),
             );
             let has = |mismatch| {
                 differences
@@ -100,7 +101,7 @@ impl RestResource {
             let is_blank =
                 has(Mismatch::Missing) || member(&restored, name) != member(&target, name);
             if (is_blank || has(Mismatch::Changed))
-                && !foreign.contains(&name)
+                && !changed_by_others.contains(&name)
                 && (self.can_send_more(update, content.phase)
                     || is_blank && left_out.contains(&name))
             {
@@ -128,7 +129,7 @@ impl RestResource {
             for name in resent
                 .iter()
                 .chain(&repair.lost)
-                .filter(|name| !repair.kept.contains(name) && !foreign.contains(name))
+                .filter(|name| !repair.kept.contains(name) && !changed_by_others.contains(name))
             {
                 put(&mut repair.prior, name, Value::Null);
             }
@@ -146,7 +147,7 @@ impl RestResource {
         (!repair.kept.is_empty() || !repair.lost.is_empty()).then_some(repair)
     }
 
-    /// Adds the unconfigured values that the plan keeps: a server that blanks omitted properties has reset them.
+    /// Adds to `repair` the unconfigured values that the plan keeps but the server reset because they were omitted.
     fn undo_resets(&self, written: Written<'_>, repair: &mut Value) {
         let (carried, content) = (self.carried_by(written), written.content);
         for one in self.declaration.attributes {
@@ -163,12 +164,12 @@ impl RestResource {
         }
     }
 
-    /// The attributes that the update left out and that now have another value, unless the server seems to reset what is
-    /// left out. Someone has changed them since the plan, which is drift and not for a repair to overwrite.
+    /// The attributes that the update omitted and that now differ. Someone changed them since the plan, so a repair
+    /// must not overwrite them. Empty if the server seems to reset omitted values, as it may then be the cause.
     fn changed_by_others(
         &self,
         written: Written<'_>,
-        [target, recalled]: [&Value; 2],
+        [target, refreshed]: [&Value; 2],
         has_lost_filled: bool,
     ) -> Vec<&'static str> {
         let (carried, memory) = (self.carried_by(written), self.memory());
@@ -178,9 +179,9 @@ impl RestResource {
             .iter()
             .filter(|one| one.is_argument() && !carried.has(one.name));
         let (differing, unchanged): (Vec<&Attribute>, Vec<&Attribute>) = omitted
-            .partition(|one| changed(one, member(recalled, one.name), member(target, one.name)));
-        let is_default = |one: &&Attribute| is_default(one, &memory, member(recalled, one.name));
-        // A server that resets does so to every optional value, so one that is still there proves the opposite.
+            .partition(|one| changed(one, member(refreshed, one.name), member(target, one.name)));
+        let is_default = |one: &&Attribute| is_default(one, &memory, member(refreshed, one.name));
+        // A server that resets omitted values resets them all, so one that remains shows that it does not.
         let has_survivor = unchanged.iter().any(|one| {
             let is_resettable = one.presence != Presence::Required && !one.replaces && one.returned;
             is_resettable && !member(written.content.config, one.name).is_null() && !is_default(one)
@@ -191,8 +192,8 @@ impl RestResource {
                 Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
             );
             let is_configured = !member(written.content.config, one.name).is_null();
-            // Some servers reset a single list, to elements that no document states.
-            let stored = elements(member(recalled, one.name));
+            // Some servers reset just one list, to undocumented default elements.
+            let stored = elements(member(refreshed, one.name));
             let has_lost_elements = elements(member(target, one.name))
                 .iter()
                 .any(|element| !stored.contains(element));
@@ -281,7 +282,7 @@ impl RestResource {
 }
 
 impl Repair {
-    /// Includes `attribute` if there is another way to clear what the server kept of it.
+    /// Adds `attribute` to the repair if the server kept removed values, and another way than `first` may clear them.
     fn clear_again(&mut self, attribute: &Attribute, [first, prior, stored]: [&Value; 3]) {
         let mut value = member(&self.plan, attribute.name).clone();
         if !is_merge_patch(self.update) {

@@ -26,7 +26,6 @@ impl RestResource {
         plan
     }
 
-    /// The attributes that the server derives from the changed ones, such as a slug from a name.
     pub(super) fn followers<'a>(&self, memory: &'a Memory, content: Content<'a>) -> Followers<'a> {
         Followers::of(
             self.declaration.attributes,
@@ -98,9 +97,10 @@ impl RestResource {
             .into_iter()
             .map(|plan| [plan, prior.clone()])
             .collect();
-        let lean = removal::without_echoed_zeros(attributes, [content.config, &prior], &first[0]);
-        if lean != first && kind(update) == Body::Full {
-            others.push(lean);
+        let without_zeros =
+            removal::without_echoed_zeros(attributes, [content.config, &prior], &first[0]);
+        if without_zeros != first && kind(update) == Body::Full {
+            others.push(without_zeros);
         }
         if followers.names().next().is_some() {
             // The server may require the slug.

@@ -21,6 +21,7 @@ struct Unsent<'a> {
 }
 
 impl RestResource {
+    /// Reads the object, and warns of each argument that was never sent and that the response contradicts.
     pub(super) async fn warn_of_unsent(&self, written: Written<'_>, diagnostics: &mut Diagnostics) {
         let (exchange, content) = (written.exchange, written.content);
         let mut unsent = Vec::new();
@@ -39,7 +40,7 @@ impl RestResource {
                     .iter()
                     .any(|request| request.has(&one.path))
         });
-        // The read has found the object by these.
+        // The ids must be right, since the read found the object by them.
         unsent.retain(|one| !self.identity().contains(&one.path.to_string().as_str()));
         if unsent.is_empty() {
             return;
@@ -103,7 +104,7 @@ fn collect_unsent<'a>(
     }
 }
 
-/// The pointer and value of a property named like the argument, unless any such one has the configured value.
+/// The pointer and value of a property named like the argument. `None` if any such property has the configured value.
 fn contradiction<'a>(
     attributes: &[Attribute],
     unsent: &Unsent<'_>,
@@ -184,7 +185,7 @@ fn is_comparable(configured: &Json, shown: &Json) -> bool {
         .any(|one| !is_scalar || is_flag(one) == is_flag(configured))
 }
 
-/// The response may expand a value into an object, but a list must have no further element.
+/// Whether `shown` has every configured scalar, perhaps inside an object (`7` in `{id: 7}`), and no extra element.
 fn agrees(configured: &Json, shown: &Json) -> bool {
     let has = |whole: &Json, part: &Json| {
         scalars(whole).into_iter().any(|one| {

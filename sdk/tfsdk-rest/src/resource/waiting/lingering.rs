@@ -19,8 +19,8 @@ use tfsdk::{Diagnostics, Value};
 const MARGIN: Duration = Duration::from_millis(500);
 
 impl RestResource {
-    /// Reads the object after its delete, and waits if it is still there. A read for each delete would add half to the
-    /// requests of a destroy, so unless objects have a status, the first of a type shows whether the others need it.
+    /// Reads the object after its delete, and waits while it is still there. To save requests, only the first deleted
+    /// object of a type is read; the others are read only if that one lingered, or if the type has a status attribute.
     pub(in crate::resource) async fn await_lingering(
         &self,
         exchange: &Exchange<'_>,
@@ -31,7 +31,7 @@ impl RestResource {
             return Ok(());
         }
         let deleted = exchange.client.deletions.of(self.declaration.type_name);
-        // The delete has succeeded, whatever becomes of this read.
+        // The delete has succeeded, so a failure of this read is ignored.
         let read = || async {
             Box::pin(self.deletion(exchange, known))
                 .await
@@ -165,7 +165,8 @@ impl RestResource {
         Ok(())
     }
 
-    /// Only warns unless the user can raise a timeout: an error could then block the destroy for good.
+    /// Reports a deletion that has not ended in time. That is an error only if the user can raise a timeout: otherwise
+    /// an error could block the destroy for good.
     fn still_deleting(
         &self,
         exchange: &Exchange<'_>,

@@ -24,7 +24,6 @@ use std::time::{Duration, Instant};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The result of a completed wait.
 #[derive(Debug, Default)]
 pub(super) struct Done {
     /// The object as last read, if the wait read it.
@@ -140,7 +139,7 @@ impl RestResource {
         if underway.has_operations() && !self.missing_identity(&known).is_empty() {
             return Ok(done);
         }
-        let mut asked = underway.retry_after.filter(|_| !underway.has_operations());
+        let mut retry_after = underway.retry_after.filter(|_| !underway.has_operations());
         for (_, wait) in self
             .waits(underway.step)
             .filter(|(_, wait)| !wait.is_of_operation())
@@ -149,7 +148,7 @@ impl RestResource {
                 self.describe_wait(wait, underway.step),
                 wait,
                 exchange,
-                asked.take(),
+                retry_after.take(),
             );
             let condition = Condition {
                 wait,
@@ -163,13 +162,14 @@ impl RestResource {
         Ok(done)
     }
 
+    /// Polls each asynchronous operation of `underway` until it ends, and returns their results.
     pub(super) async fn wait_for_operations(
         &self,
         exchange: &Exchange<'_>,
         underway: &Underway,
     ) -> Result<Done, WaitFailure> {
         let mut done = Done::default();
-        let mut asked = underway.retry_after;
+        let mut retry_after = underway.retry_after;
         let Some(call) = self.request_of(underway.step) else {
             return Ok(done);
         };
@@ -178,7 +178,7 @@ impl RestResource {
                 continue;
             };
             let what = format!("the operation on {} to finish", self.declaration.type_name);
-            let waiter = waiter(what, wait, exchange, asked.take());
+            let waiter = waiter(what, wait, exchange, retry_after.take());
             let last = track(exchange, waiter, wait, (call, address), None).await?;
             done.presumed |= last.is_none();
             let result = last
@@ -296,7 +296,6 @@ fn is_missing(known: &Value, name: &str) -> bool {
     look_up(known, name).is_none_or(|value| value.is_null() || value.is_unknown())
 }
 
-/// The condition for which an object is polled.
 struct Condition {
     wait: &'static Wait,
     step: Step,

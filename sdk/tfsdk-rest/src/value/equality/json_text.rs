@@ -47,23 +47,23 @@ fn sorted(json: Json) -> Json {
     }
 }
 
-/// Reduces `response` to the members of `stated`, also in arrays of equal length. A stated null may be absent.
-fn part(stated: &Json, response: Json) -> Json {
-    match (stated, response) {
-        (Json::Object(stated), Json::Object(members)) => {
+/// Reduces `response` to the members of `expected`, also in arrays of equal length. An expected null may be absent.
+fn part(expected: &Json, response: Json) -> Json {
+    match (expected, response) {
+        (Json::Object(expected), Json::Object(members)) => {
             let mut members: BTreeMap<_, _> = members.into_iter().collect();
-            let found = stated.iter().filter_map(|(name, stated)| {
+            let found = expected.iter().filter_map(|(name, expected)| {
                 match members.remove(name) {
-                    Some(member) => Some(part(stated, member)),
-                    None => (*stated == Json::Null).then_some(Json::Null),
+                    Some(member) => Some(part(expected, member)),
+                    None => (*expected == Json::Null).then_some(Json::Null),
                 }
                 .map(|member| (name.clone(), member))
             });
             found.collect()
         }
-        (Json::Array(stated), Json::Array(elements)) if stated.len() == elements.len() => {
-            let both = stated.iter().zip(elements);
-            both.map(|(stated, element)| part(stated, element))
+        (Json::Array(expected), Json::Array(elements)) if expected.len() == elements.len() => {
+            let both = expected.iter().zip(elements);
+            both.map(|(expected, element)| part(expected, element))
                 .collect()
         }
         (_, response) => response,

@@ -36,7 +36,6 @@ impl View {
     }
 }
 
-/// Whether `left` and `right` mean the same.
 pub(crate) fn equal(
     kind: &Kind,
     equality: Equality,

@@ -17,12 +17,12 @@ pub(crate) enum Tie {
     Link,
 }
 
-/// The scalar arguments of a write, outside collections.
+/// The old values of the scalar arguments (outside collections) that an update changes.
 #[derive(Debug, Default)]
 pub(crate) struct Changes {
     /// The old values of the arguments that change.
     changed: Vec<OldValue>,
-    /// The letters of the unchanged keys. A value with these letters comes from them, whatever else it resembles.
+    /// The [`letters`] of the unchanged identifying arguments. A value that matches one is not derived from a change.
     unchanged: Vec<String>,
 }
 
@@ -37,14 +37,14 @@ struct OldValue {
 }
 
 impl Changes {
-    /// `wanted` is the configuration or the plan.
+    /// Collects the arguments that differ between `prior` and `wanted`, which is the configuration or the plan.
     pub(crate) fn of(attributes: &'static [Attribute], wanted: &Value, prior: &Value) -> Self {
         let mut changes = Self::default();
         changes.collect(attributes, [wanted, prior], true);
         changes
     }
 
-    /// A nested object may have the name only if the objects around it have none.
+    /// `may_name`: no outer object has a name, so a name found here, such as `metadata.name`, is the object's own.
     fn collect(&mut self, attributes: &'static [Attribute], objects: [&Value; 2], may_name: bool) {
         let arguments = || (attributes.iter()).filter(|one| one.is_argument() && !one.sensitive);
         for attribute in arguments() {
@@ -89,7 +89,7 @@ impl Changes {
         self.tie(attribute.name, free_string(attribute, value)?)
     }
 
-    /// Whether `id` is nothing but the old name of the object, which is of `type_name`.
+    /// Whether `id` is just the object's old name, so that the rename changes it. `type_name` is the resource type.
     pub(crate) fn renames(&self, type_name: &str, attribute: &Attribute, id: &Value) -> bool {
         let names_type = |old: &OldValue| {
             let stem = old.attribute.name.strip_suffix("_name");
@@ -130,20 +130,27 @@ impl Changes {
 
     /// Whether `text`, or the last segment of its path, is the old value in any spelling.
     fn ends_in(&self, old: &OldValue, text: &str) -> bool {
-        let own = letters(&old.text);
+        let old_letters = letters(&old.text);
         let is_last = segments(text)
             .last()
-            .is_some_and(|last| letters(last) == own);
+            .is_some_and(|last| letters(last) == old_letters);
         old.has_letters()
-            && (letters(text) == own && !self.unchanged.contains(&own)
+            && (letters(text) == old_letters && !self.unchanged.contains(&old_letters)
                 || is_last && self.has_segment(old, text))
     }
 
-    /// Whether the path in `text` has the old value as a segment, more often than the other arguments explain.
+    /// Whether the path in `text` has the old value as a segment, more often than the unchanged arguments explain.
     fn has_segment(&self, old: &OldValue, text: &str) -> bool {
-        let own = letters(&old.text);
-        let found = segments(text).filter(|one| letters(one) == own).count();
-        found > self.unchanged.iter().filter(|one| **one == own).count()
+        let old_letters = letters(&old.text);
+        let found = segments(text)
+            .filter(|one| letters(one) == old_letters)
+            .count();
+        found
+            > self
+                .unchanged
+                .iter()
+                .filter(|one| **one == old_letters)
+                .count()
     }
 }
 
@@ -159,7 +166,7 @@ impl OldValue {
     }
 }
 
-/// `room-1` or `r1` for `acme_room`: servers number objects in that way, whatever they are called.
+/// Whether `id` is the type plus a number, such as `room-1` or `r1` for `acme_room`. That is no slug of a name.
 fn is_serial(type_name: &str, id: &str) -> bool {
     let all = letters(segments(id).last().unwrap_or(id));
     let prefix = all.trim_end_matches(|sign: char| sign.is_ascii_digit());
@@ -207,7 +214,7 @@ fn id_stem(name: &str) -> Option<&str> {
     stems.find(|stem| stem.is_empty() || stem.ends_with('_'))
 }
 
-/// A `key` beside an id is often a secret of its own.
+/// Whether `name` describes a referenced object. `key` does not: next to an id, it is often a separate secret.
 fn describes_target(name: &str) -> bool {
     id::names_target(name) && name != "key"
 }

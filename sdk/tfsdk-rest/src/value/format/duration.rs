@@ -3,10 +3,9 @@
 use tfsdk::Number;
 use tfsdk::custom::TextKind;
 
-/// Months and seconds, which have no fixed relation.
+/// Spells a duration as `1 months 30 seconds`. The two stay separate because a month has no fixed length.
 pub(super) fn canonical(text: &str) -> Option<String> {
     let (months, seconds) = match TextKind::Duration.canonical(text) {
-        // Go's own spelling has units that ISO 8601 has too.
         Some(go) => (0, of_go(&go)?),
         None => of_iso(text)?,
     };

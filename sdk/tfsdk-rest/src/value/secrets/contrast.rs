@@ -11,7 +11,7 @@ use tfsdk_conventions::secret;
 const CONTEXT: usize = 30;
 
 impl Secrets {
-    /// Values that are too long to show are JSON from just before their first difference.
+    /// Formats both values with secrets masked. Long ones are shown as JSON from just before their first difference.
     pub(crate) fn shown_pair(&self, values: [&Value; 2], limit: usize) -> [Shown; 2] {
         let masked = values.map(|value| self.masked_value(&without_credentials(value)));
         let whole = masked

@@ -30,8 +30,8 @@ pub(crate) fn is_mask(text: &str) -> bool {
     is_word(text) || is_cut || pieces(text).len() > 1
 }
 
-/// Whether the value of a member that is named like a secret may be none: a mask, one repeated sign, or a word between
-/// signs, such as `$encrypted$`.
+/// Whether `text`, from a property named like a secret, may be a placeholder: a mask, one repeated character, or a word
+/// between symbols, such as `$encrypted$`.
 pub(crate) fn may_be_placeholder(text: &str) -> bool {
     let word = text.trim_matches(|sign: char| !sign.is_alphanumeric());
     let is_enclosed = !text.starts_with(word)

@@ -41,7 +41,6 @@ pub(crate) const UNRESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'_')
     .remove(b'~');
 
-/// A set of secrets.
 #[derive(Clone, Default)]
 pub(crate) struct Secrets {
     texts: BTreeSet<String>,
@@ -67,7 +66,7 @@ impl Secrets {
         &self.attributes
     }
 
-    /// The usual spellings, for the log of the whole process.
+    /// Each secret as it is, URL-encoded and JSON-escaped, for the process-wide log to mask.
     pub(crate) fn spellings(&self) -> impl Iterator<Item = String> {
         self.all().into_iter().flat_map(|text| {
             let encoded = utf8_percent_encode(&text, UNRESERVED).to_string();

@@ -20,7 +20,6 @@ pub(super) struct Inputs<'a> {
     pub refresh: Option<&'a str>,
 }
 
-/// A request for a token.
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct TokenRequest {
     pub authorization: Option<String>,
@@ -28,7 +27,6 @@ pub(super) struct TokenRequest {
     pub body: String,
 }
 
-/// The token in a response.
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct TokenResponse {
     pub token: String,

@@ -87,8 +87,7 @@ impl ServerCertVerifier for Verifier {
     }
 }
 
-/// rustls cannot read the key of such a certificate. Where any key is accepted, its signature
-/// proves nothing anyway.
+/// Whether it is X.509 v1, whose key rustls cannot read. With verification off, skipping its signature loses nothing.
 pub(super) fn is_v1(certificate: &[u8]) -> bool {
     x509::parse(certificate).is_ok_and(|fields| fields.is_v1)
 }
