@@ -15,17 +15,14 @@ impl Client {
             return address.to_owned();
         };
         let choice = self.settings.authenticator.choose(signing);
-        let credential_names = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
-        let is_credential = |pair: &&str| {
+        let names = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
+        let is_secret = |pair: &&str| {
             let name = pair.split('=').next().unwrap_or_default();
-            credential_names.iter().any(|credential_names| {
-                *credential_names == percent_decode_str(name).decode_utf8_lossy()
-            })
+            names
+                .iter()
+                .any(|one| *one == percent_decode_str(name).decode_utf8_lossy())
         };
-        let kept: Vec<_> = query
-            .split('&')
-            .filter(|pair| !is_credential(pair))
-            .collect();
+        let kept: Vec<_> = query.split('&').filter(|pair| !is_secret(pair)).collect();
         format!("{path}?{}", kept.join("&"))
     }
 

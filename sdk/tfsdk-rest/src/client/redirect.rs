@@ -42,8 +42,7 @@ pub(super) fn follow(
     secrets: &Secrets,
 ) -> Result<Url, SendError> {
     // These may lead to the result of the write, or to a login page.
-    let may_be_applied = match request.method != Method::Get && matches!(status.as_u16(), 302 | 303)
-    {
+    let caveat = match request.method != Method::Get && matches!(status.as_u16(), 302 | 303) {
         true => format!(
             " The API may still have applied the request. {}",
             super::CHECK_FIRST
@@ -53,7 +52,7 @@ pub(super) fn follow(
     let refuse = |place: &str, why: &str| {
         SendError::permanent(Failure::new(format!(
             "{} was redirected to {place}. The provider did not follow the redirect because \
-             {why}. Check the provider's `{}`.{may_be_applied}",
+             {why}. Check the provider's `{}`.{caveat}",
             request.describe(secrets),
             request.address()
         )))

@@ -85,14 +85,13 @@ pub(super) fn matches_retry_text(
     let message = response.explanation(&Secrets::default());
     let body = String::from_utf8_lossy(&response.body);
     let message = message.as_ref().map_or("", Shown::as_str);
-    let provider_message = format!("{} returned {}: {message}", call(), response.status_text());
-    let [message, body, provider_message] =
-        [message, &body, &provider_message].map(str::to_lowercase);
+    let report = format!("{} returned {}: {message}", call(), response.status_text());
+    let [message, body, report] = [message, &body, &report].map(str::to_lowercase);
     texts.iter().any(|text| {
         let has_status = text.contains(&response.status.to_string());
         message.contains(text)
             || body.contains(text)
-            || has_status && provider_message.contains(text.trim_end_matches('.'))
+            || has_status && report.contains(text.trim_end_matches('.'))
     })
 }
 

@@ -84,7 +84,7 @@ impl<'a> Case<'a> {
     }
 
     /// Whether the path ends at an attribute, and not at one of its elements.
-    fn ends_at_attribute(&self) -> bool {
+    fn is_attribute(&self) -> bool {
         matches!(self.path.steps().last(), Some(Step::Attribute(_)))
     }
 
@@ -109,11 +109,8 @@ impl<'a> Case<'a> {
             Mismatch::Kept => {
                 let has_stayed =
                     prior.is_some() && values.is_none_or(|[_, now]| Some(now) == prior);
-                (has_stayed
-                    && plan.is_none()
-                    && self.ends_at_attribute()
-                    && may_be_emptied(attribute))
-                .then_some(Trait::KeptUnlessEmptied)
+                (has_stayed && plan.is_none() && self.is_attribute() && may_be_emptied(attribute))
+                    .then_some(Trait::KeptUnlessEmptied)
             }
             _ if config.is_none() => self
                 .follows_argument(values?)
@@ -193,11 +190,11 @@ impl<'a> Case<'a> {
             return None;
         };
         let [.., planned] = self.values();
-        let planned = planned.filter(|one| self.ends_at_attribute() && !is_zero(one))?;
+        let planned = planned.filter(|one| self.is_attribute() && !is_zero(one))?;
         let (own, mut pointers) = (pointer::of_attribute(attribute), Vec::new());
-        let is_planned_value =
+        let is_sought =
             |json: &Json| decode_exactly(&attribute.kind, json).as_ref() == Some(planned);
-        search(object, "", &is_planned_value, &mut pointers);
+        search(object, "", &is_sought, &mut pointers);
         let all = || self.resource.attributes.iter();
         pointers.retain(|place| !all().any(|one| pointer::of_attribute(one) == *place));
         if pointers.iter().any(|place| place.ends_with(&own)) {
@@ -230,7 +227,7 @@ impl<'a> Case<'a> {
         let chain = self.chain();
         let attribute = *chain.last()?;
         let is_computed = chain.iter().any(|one| one.presence == Presence::Computed);
-        let is_scalar = self.ends_at_attribute() && attribute.kind.element().is_none();
+        let is_scalar = self.is_attribute() && attribute.kind.element().is_none();
         let is_scalar = is_scalar && !matches!(attribute.kind, Kind::Object(_));
         let observed = match (attribute.kind, found) {
             (Kind::Boolean, Some(Json::String(word))) if let Some(words) = flag_words(word) => {

@@ -147,10 +147,10 @@ pub(crate) fn predict_computed(
     let identity = identity(resource);
     let changes = Changes::of(resource.attributes, config, prior);
     predict_identity(resource, &changes, prior, plan);
-    let keeps_identity = identity
+    let same_id = identity
         .iter()
         .all(|name| look_up(plan, name) == look_up(prior, name));
-    let own_path = own_path(resource, prior).filter(|_| keeps_identity);
+    let own_path = own_path(resource, prior).filter(|_| same_id);
     let ids: Vec<&Value> = identity
         .iter()
         .filter_map(|name| look_up(prior, name))
@@ -171,9 +171,7 @@ pub(crate) fn predict_computed(
             let is_id = || {
                 ids.iter().any(|id| {
                     std::ptr::eq(*id, peers.prior)
-                        || keeps_identity
-                            && *id == peers.prior
-                            && attribute.presence == Presence::Computed
+                        || same_id && *id == peers.prior && attribute.presence == Presence::Computed
                 })
             };
             if attribute.presence == Presence::Computed && attribute.returned && is_own_link() {

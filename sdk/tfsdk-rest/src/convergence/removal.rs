@@ -72,37 +72,36 @@ pub(crate) struct Removal<'a> {
 impl Removal<'_> {
     /// `plan` with the first choice for each removed argument. The body's style decides if null is omitted or sent.
     pub(crate) fn first(self, plan: &Value) -> Value {
-        self.fill_removed(plan, self.prior, |attribute, peers, is_top_level| {
-            self.first_value(attribute, peers, is_top_level)
+        self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
+            self.first_value(attribute, peers, is_top)
         })
     }
 
     /// `plan` with another value for each removed argument that `stored` still has.
     pub(crate) fn second(self, plan: &Value, stored: &Value) -> Value {
-        self.fill_removed(plan, stored, |attribute, peers, is_top_level| {
-            self.second_value(attribute, peers, is_top_level)
+        self.fill_removed(plan, stored, |attribute, peers, is_top| {
+            self.second_value(attribute, peers, is_top)
         })
     }
 
     /// The plans to try in turn after the server has rejected the first. A rejection does not name the value, but is
     /// usually about a null, so the next plan replaces only the nulls.
     pub(crate) fn after_rejection(self, plan: &Value) -> Vec<Value> {
-        let without_nulls =
-            self.fill_removed(plan, self.prior, |attribute, peers, is_top_level| {
-                let first = self.first_value(attribute, peers, is_top_level);
-                let unchanged = || is_zero(peers.prior).then(|| peers.prior.clone());
-                first
-                    .or_else(|| self.second_value(attribute, peers, is_top_level))
-                    .or_else(unchanged)
-            });
+        let without_nulls = self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
+            let first = self.first_value(attribute, peers, is_top);
+            let unchanged = || is_zero(peers.prior).then(|| peers.prior.clone());
+            first
+                .or_else(|| self.second_value(attribute, peers, is_top))
+                .or_else(unchanged)
+        });
         let mut plans = vec![
             self.first(plan),
             without_nulls,
             self.second(plan, self.prior),
         ];
         plans.dedup();
-        let last = self.fill_removed(plan, self.prior, |attribute, peers, is_top_level| {
-            self.first_value(attribute, peers, is_top_level)
+        let last = self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
+            self.first_value(attribute, peers, is_top)
                 .or_else(|| last_resort_value(attribute, peers.prior))
         });
         if !plans.contains(&last) {
@@ -112,19 +111,14 @@ impl Removal<'_> {
     }
 
     /// The value that clears `attribute` if the first choice did not. `peers.other` is what the server still has.
-    fn second_value(
-        self,
-        attribute: &Attribute,
-        peers: &Peers<'_>,
-        is_top_level: bool,
-    ) -> Option<Value> {
-        let first = self.first_value(attribute, peers, is_top_level);
+    fn second_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
+        let first = self.first_value(attribute, peers, is_top);
         let is_new_default =
             attribute.presence == Presence::OptionalComputed && peers.other != peers.prior;
         if is_zero(peers.other) || is_new_default || !attribute.returned {
             return first;
         }
-        let was_null = attribute.clear == Clear::Null || is_top_level && self.is_partial();
+        let was_null = attribute.clear == Clear::Null || is_top && self.is_partial();
         let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
         match (first, attribute.kind) {
             // Null was sent first, so the `true` that remains may be the server's default.
@@ -143,7 +137,7 @@ impl Removal<'_> {
             // An empty map merges to nothing; its keys are then sent as null.
             (Some(first), Kind::Map(_)) => Some(first),
             (Some(_), _) => Some(explicit_null()),
-            (None, Kind::List(_) | Kind::Set(_)) if is_top_level && may_be_merged(self.update) => {
+            (None, Kind::List(_) | Kind::Set(_)) if is_top && may_be_merged(self.update) => {
                 Some(explicit_null())
             }
             (None, _) if !attribute.is_reset() && !was_null => Some(explicit_null()),
@@ -152,20 +146,14 @@ impl Removal<'_> {
     }
 
     /// The value to send first for a removed `attribute`. With `None`, the body omits it or has null, by its style.
-    fn first_value(
-        self,
-        attribute: &Attribute,
-        peers: &Peers<'_>,
-        is_top_level: bool,
-    ) -> Option<Value> {
+    fn first_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
         if !attribute.is_reset() || attribute.clear != Clear::ByBody {
             return None;
         }
         // A plain PATCH has no defined meaning for null, and a value that is not returned cannot be checked.
         // An omitted map that survives would need two more requests: the empty map, and its keys as null.
         let is_map = matches!(attribute.kind, Kind::Map(_)) && kind(self.update) == Body::Full;
-        let needs_value =
-            is_top_level && (may_be_merged(self.update) || is_map) || !attribute.returned;
+        let needs_value = is_top && (may_be_merged(self.update) || is_map) || !attribute.returned;
         let has_empty = matches!(
             attribute.kind,
             Kind::String | Kind::Boolean | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
@@ -195,9 +183,9 @@ impl Removal<'_> {
                 if !value.is_null() || peers.prior.is_null() {
                     return attribute.is_argument() && value != peers.prior;
                 }
-                let is_top_level = std::ptr::eq(peers.prior, member(self.prior, attribute.name));
+                let is_top = std::ptr::eq(peers.prior, member(self.prior, attribute.name));
                 if attribute.is_argument() && !attribute.inline && attribute.sent != Sent::Never {
-                    *value = choose(attribute, peers, is_top_level).unwrap_or_default();
+                    *value = choose(attribute, peers, is_top).unwrap_or_default();
                 }
                 false
             },
@@ -260,11 +248,10 @@ fn zero(attribute: &Attribute, stored: &Value) -> Option<Value> {
                 .all(|one| one.presence != Presence::Required && !one.is_form()) =>
         {
             Value::object(members.iter().filter(|one| one.is_shown()).map(|one| {
-                let member_value = member(stored, one.name);
-                let clears = !is_zero(member_value)
-                    && (one.presence == Presence::Optional || one.is_enforced());
-                let cleared =
-                    clears.then(|| one.server_default().or_else(|| zero(one, member_value)));
+                let old = member(stored, one.name);
+                let clears =
+                    !is_zero(old) && (one.presence == Presence::Optional || one.is_enforced());
+                let cleared = clears.then(|| one.server_default().or_else(|| zero(one, old)));
                 (one.name, cleared.flatten().unwrap_or_default())
             }))
         }

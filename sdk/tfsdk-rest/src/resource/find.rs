@@ -108,10 +108,8 @@ impl RestResource {
                 }
                 Found::End => break,
             };
-            let soft_delete = self.declaration.binding.soft_delete;
-            if soft_delete
-                .is_some_and(|soft_delete| response::is_deleted(soft_delete, &element.json))
-            {
+            let marker = self.declaration.binding.soft_delete;
+            if marker.is_some_and(|marker| response::is_deleted(marker, &element.json)) {
                 continue;
             }
             let has_id_of = |other| {

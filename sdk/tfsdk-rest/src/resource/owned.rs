@@ -41,17 +41,13 @@ impl RestResource {
         }
     }
 
-    /// Removes the foreign elements from `object_read`, an object that was read.
-    pub(super) fn take_foreign(&self, expected: &Value, object_read: &mut Value) {
+    /// Removes the foreign elements from `found`, an object that was read.
+    pub(super) fn take_foreign(&self, expected: &Value, found: &mut Value) {
         for (name, attribute) in self.shared_collections() {
             let managed = self
-                .split(
-                    (name, attribute),
-                    &[at(expected, name)],
-                    at(object_read, name),
-                )
+                .split((name, attribute), &[at(expected, name)], at(found, name))
                 .0;
-            put(object_read, name, managed);
+            put(found, name, managed);
         }
     }
 

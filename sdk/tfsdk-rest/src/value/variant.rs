@@ -139,13 +139,13 @@ pub(crate) fn chosen<'a>(
     if let Some(contracted) = with_expected_key(attributes, expected, response) {
         return Cow::Owned(contracted);
     }
-    let has_variant = |value: &Value, variant: &Attribute| {
+    let is_set = |value: &Value, variant: &Attribute| {
         let variant = value.attribute(variant.name);
         variant.is_some_and(|variant| !variant.is_null())
     };
     let variants = attributes.iter().filter(|attribute| attribute.is_form());
     let possible: Vec<&Attribute> = variants
-        .filter(|variant| has_variant(response, variant))
+        .filter(|variant| is_set(response, variant))
         .collect();
     if possible.len() < 2 {
         return Cow::Borrowed(response);
@@ -155,9 +155,7 @@ pub(crate) fn chosen<'a>(
         _ if is_key(variant) => usize::MAX,
         _ => 0,
     };
-    let wanted = possible
-        .iter()
-        .find(|variant| has_variant(expected, variant));
+    let wanted = possible.iter().find(|variant| is_set(expected, variant));
     // In a tie, the first.
     let best = wanted.or_else(|| {
         possible

@@ -105,18 +105,16 @@ impl Servers<'_> {
         let changed = all
             .iter()
             .find(|one| one.is_changed && matches!(one.part, Part::Scheme | Part::Port));
-        let has_default_host = !endpoint.is_local() && !hosts.clone().any(|one| one.is_set);
+        let no_host = !endpoint.is_local() && !hosts.clone().any(|one| one.is_set);
         match (changed, hosts.next()) {
-            (Some(changed), Some(Use { variable, .. })) if has_default_host => {
-                Err(Failure::of_attribute(
-                    variable.attribute,
-                    format!(
-                        "The provider's `{}` is set, so the default host does not apply. Set `{}` in \
+            (Some(changed), Some(Use { variable, .. })) if no_host => Err(Failure::of_attribute(
+                variable.attribute,
+                format!(
+                    "The provider's `{}` is set, so the default host does not apply. Set `{}` in \
                      the provider block, or the environment variable {}.",
-                        changed.variable.attribute, variable.attribute, variable.environment
-                    ),
-                ))
-            }
+                    changed.variable.attribute, variable.attribute, variable.environment
+                ),
+            )),
             _ => Ok(()),
         }
     }

@@ -55,24 +55,23 @@ impl Comparison<'_> {
 
         let start = self.result.differences.len();
         let mut compared = Vec::new();
-        for (index, (element_value, partner)) in expected.iter().zip(partners).enumerate() {
+        for (index, (item, partner)) in expected.iter().zip(partners).enumerate() {
             let Some(at) = *partner else {
                 if self.against == Against::Plan {
                     let kind = node.kind.element().unwrap_or(node.kind);
-                    compared.push((index, resolve_unknowns(kind, element_value, &Value::Null)));
+                    compared.push((index, resolve_unknowns(kind, item, &Value::Null)));
                 }
                 continue;
             };
-            let mut element = node.element(index, element_value, &stored[at]);
+            let mut element = node.element(index, item, &stored[at]);
             if let Some(counterparts) = &counterparts {
                 counterparts.track(node, index, &mut element);
             }
             let count = self.result.differences.len();
             compared.push((at, self.value(&element)));
             // A pair matched only by similarity may be two unrelated elements, so report the whole collection.
-            let is_certain = exact[index]
-                || node.is_ordered() && is_complete
-                || !element_value.is_wholly_known();
+            let is_certain =
+                exact[index] || node.is_ordered() && is_complete || !item.is_wholly_known();
             if !is_certain && self.result.differences.len() > count {
                 self.result.differences.truncate(count);
                 differs = true;
@@ -199,7 +198,7 @@ impl Comparison<'_> {
                 Kind::List(_) if configs.len() == expected.len() => configs.to_vec(),
                 // Computed members can give a planned set another order.
                 _ => (expected.iter().zip(pair(expected, configs)))
-                    .map(|(element_value, at)| at.map_or(element_value, |at| &configs[at]).clone())
+                    .map(|(item, at)| at.map_or(item, |at| &configs[at]).clone())
                     .collect(),
             };
             Counterparts {

@@ -23,9 +23,8 @@ impl Comparison<'_> {
         let renamed = Vec::from_iter(stored.keys().map(|key| {
             let has =
                 |map: &&Entries| map.contains_key(key) || spellings(map, key).next().is_some();
-            let known_keys = known.into_iter().flatten().find(has);
-            known_keys
-                .and_then(|known_keys| only_spelling(known_keys, stored, key))
+            let map = known.into_iter().flatten().find(has);
+            map.and_then(|map| only_spelling(map, stored, key))
                 .unwrap_or(key)
         }));
         let differs = !renamed.iter().copied().eq(stored.keys());
@@ -33,16 +32,12 @@ impl Comparison<'_> {
     }
 }
 
-/// The key of `known_keys` that differs from the stored `key` only in case, unless either map has several such keys.
-fn only_spelling<'a>(
-    known_keys: &'a Entries,
-    stored: &Entries,
-    key: &'a str,
-) -> Option<&'a String> {
-    if known_keys.contains_key(key) {
+/// The key of `map` that differs from the stored `key` only in case, unless either map has several such keys.
+fn only_spelling<'a>(map: &'a Entries, stored: &Entries, key: &'a str) -> Option<&'a String> {
+    if map.contains_key(key) {
         return None;
     }
-    let mut found = spellings(known_keys, key);
+    let mut found = spellings(map, key);
     let first = found.next()?;
     (found.next().is_none() && spellings(stored, key).count() == 1).then_some(first)
 }

@@ -26,7 +26,7 @@ pub(crate) async fn track(
     (call, address): (&'static Operation, &str),
     progress: Option<&Progress>,
 ) -> Result<Option<Json>, WaitFailure> {
-    let not_found_count = AtomicU32::new(0);
+    let misses = AtomicU32::new(0);
     let last_reported = Mutex::new(String::new());
     let is_undeclared = std::ptr::eq(wait, &undeclared::TASK);
     let has_usual_states = is_undeclared
@@ -42,15 +42,13 @@ pub(crate) async fn track(
             Err(failure) => return failure.into(),
             Ok(Reply::Refused(failure, _)) => return failure.into(),
             // Many servers forget an operation soon after it ends. The caller then checks the object itself.
-            Ok(Reply::Gone(_))
-                if not_found_count.fetch_add(1, Ordering::Relaxed) >= MAX_NOT_FOUND =>
-            {
+            Ok(Reply::Gone(_)) if misses.fetch_add(1, Ordering::Relaxed) >= MAX_NOT_FOUND => {
                 return Polled::Done(None);
             }
             Ok(Reply::Gone(failure)) => return Polled::Pending(failure.cause()),
             Ok(Reply::Accepted(accepted)) => accepted,
         };
-        not_found_count.store(0, Ordering::Relaxed);
+        misses.store(0, Ordering::Relaxed);
         let json = response::parse_quietly(&accepted.response.body);
         let verdict = match has_usual_states {
             // A finished task may redirect to the object, whose status can be `running` for good.

@@ -74,8 +74,7 @@ impl RestResource {
         let removal = self.removal(update, &memory, content.prior);
         let first = removal.first(&restored);
         let plan = removal.second(&restored, &refreshed);
-        let changed_by_others =
-            self.changed_by_others(written, [&target, &refreshed], restored != target);
+        let drifted = self.changed_by_others(written, [&target, &refreshed], restored != target);
         let mut repair = Repair {
             update,
             prior: plan.clone(),
@@ -101,7 +100,7 @@ impl RestResource {
             let is_blank =
                 has(Mismatch::Missing) || member(&restored, name) != member(&target, name);
             if (is_blank || has(Mismatch::Changed))
-                && !changed_by_others.contains(&name)
+                && !drifted.contains(&name)
                 && (self.can_send_more(update, content.phase)
                     || is_blank && left_out.contains(&name))
             {
@@ -129,7 +128,7 @@ impl RestResource {
             for name in resent
                 .iter()
                 .chain(&repair.lost)
-                .filter(|name| !repair.kept.contains(name) && !changed_by_others.contains(name))
+                .filter(|name| !repair.kept.contains(name) && !drifted.contains(name))
             {
                 put(&mut repair.prior, name, Value::Null);
             }

@@ -130,27 +130,20 @@ impl Changes {
 
     /// Whether `text`, or the last segment of its path, is the old value in any spelling.
     fn ends_in(&self, old: &OldValue, text: &str) -> bool {
-        let old_letters = letters(&old.text);
+        let key = letters(&old.text);
         let is_last = segments(text)
             .last()
-            .is_some_and(|last| letters(last) == old_letters);
+            .is_some_and(|last| letters(last) == key);
         old.has_letters()
-            && (letters(text) == old_letters && !self.unchanged.contains(&old_letters)
+            && (letters(text) == key && !self.unchanged.contains(&key)
                 || is_last && self.has_segment(old, text))
     }
 
     /// Whether the path in `text` has the old value as a segment, more often than the unchanged arguments explain.
     fn has_segment(&self, old: &OldValue, text: &str) -> bool {
-        let old_letters = letters(&old.text);
-        let found = segments(text)
-            .filter(|one| letters(one) == old_letters)
-            .count();
-        found
-            > self
-                .unchanged
-                .iter()
-                .filter(|one| **one == old_letters)
-                .count()
+        let key = letters(&old.text);
+        let found = segments(text).filter(|one| letters(one) == key).count();
+        found > self.unchanged.iter().filter(|one| **one == key).count()
     }
 }
 
