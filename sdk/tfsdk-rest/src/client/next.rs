@@ -15,13 +15,14 @@ impl Client {
             return address.to_owned();
         };
         let choice = self.settings.authenticator.choose(signing);
-        let own = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
-        let signs = |pair: &&str| {
+        let names = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
+        let is_secret = |pair: &&str| {
             let name = pair.split('=').next().unwrap_or_default();
-            own.iter()
-                .any(|own| *own == percent_decode_str(name).decode_utf8_lossy())
+            names
+                .iter()
+                .any(|one| *one == percent_decode_str(name).decode_utf8_lossy())
         };
-        let kept: Vec<_> = query.split('&').filter(|pair| !signs(pair)).collect();
+        let kept: Vec<_> = query.split('&').filter(|pair| !is_secret(pair)).collect();
         format!("{path}?{}", kept.join("&"))
     }
 

@@ -13,7 +13,7 @@ use crate::value::{is_zero, member};
 use crate::wire::request::{explicit_null, kind, may_be_merged};
 use tfsdk::Value;
 
-/// Turns the unknown value that stands for the removal of an optional and computed argument into null.
+/// Sets to null each unknown value in `plan` that stands for a removed optional and computed argument.
 pub(crate) fn mark(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -33,7 +33,7 @@ pub(crate) fn mark(
     );
 }
 
-/// `plan` without the zero values that nobody configured. Some servers return such a value and then reject it.
+/// `[plan, prior]` without the zero values that nobody configured. Some servers return such a value and then reject it.
 pub(crate) fn without_echoed_zeros(
     attributes: &'static [Attribute],
     [config, prior]: [&Value; 2],
@@ -70,7 +70,7 @@ pub(crate) struct Removal<'a> {
 }
 
 impl Removal<'_> {
-    /// `plan` with the values of the first request. Null is left to the body's style: omitted, null or `remove`.
+    /// `plan` with the first choice for each removed argument. The body's style decides if null is omitted or sent.
     pub(crate) fn first(self, plan: &Value) -> Value {
         self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
             self.first_value(attribute, peers, is_top)
@@ -84,8 +84,8 @@ impl Removal<'_> {
         })
     }
 
-    /// The plans to try after the server has rejected the first. A rejection does not name the value, and is
-    /// usually of a null, so the other values are kept at first.
+    /// The plans to try in turn after the server has rejected the first. A rejection does not name the value, but is
+    /// usually about a null, so the next plan replaces only the nulls.
     pub(crate) fn after_rejection(self, plan: &Value) -> Vec<Value> {
         let without_nulls = self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
             let first = self.first_value(attribute, peers, is_top);
@@ -110,7 +110,7 @@ impl Removal<'_> {
         plans.split_off(1)
     }
 
-    /// The value for the second attempt.
+    /// The value that clears `attribute` if the first choice did not. `peers.other` is what the server still has.
     fn second_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
         let first = self.first_value(attribute, peers, is_top);
         let is_new_default =
@@ -121,7 +121,7 @@ impl Removal<'_> {
         let was_null = attribute.clear == Clear::Null || is_top && self.is_partial();
         let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
         match (first, attribute.kind) {
-            // After null, true may well be the default.
+            // Null was sent first, so the `true` that remains may be the server's default.
             (None, Kind::Boolean)
                 if is_nullable
                     && (is_often_on(attribute)
@@ -129,7 +129,7 @@ impl Removal<'_> {
             {
                 None
             }
-            // The empty list of a nullable property is a value of its own.
+            // Not for lists: where null is allowed, an empty list means something else.
             (None, Kind::String | Kind::Boolean | Kind::Map(_) | Kind::Json) if is_nullable => {
                 empty(attribute, peers.other)
             }
@@ -145,7 +145,7 @@ impl Removal<'_> {
         }
     }
 
-    /// The value for the first attempt; `None` leaves it to the body's style.
+    /// The value to send first for a removed `attribute`. With `None`, the body omits it or has null, by its style.
     fn first_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
         if !attribute.is_reset() || attribute.clear != Clear::ByBody {
             return None;
@@ -248,10 +248,10 @@ fn zero(attribute: &Attribute, stored: &Value) -> Option<Value> {
                 .all(|one| one.presence != Presence::Required && !one.is_form()) =>
         {
             Value::object(members.iter().filter(|one| one.is_shown()).map(|one| {
-                let own = member(stored, one.name);
+                let old = member(stored, one.name);
                 let clears =
-                    !is_zero(own) && (one.presence == Presence::Optional || one.is_enforced());
-                let cleared = clears.then(|| one.server_default().or_else(|| zero(one, own)));
+                    !is_zero(old) && (one.presence == Presence::Optional || one.is_enforced());
+                let cleared = clears.then(|| one.server_default().or_else(|| zero(one, old)));
                 (one.name, cleared.flatten().unwrap_or_default())
             }))
         }
