@@ -3,7 +3,8 @@
 use super::{collect, root};
 
 /// Where text is data: documents and what is made of them.
-const DATA: [&str; 6] = [
+const DATA: [&str; 7] = [
+    "tests/corpus/specs.tsv",
     "tests/servers/minio/objects/overrides.yaml",
     "tests/it/real_documents/expected.tsv",
     "specs/",

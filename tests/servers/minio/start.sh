@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# MinIO 2025-01-20 (conda-forge), one drive. The console's API is on PORT, S3 on PORT+1. No update check, call-home or subscription.
+# MinIO (conda-forge) with one drive. The console's API is on PORT, S3 on PORT+1. No update check, call-home or subscription.
 # shellcheck source=tests/servers/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
