@@ -3,8 +3,8 @@
 //!
 //! 1. `document` groups the operations that are safe to try with each create into a [`Family`].
 //! 2. `probe` creates test objects and tries those operations, recording each request in a `log`. Each object has a
-//! unique *marker* string, and each string argument gets a *tracer*: a distinct value that contains the marker, and so
-//! can be recognised in any response.
+//!    unique *marker* string, and each string argument gets a *tracer*: a distinct value that contains the marker, and so
+//!    can be recognised in any response.
 //! 3. `observe` and `conclude` derive a [`Structure`] from the log and the document alone.
 //!
 //! The crate sends nothing itself: its caller implements [`Server`]. `gen test --live` uses the real API; inference

@@ -34,7 +34,7 @@ async fn the_token_endpoint_is_discovered_once() {
     let url = &server.url;
     let document = open_id("/realm/.well-known/openid-configuration");
     let mut core = core(&document, "", None).await;
-    create(&mut core, client(&url)).await.unwrap();
+    create(&mut core, client(url)).await.unwrap();
     core.refresh(WIDGET).await.unwrap();
     let received = server.take_requests();
     assert_eq!(received[0].header("authorization"), "");
@@ -51,7 +51,7 @@ async fn the_token_endpoint_is_discovered_once() {
 async fn another_issuer_gets_no_credentials_and_token_url_skips_discovery() {
     let server = FakeApi::with_log(issuer);
     let url = &server.url;
-    let mut block = client(&url);
+    let mut block = client(url);
     let result = create(&mut core(&open_id("/other"), "", None).await, block.clone()).await;
     assert_fails(
         result,
@@ -75,7 +75,7 @@ async fn a_custom_endpoint_does_not_use_the_documents_issuer() {
     let url = &server.url;
     let mut core = core(&open_id(&format!("{url}/realm")), "", None).await;
     assert_fails(
-        create(&mut core, client(&url)).await,
+        create(&mut core, client(url)).await,
         &["ACME_DISCOVERY_URL"],
     );
     assert!(server.take_requests().is_empty());

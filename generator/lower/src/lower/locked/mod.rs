@@ -5,9 +5,9 @@
 //! 1. `operations` gives each proposal its locked operations, below the mapping's entry.
 //! 2. `resource` lowers the resource. If its envelopes differ, it lowers it again with the locked ones.
 //! 3. `resource::merge`, `attribute` and `data_source` pair the locked attributes with the inferred ones, and merge
-//! them.
+//!    them.
 //! 4. `place` and `body` check in the document whether a locked decision still works; the lock has no copy of the old
-//! one.
+//!    one.
 //! 5. `entry` and `attribute::stated` determine which decisions belong to the mapping.
 //!
 //! A type that equals its locked form skips the merge, and the lock's descriptions are read only once a type differs. A
