@@ -117,6 +117,7 @@ const METADATA: Object = Object {
     import: "{zone_id}/{kind}",
     drift: Some(("PUT", "", r#"{"metadata":["203.0.113.0/24"]}"#)),
     read: "/api/v1/servers/localhost/zones/{zone_id}/metadata/{kind}",
+    gone: Gone::With("[]"),
     ..Object::USUAL
 };
 

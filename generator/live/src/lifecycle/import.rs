@@ -1,4 +1,6 @@
 //! Checks in the live test that the object can be imported, and that the plan after the import is empty.
+//! The report has one *row* for each argument path, with a [`Cell`] for the result of each step. [`Seen`] says how the
+//! raw reads, which bypass the provider, showed an argument's value.
 
 use super::Lifecycle;
 use super::raw_reads::Seen;
@@ -12,7 +14,7 @@ use tfsdk_testing::Action;
 use tfsdk_testing::changes::{Change, Summary};
 
 impl Lifecycle<'_> {
-    /// Imports the test object under a second address, and records a failure for each change in its plan.
+    /// Imports the test object under a second address, and records a failure for each avoidable change in its plan.
     pub(super) async fn import(&mut self) {
         if self.try_begin(Step::Import) && !self.outcome.has_failed(Step::Import, "") {
             let address = format!("{}.imported", self.test_plan.type_name);
@@ -54,6 +56,7 @@ impl Lifecycle<'_> {
         if has_fault { Ok(()) } else { warning }
     }
 
+    /// Records the import's result for one argument. A value that only the import shows also proves its create and update.
     fn note_imported(&mut self, row: &str, imported: &Json, is_changed: bool) {
         let value = body::get(&self.subject.config, row);
         let is_shown = !body::is_empty(imported) && body::covers(imported, value) && !is_changed;

@@ -75,7 +75,7 @@ impl Family {
     }
 
     /// Whether `input` may take the key. A write must not be able to run without the key. So an optional input counts
-    /// only in the body of a document that marks nothing as required, and an unusual name only in an operation that
+    /// only if neither this body nor the create's marks anything as required, and an unusual name only in an operation that
     /// clearly acts on one object.
     fn may_take_key(&self, operation: &Operation, input: &Input, is_unsupplied: bool) -> bool {
         let is_named = self.may_name_key(&input.name);

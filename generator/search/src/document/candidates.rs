@@ -9,7 +9,7 @@ use crate::tree;
 use gen_input::openapi::Method;
 use gen_model::naming::Verb;
 
-/// An operation with an unknown verb counts as an update if it takes this many of the create's arguments besides a key.
+/// An operation with an unknown verb may be an update only if it takes this many of the create's arguments besides a key.
 const MIN_SHARED_ARGUMENTS: usize = 3;
 
 impl Family {
@@ -76,7 +76,7 @@ impl Family {
         Some(family).filter(|one| one.is_complete() && !is_replacing)
     }
 
-    /// The lists and single-object reads with the fewest extra path words, GETs first.
+    /// The best lists, and then the best single-object reads. A GET is best, and then the fewest extra path words.
     fn reads_among(&self, near: &[&Operation]) -> Vec<Operation> {
         let rank = |one: &Operation| {
             let extra_count = self.extra_words(one).len();

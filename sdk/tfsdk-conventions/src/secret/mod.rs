@@ -1,4 +1,5 @@
 //! Names of secrets. [`is_certain`] is a subset of [`is_likely`], which is a subset of [`is_masked`].
+//! Schemas depend on the named lists, except `CREDENTIALS`.
 
 mod description;
 

@@ -3,7 +3,9 @@
 //!
 //! After a write, the [`comparison`] records in a [`Memory`], which is saved in the object's private state, how the
 //! server *normalised* the configuration: for example, that it stores `"Tea "` as `"Tea"`. A read undoes exactly that,
-//! so anything else is drift. The other modules adjust plans and requests with the memory.
+//! so anything else is drift. With the memory, `plan` adjusts the plan of an update, and `removal`, `restore` and
+//! `followers` its request. `order` detects lists that the server reorders; whether two lists are equal as declared is
+//! decided in `value::equality`.
 
 mod comparison;
 pub mod findings;

@@ -16,6 +16,7 @@ impl Entries for Lines<'_> {
         self.noun
     }
 
+    /// Keeps the model's name, unless the model only assumes the resource and the response property `shown` names the key.
     fn parameter(&self, name: &str, shown: Option<&str>) -> String {
         let inferred = self
             .inferred
@@ -26,6 +27,7 @@ impl Entries for Lines<'_> {
         }
     }
 
+    /// The model's attribute for `key`, if the model already reads or deletes by that key with the same operation.
     fn assigned(&self, key: &Key) -> Option<String> {
         let (structure, resource) = (self.structure, self.inferred?);
         let steps = [
@@ -41,7 +43,7 @@ impl Entries for Lines<'_> {
     }
 }
 
-/// The attribute that the model's operation sends where the step had its key.
+/// The attribute that `modelled` puts into the URL at the position where the search's request had the object's key.
 pub(super) fn key_attribute(
     step: &Step,
     resource: &Resource,

@@ -9,7 +9,8 @@ use crate::model::AttributeMap;
 use crate::openapi::{Api, Operation};
 use std::collections::BTreeMap;
 
-/// Binds each parameter of `other` to the attribute of the one at its position in `item`.
+/// Binds each parameter of `other` to the attribute that an extension names, or else to that of the parameter at the
+/// same position in `item`.
 pub fn bind(
     api: &Api,
     (other, item): (&Operation, &Operation),

@@ -146,7 +146,7 @@ impl TokenSource {
         &self.secrets
     }
 
-    /// The error in the token URL, if the flow needs one.
+    /// The error in the token URL or the private key, if the flow needs them.
     pub(super) fn fault(&self) -> Option<Failure> {
         let asks = !matches!(self.grant.flow, Flow::Command | Flow::File);
         self.address.as_ref().err().filter(|_| asks).cloned()

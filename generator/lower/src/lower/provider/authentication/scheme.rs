@@ -63,7 +63,7 @@ impl Names {
         self.source(&self.attribute(role))
     }
 
-    /// The token URL. A path is resolved against the scheme's own host.
+    /// A token or discovery URL. A path is resolved against the scheme's own host.
     pub fn address(&self, text: &str) -> String {
         let address = address(text);
         match self.origin.as_ref().filter(|_| address.starts_with('/')) {
