@@ -422,3 +422,30 @@ async fn a_list_that_a_partial_update_resets_is_restored() {
             .await;
     }
 }
+
+#[tokio::test]
+async fn a_key_of_a_map_that_the_server_chose_is_removed_if_possible_and_else_accepted() {
+    for (line, update, is_added_again) in [
+        ("default: server", "put", true),
+        ("clear: reset", "patch", true),
+        ("default: server", "patch", false),
+    ] {
+        let document = document(update, json!({"labels": labels()}));
+        let mapping = format!("resources: {{widget: {{attributes: {{labels: {{{line}}}}}}}}}");
+        let mut w = api(&document, &mapping, move |store, line, body| {
+            let (status, mut widget) = merging(store, line, body);
+            if line.starts_with("POST") || is_added_again && line.starts_with('P') {
+                widget["labels"]["system"] = json!("yes");
+                store.widgets.insert("w1".to_owned(), widget.clone());
+            }
+            (status, widget)
+        })
+        .await;
+        w.converges(&json!({"name": "a"})).await;
+        let config = json!({"name": "a", "labels": {"team": "x"}});
+        let warnings = w.apply(&config).await;
+        assert_eq!(warnings.contains("`labels"), is_added_again, "{warnings}");
+        assert_eq!(w.first()["labels"]["system"] == "yes", is_added_again);
+        w.converges(&config).await;
+    }
+}

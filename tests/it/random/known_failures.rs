@@ -60,8 +60,8 @@ entries! {
         TakenIdLooksLikeDrift = 30,
         /// The run also takes such a rule for the remains of the old one.
         TakenIdLooksLikeRemains = 51,
-        /// No mapping key states that the server adds a key to every map.
-        WarnsOfAddedKey = 6,
+        /// An import cannot know that the server adds a key to every map, so the next plan removes it.
+        ImportsAddedKey = 6,
         /// A server that merges keeps zero values in an object, which an import takes for configured.
         ImportsEmptiedObject = 36,
         /// An object whose id a killed run had not yet journaled stays, unless a list shows it with the run's marker.
@@ -83,10 +83,9 @@ impl KnownLive {
             ),
             (_, "disappears", "unexpected-plan") => (Self::TakenIdLooksLikeDrift, is_taken),
             ("acme_rule", "destroy", "not-destroyed") => (Self::TakenIdLooksLikeRemains, is_taken),
-            ("acme_widget", "update", "provider-warning") => (
-                Self::WarnsOfAddedKey,
-                hazards.widgets.fills && attribute == "labels",
-            ),
+            ("acme_widget", "import", "unexpected-plan") if attribute == "labels" => {
+                (Self::ImportsAddedKey, hazards.widgets.fills)
+            }
             ("acme_widget", "import", "unexpected-plan") => {
                 let keeps_zeros =
                     hazards.widgets.omitted != Omitted::Resets && !hazards.widgets.omits_zero;

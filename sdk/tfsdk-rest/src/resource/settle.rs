@@ -183,7 +183,7 @@ impl RestResource {
         let lenient = self.observe(written, strict.stored.clone(), Leniency::Survivors);
         let origin = match self.memory().is_imported() {
             true => "from before the import",
-            false => "from an earlier update or an import",
+            false => "from an earlier write or an import",
         };
         let [shown, accepted] =
             [&strict, &lenient].map(|one| self.as_refreshed(written.content.plan, one));

@@ -5,6 +5,7 @@ use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::{View, canonical, equal, of_elements};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::slice::from_ref;
 use tfsdk::Value;
 use tfsdk::value::correlate;
 
@@ -153,6 +154,11 @@ pub(crate) fn pair(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
         }
     }
     partners
+}
+
+/// Whether two elements have anything in common. [`pair`] also pairs those that are merely left over.
+pub(crate) fn resembles(one: &Value, other: &Value) -> bool {
+    one == other || !by_similarity(from_ref(one), from_ref(other)).is_empty()
 }
 
 fn by_similarity(left: &[Value], right: &[Value]) -> Vec<(usize, usize)> {

@@ -9,6 +9,7 @@ use serde_json::{Value as Json, json};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use tfsdk_testing::value::to_json;
 use tfsdk_testing::{Action, Core, Failure, Message, Plan};
 
 /// The arguments that the server chooses unless they are configured, and whose defaults no document states.
@@ -208,7 +209,11 @@ impl Run<'_> {
             let is_removed =
                 CHOSEN.contains(&name.as_str()) && plan.planned.member(name).is_unknown();
             let behaviour = self.server().behaviour;
-            let is_shown = name != UNDOCUMENTED && is == meant;
+            // After an import, the plan keeps a chosen value that the configuration no longer has.
+            let is_kept = CHOSEN.contains(&name.as_str())
+                && serde_json::from_str(&to_json(plan.planned.member(name)))
+                    .is_ok_and(|planned: Json| planned == after[name]);
+            let is_shown = name != UNDOCUMENTED && (is == meant || is_kept);
             let is_unstorable = is_named && !self.config[name].is_null();
             let is_refused = is_named && name == UNDOCUMENTED && behaviour.rejects_undocumented;
             // A server that merges keeps what someone has added since the plan.

@@ -7,7 +7,7 @@ use super::walk::resolve_unknowns;
 use super::{Against, Comparison};
 use crate::convergence::memory::Fact;
 use crate::declaration::{Equality, Kind};
-use crate::value::pairing::{Pairing, pair};
+use crate::value::pairing::{Pairing, pair, resembles};
 use crate::value::{collection, elements};
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -21,6 +21,13 @@ struct Counterparts<'a> {
 }
 
 impl Counterparts<'_> {
+    /// Like `before`, with `None` for an element that has replaced an unrelated one.
+    fn retained(&self) -> Vec<Option<usize>> {
+        let all = self.before.iter().zip(&self.configs);
+        all.map(|(at, config)| at.filter(|at| resembles(config, &self.priors[*at])))
+            .collect()
+    }
+
     /// Gives `element`, which is at `index` of `list`, its memory keys, configuration and prior state.
     fn track<'a>(&'a self, list: &Node<'_>, index: usize, element: &mut Node<'a>) {
         let before = self.before[index];
@@ -108,7 +115,7 @@ impl Comparison<'_> {
         let Some(counterparts) = counterparts.filter(|_| node.is_ordered()) else {
             return node.is_ordered();
         };
-        if self.is_learning() && self.reorders(node, partners, &counterparts.before) {
+        if self.is_learning() && self.reorders(node, partners, &counterparts.retained()) {
             self.learn(node, Fact::Unordered);
             return false;
         }

@@ -29,6 +29,10 @@ impl Comparison<'_> {
             && (is_computed && !is_hidden() || attribute.is_form() || parent.config.is_null());
         if is_left_to_server {
             node.role = Role::LeftToServer;
+            // The server may add these entries again once the map is configured.
+            if is_computed && node.stored.as_map().is_some_and(|all| !all.is_empty()) {
+                self.result.learned.mark(&keys.new, Fact::Unexplained);
+            }
         }
         if !is_left_to_server || matches!(node.kind, Kind::Object(_)) || is_derived_link(node) {
             node.keys = Some(keys);
@@ -98,7 +102,7 @@ impl Comparison<'_> {
     pub(super) fn learn_unknown_origin(&mut self, entry: &Node<'_>) {
         let was_unknown = |keys: &Keys| {
             self.memory.is_imported()
-                || self.memory.has(&keys.old, Fact::Unexplained)
+                || self.memory.has_around(&keys.old, Fact::Unexplained)
                 || self.memory.filled(&keys.old, entry.kind).is_some()
         };
         if !entry.config.is_null()

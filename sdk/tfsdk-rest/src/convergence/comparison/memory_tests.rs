@@ -70,6 +70,17 @@ fn an_ignored_order_is_one_difference_and_stays_a_diff() {
     assert_eq!(compare_read(LIST, &written.learned, &config, &prior), prior);
 }
 
+#[test]
+fn a_new_element_in_the_place_of_a_removed_one_shows_that_the_server_sorts() {
+    let prior = rules(LIST, &[("b", None), ("c", None)]);
+    let config = rules(LIST, &[("c", None), ("a", None)]);
+    let stored = rules(LIST, &[("a", None), ("c", None)]);
+    let written = write(LIST, [&config, &prior, &stored]);
+    assert_eq!((written.differences.len(), written.similar.len()), (0, 1));
+    let read = compare_read(LIST, &written.learned, &config, &stored);
+    assert_eq!(read, config);
+}
+
 /// `config`, with the parts that `pick` chooses taken from `other`, or respelled.
 fn stored(config: &Value, other: &Value, pick: &mut dyn FnMut() -> u8) -> Value {
     let mut each = |all: &[Value]| -> Vec<Value> {
