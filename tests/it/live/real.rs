@@ -216,6 +216,9 @@ fn the_tour_of_the_readme_passes_on_prefect() {
     let report = project.json("--fix", 0);
     assert_eq!(super::sound(&report), 4, "{report}");
     assert!(!report["fixes"].to_string().contains("replace"), "{report}");
+    // Each queue of a pool gets the next priority, and null is a conflict.
+    let mapping = project.read("mapping.yaml").unwrap();
+    assert!(mapping.contains("priority:\n        default: server"));
 }
 
 /// What `tests/servers/check` prints.

@@ -171,6 +171,12 @@ impl Lifecycle<'_> {
         }
     }
 
+    /// Whether two objects that existed together got different values, as with a position in a queue.
+    fn differs_in_twin(&self, path: &str) -> bool {
+        let reads = self.table.twin_reads();
+        reads.is_some_and(|(one, other)| self.decoded(one, path) != self.decoded(other, path))
+    }
+
     /// Compares the argument in `read` with a new object's. `is_silent` means that the provider did not warn.
     fn removal_cell(&self, sample: &Sample, read: &Json, is_silent: bool) -> Checked<Cell> {
         let Sample { path, value, .. } = sample;
@@ -183,7 +189,7 @@ impl Lifecycle<'_> {
         let is_generated = !is_initial_unknown
             && !body::is_blank(&initial)
             && self.table.first_read().is_some()
-            && self.constant_value(path).is_none();
+            && (self.constant_value(path).is_none() || self.differs_in_twin(path));
         let is_restored = covers(&now, &initial) && covers(&initial, &now)
             || now.is_null()
             || !covers(&now, value)

@@ -232,16 +232,16 @@ impl Proposals<'_> {
             .created
             .iter()
             .any(|one| !body::get(&one.config, path).is_null());
-        all.extend(match step {
-            Step::Remove => (is_rejected && was_in_create)
-                .then(|| Fix::attribute(path, "required", true, "the server rejects its removal")),
-            _ => Some(Fix::attribute(
-                path,
-                "default",
-                "server",
-                "the server fills in a value",
-            )),
-        });
+        let is_computed = (self.test_plan.attribute(path))
+            .is_some_and(|one| one.presence == Presence::OptionalComputed);
+        if step != Step::Remove || is_rejected && is_computed && self.initial(path).is_none() {
+            let evidence = "the server fills in a value";
+            all.push(Fix::attribute(path, "default", "server", evidence));
+        }
+        if step == Step::Remove && is_rejected && was_in_create {
+            let evidence = "the server rejects its removal";
+            all.push(Fix::attribute(path, "required", true, evidence));
+        }
         all
     }
 
