@@ -22,7 +22,7 @@ pub fn with_all_lists(model: &Provider) -> Provider {
             });
         }
         if request(resource).is_none() {
-            // Keep the list that cannot be queried, so that the user is told why.
+            // Keep the list that cannot be queried, so that the report can give the reason.
             resource.operations.list = mapped;
         }
         mark_parents_in_query(resource);

@@ -92,7 +92,7 @@ fn judge_create(run: &Run, names: &Names, problems: &mut Vec<String>) -> &'stati
             (_, true) => "not created",
             (Some(Err(_)), false) => {
                 if !admits_uncertainty(run) {
-                    problems.push("an object was made, and nobody is told".to_owned());
+                    problems.push("an object was made, and no diagnostic says so".to_owned());
                 }
                 "unsure"
             }
@@ -141,7 +141,7 @@ fn judge_update(cell: Cell, run: &Run, names: &Names, problems: &mut Vec<String>
         Some(Err(_)) if admits_uncertainty(run) => "unsure",
         Some(Err(_)) if there == Some(&name) => "not done",
         Some(Err(_)) => {
-            problems.push("a change has happened, and nobody is told".to_owned());
+            problems.push("a change has happened, and no diagnostic says so".to_owned());
             "unsure"
         }
     }
@@ -180,7 +180,7 @@ fn judge_delete(cell: Cell, run: &Run, names: &Names, problems: &mut Vec<String>
         (Some(_), Some(Err(_)), _) if admits_uncertainty(run) => "unsure",
         (Some(_), Some(Err(_)), false) => "not done",
         (Some(_), Some(Err(_)), true) => {
-            problems.push("it was deleted, and nobody is told".to_owned());
+            problems.push("it was deleted, and no diagnostic says so".to_owned());
             "unsure"
         }
     }

@@ -85,7 +85,7 @@ impl LockFile {
         (lock.header() == header).then_some(lock)
     }
 
-    /// Parses a lock that a YAML formatter has changed: the model matches its checksum again once it is printed anew.
+    /// Parses a lock that a YAML formatter has changed: printing its model again restores the checksum.
     fn reformatted(text: &str) -> Option<Self> {
         let mut comments = text
             .lines()

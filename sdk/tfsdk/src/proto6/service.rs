@@ -102,7 +102,7 @@ impl Service {
             tf_list_resource_type = Empty,
             tf_action_type = Empty,
             tf_state_store_type = Empty,
-            tf_function_name = Empty,
+            tf_function = Empty,
         );
         service
     }
