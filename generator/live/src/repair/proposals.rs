@@ -234,13 +234,13 @@ impl Proposals<'_> {
             .any(|one| !body::get(&one.config, path).is_null());
         let is_computed = (self.test_plan.attribute(path))
             .is_some_and(|one| one.presence == Presence::OptionalComputed);
-        if step != Step::Remove || is_rejected && is_computed && self.initial(path).is_none() {
-            let evidence = "the server fills in a value";
-            all.push(Fix::attribute(path, "default", "server", evidence));
-        }
         if step == Step::Remove && is_rejected && was_in_create {
             let evidence = "the server rejects its removal";
             all.push(Fix::attribute(path, "required", true, evidence));
+        } else if step != Step::Remove || is_rejected && is_computed && self.initial(path).is_none()
+        {
+            let evidence = "the server fills in a value";
+            all.push(Fix::attribute(path, "default", "server", evidence));
         }
         all
     }
