@@ -6,8 +6,6 @@ cd "$(dirname "$0")/.."
 unset LIFECYCLE_TERRAFORM TERRAFORM_BINARY UPDATE
 # Tests run in the folders of their crates.
 [[ -z ${CORPUS:-} ]] || CORPUS=$(realpath -e "$CORPUS")
-# Each crate is compiled once, so incremental state would only cost time.
-export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
 # Many tests wait for a retry or a poll.
 export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 3))}
 # Terraform runs thousands of times, for a moment each. This spares it most of its garbage collections.
