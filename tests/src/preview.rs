@@ -40,7 +40,8 @@ impl Preview {
     pub fn event(&self, name: &str) -> Json {
         let mut others = String::new();
         loop {
-            let line = self.lines.recv_timeout(Duration::from_secs(60));
+            // An unoptimised `gen` takes over a minute for the largest documents on a busy machine.
+            let line = self.lines.recv_timeout(Duration::from_secs(300));
             let line = line.unwrap_or_else(|error| {
                 let log = std::fs::read_to_string(&self.log).unwrap_or_default();
                 panic!("no event `{name}` ({error}); `gen preview` printed:\n{others}{log}")
