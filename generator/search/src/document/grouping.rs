@@ -78,18 +78,15 @@ fn is_plain(operation: &openapi::Operation) -> bool {
 fn creates<'a>(
     by_topic: &BTreeMap<Topic<'a>, Vec<&'a Operation>>,
 ) -> Vec<(Topic<'a>, &'a Operation)> {
-    let has = |all: &[&Operation], verbs: &[Verb]| {
-        let mut own = all.iter().filter_map(|one| one.wording.verb);
-        own.any(|verb| verbs.contains(&verb))
-    };
+    let deletes = |one: &&Operation| matches!(one.wording.verb, Some(Verb::Delete | Verb::End));
     let create = |(own, all): (&Topic<'a>, &Vec<&'a Operation>)| {
         let plain = all.iter().copied().filter(|one| create_rank(one).is_some());
         let plain = plain.min_by_key(|one| (create_rank(one), one.path.len()));
-        let unknown =
-            || unknown_create(by_topic, own).filter(|_| has(all, &[Verb::Delete, Verb::End]));
         let is_sure = plain.is_some_and(|one| create_rank(one) < Some(LAST_RESORT));
-        let create = if is_sure { plain } else { unknown().or(plain) };
-        Some((own.clone(), create?))
+        if is_sure || !all.iter().any(deletes) {
+            return Some((own.clone(), plain?));
+        }
+        Some((own.clone(), unknown_create(by_topic, own).or(plain)?))
     };
     by_topic.iter().filter_map(create).collect()
 }
