@@ -288,11 +288,21 @@ fn name(
     })
 }
 
+/// The families of the operations that the mapping does not ignore. `POST /pets/mint` has two, because an unknown word may
+/// be a verb or a noun. It is taken for a noun if there are mints to read and delete, and for a verb if there are only pets.
 fn families(analysis: &Analysis) -> Vec<Family> {
     let operations = &analysis.api.operations;
-    gen_search::families(&analysis.api, |index| {
+    let mut all = gen_search::families(&analysis.api, |index| {
         !analysis.is_ignored(&operations[index])
-    })
+    });
+    let rank = |one: &Family| one.is_complete().then(|| one.has_plain_create());
+    let mut best = BTreeMap::new();
+    for family in &all {
+        let known = best.entry(family.create.index).or_default();
+        *known = rank(family).max(*known);
+    }
+    all.retain(|one| rank(one) == best[&one.create.index]);
+    all
 }
 
 /// Whether the resource sends the operation with this index.

@@ -37,6 +37,12 @@ fn theirs() -> Yard {
 impl Pottery {
     /// Its create returns the id beside another small number, and its read spells `fuel` as a number.
     fn start() -> Self {
+        Self::with_create("enrol")
+    }
+
+    fn with_create(verb: &str) -> Self {
+        let document = include_str!("kilns.yaml").replace("enrol", verb);
+        let create = format!("POST /kilns/{verb}");
         let yard = Arc::new(Mutex::new(theirs()));
         let (shared, mut last) = (yard.clone(), 3);
         let api = FakeApi::scripted(move |line, body| {
@@ -46,7 +52,7 @@ impl Pottery {
                     .map(|(name, usual)| sent[name].as_str().unwrap_or(usual));
                 json!({"title": title, "note": note, "fuel": fuel})
             };
-            if line == "POST /kilns/enrol" {
+            if line == create {
                 let sent = &body["batch"][0];
                 if !sent["title"].is_string() {
                     return (400, json!({"why": "input_lacking"}));
@@ -76,7 +82,7 @@ impl Pottery {
             (200, json!({}))
         });
         Self {
-            project: Project::new(include_str!("kilns.yaml"), &api.url, &[]),
+            project: Project::new(&document, &api.url, &[]),
             yard,
             _api: api,
         }
@@ -123,6 +129,21 @@ fn it_finds_the_structure_by_values_and_touches_nothing_else() {
     );
     assert!(pottery.is_untouched());
     assert_eq!(pottery.project.json("--fix", 0)["fixes"], json!([]));
+}
+
+#[test]
+fn an_unknown_verb_may_sort_before_or_after_its_noun() {
+    for verb in ["bake", "mint"] {
+        let pottery = Pottery::with_create(verb);
+        // An unknown verb is a create only if the update shares most of its arguments.
+        let document = pottery.project.read("openapi.yaml").unwrap();
+        let document = document.replace("note: *note,", "title: *note, note: *note,");
+        pottery.project.write("openapi.yaml", &document);
+        pottery.project.json("--fix", 0);
+        let entry = pottery.entry();
+        assert_eq!(entry["read"]["call"], "POST /kilns/inspect", "{verb}");
+        assert!(pottery.is_untouched());
+    }
 }
 
 #[test]
