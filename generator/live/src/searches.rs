@@ -289,13 +289,19 @@ fn name(
 }
 
 /// The families of the operations that the mapping does not ignore. `POST /pets/mint` has two, because an unknown word may
-/// be a verb or a noun. It is taken for a noun if there are mints to read and delete, and for a verb if there are only pets.
+/// be a verb or a noun. It is taken for a noun if an operation reads or deletes mints, and otherwise for a verb.
 fn families(analysis: &Analysis) -> Vec<Family> {
     let operations = &analysis.api.operations;
     let mut all = gen_search::families(&analysis.api, |index| {
         !analysis.is_ignored(&operations[index])
     });
-    let rank = |one: &Family| one.is_complete().then(|| one.has_plain_create());
+    let rank = |one: &Family| {
+        let (is_verb, is_lone) = (
+            !one.has_plain_create(),
+            one.reads.is_empty() && one.deletes.is_empty(),
+        );
+        (!is_verb && !is_lone, is_verb)
+    };
     let mut best = BTreeMap::new();
     for family in &all {
         let known = best.entry(family.create.index).or_default();

@@ -131,18 +131,31 @@ fn it_finds_the_structure_by_values_and_touches_nothing_else() {
     assert_eq!(pottery.project.json("--fix", 0)["fixes"], json!([]));
 }
 
+/// Its create is `POST /kilns/mint`, whose unknown verb counts because the update shares most of its arguments.
+fn minting(further_paths: &str) -> Pottery {
+    let pottery = Pottery::with_create("mint");
+    let document = pottery.project.read("openapi.yaml").unwrap();
+    let document = document.replace("note: *note,", "title: *note, note: *note,");
+    (pottery.project).write("openapi.yaml", &(document + further_paths));
+    pottery
+}
+
 #[test]
-fn an_unknown_verb_may_sort_before_or_after_its_noun() {
-    for verb in ["bake", "mint"] {
-        let pottery = Pottery::with_create(verb);
-        // An unknown verb is a create only if the update shares most of its arguments.
-        let document = pottery.project.read("openapi.yaml").unwrap();
-        let document = document.replace("note: *note,", "title: *note, note: *note,");
-        pottery.project.write("openapi.yaml", &document);
-        pottery.project.json("--fix", 0);
-        let entry = pottery.entry();
-        assert_eq!(entry["read"]["call"], "POST /kilns/inspect", "{verb}");
-        assert!(pottery.is_untouched());
+fn an_unknown_verb_that_sorts_after_its_noun_is_searched() {
+    let pottery = minting("");
+    pottery.project.json("--fix", 0);
+    assert_eq!(pottery.entry()["read"]["call"], "POST /kilns/inspect");
+    assert!(pottery.is_untouched());
+}
+
+#[test]
+fn an_unknown_word_with_its_own_read_or_delete_is_not_searched_as_a_verb() {
+    for method in ["get", "delete"] {
+        let id = "{name: id, in: path, required: true, schema: *note}";
+        let path =
+            format!("  /kilns/mint/{{id}}: {{{method}: {{parameters: [{id}], responses: *done}}}}");
+        let report = minting(&path).project.json("--fix", 1);
+        assert_eq!(report["requests"], 0, "{method}: {report}");
     }
 }
 
