@@ -288,13 +288,18 @@ fn name(
     })
 }
 
-/// The families of the operations that the mapping does not ignore. `POST /pets/mint` has two, because an unknown word may
-/// be a verb or a noun. It is taken for a noun if an operation reads or deletes mints, and otherwise for a verb.
-fn families(analysis: &Analysis) -> Vec<Family> {
+/// The families of the operations that the mapping does not ignore.
+pub(crate) fn all_families(analysis: &Analysis) -> Vec<Family> {
     let operations = &analysis.api.operations;
-    let mut all = gen_search::families(&analysis.api, |index| {
+    gen_search::families(&analysis.api, |index| {
         !analysis.is_ignored(&operations[index])
-    });
+    })
+}
+
+/// The families to search. `POST /pets/mint` has two, because an unknown word may be a verb or a noun. It is taken for a
+/// noun if an operation reads or deletes mints, and otherwise for a verb.
+fn families(analysis: &Analysis) -> Vec<Family> {
+    let mut all = all_families(analysis);
     let rank = |one: &Family| {
         let (is_verb, is_lone) = (
             !one.has_plain_create(),
