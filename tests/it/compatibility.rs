@@ -2,6 +2,7 @@
 
 mod api;
 mod apiary;
+mod badges;
 mod harbour;
 mod matrix;
 mod orchard;

@@ -2,6 +2,7 @@
 //! is a create with the nearby operations that may read, update or delete its objects.
 
 use crate::draft::{Addition, Rebuild};
+use crate::log::Log;
 use gen_input::mapping::Extent;
 use gen_input::openapi;
 use gen_lower::infer::changes_existing;
@@ -43,7 +44,25 @@ impl Searches {
     /// Plans the searches of a run with `--fix`. A create that no resource uses gets a temporary (*assumed*) mapping
     /// entry, and the returned analysis includes those. `is_limited` means that the command line names resources.
     pub fn plan(analysis: Analysis, rebuild: &Rebuild, is_limited: bool) -> (Self, Analysis) {
-        let families = families(&analysis);
+        let families = families(&analysis, likelihood);
+        Self::plan_families(families, analysis, rebuild, is_limited)
+    }
+
+    /// Plans the searches of the run that saved `log`. A run that wrote format 1 took any complete family of a create.
+    pub fn plan_replay(analysis: Analysis, rebuild: &Rebuild, log: &Log) -> (Self, Analysis) {
+        if log.has_trials() {
+            return Self::plan(analysis, rebuild, false);
+        }
+        let families = families(&analysis, Family::is_complete);
+        Self::plan_families(families, analysis, rebuild, false)
+    }
+
+    fn plan_families(
+        families: Vec<Family>,
+        analysis: Analysis,
+        rebuild: &Rebuild,
+        is_limited: bool,
+    ) -> (Self, Analysis) {
         let mut searches = Self::default();
         let creates: BTreeSet<_> = families.iter().map(|one| one.create.index).collect();
         let mut names = Vec::new();
@@ -88,7 +107,7 @@ impl Searches {
     /// Plans the searches of a run without `--fix`, which searches only to suggest a remedy for a failure.
     pub fn after_failures(analysis: &Analysis) -> Self {
         let mut searches = Self::default();
-        searches.assign_families(analysis, families(analysis), false);
+        searches.assign_families(analysis, families(analysis, likelihood), false);
         searches
     }
 
@@ -288,32 +307,25 @@ fn name(
     })
 }
 
-/// The families of the operations that the mapping does not ignore.
-pub(crate) fn all_families(analysis: &Analysis) -> Vec<Family> {
-    let operations = &analysis.api.operations;
-    gen_search::families(&analysis.api, |index| {
-        !analysis.is_ignored(&operations[index])
-    })
-}
-
-/// The families to search. `POST /pets/mint` has two, because an unknown word may be a verb or a noun. It is taken for a
-/// noun if an operation reads or deletes mints, and otherwise for a verb.
-fn families(analysis: &Analysis) -> Vec<Family> {
-    let mut all = all_families(analysis);
-    let rank = |one: &Family| {
-        let (is_verb, is_lone) = (
-            !one.has_plain_create(),
-            one.reads.is_empty() && one.deletes.is_empty(),
-        );
-        (!is_verb && !is_lone, is_verb)
-    };
+/// The families of the operations that the mapping does not ignore. Of those with one create, only the highest in `rank`.
+fn families<R: Ord + Copy>(analysis: &Analysis, rank: fn(&Family) -> R) -> Vec<Family> {
+    let is_allowed = |index: usize| !analysis.is_ignored(&analysis.api.operations[index]);
+    let mut all = gen_search::families(&analysis.api, is_allowed);
     let mut best = BTreeMap::new();
     for family in &all {
-        let known = best.entry(family.create.index).or_default();
+        let known = best.entry(family.create.index).or_insert(rank(family));
         *known = rank(family).max(*known);
     }
     all.retain(|one| rank(one) == best[&one.create.index]);
     all
+}
+
+/// `POST /pets/mint` has two families, because an unknown word may be a verb or a noun. It is taken for a noun if an
+/// operation reads or deletes mints, and otherwise for a verb.
+fn likelihood(family: &Family) -> (bool, bool) {
+    let is_verb = !family.has_plain_create();
+    let is_lone = family.reads.is_empty() && family.deletes.is_empty();
+    (!is_verb && !is_lone, is_verb)
 }
 
 /// Whether the resource sends the operation with this index.

@@ -51,19 +51,10 @@ pub fn replay(
     entries: &[Entry],
 ) -> Result<Vec<Fix>, String> {
     let family = context.options.searches.family(type_name);
-    let mut family = family
+    let family = family
         .ok_or_else(|| format!("the log has a search for `{type_name}`, which needs none"))?;
-    let log = Log::of(&family, entries).or_else(|call| {
-        // Release 0.1.1 may have searched the create's other family; see `searches::families`.
-        let all = crate::searches::all_families(&fixer.analysis).into_iter();
-        let mut own = all.filter(|one| one.create.index == family.create.index);
-        let found = own.find_map(|one| Some((Log::of(&one, entries).ok()?, one)));
-        let (log, other) = found.ok_or_else(|| {
-            format!("the log has `{call}`, which is no operation of `{type_name}`")
-        })?;
-        family = other;
-        Ok::<_, String>(log)
-    })?;
+    let log = Log::of(&family, entries)
+        .map_err(|call| format!("the log has `{call}`, which is no operation of `{type_name}`"))?;
     Ok(conclude(context, fixer, type_name, (&family, &log), None).unwrap_or_default())
 }
 

@@ -154,12 +154,8 @@ async fn execute(
     environment: Environment<'_>,
 ) -> Result<Report, Problem> {
     let live_arguments = &arguments.live;
-    let (searches, analysis) = match environment.rebuild.as_ref().filter(|_| live_arguments.fix) {
-        Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
-        None => (Searches::after_failures(&analysis), analysis),
-    };
-    let options = options(arguments, url, &analysis, searches)?;
-    if let Some(path) = &live_arguments.replay {
+    let rebuild = environment.rebuild.as_ref().filter(|_| live_arguments.fix);
+    if let (Some(path), Some(rebuild)) = (&live_arguments.replay, rebuild) {
         let help = "pass the file of `--log`, with the document and the mapping as they were before that run";
         let unusable = |why| {
             problem(
@@ -169,10 +165,17 @@ async fn execute(
         };
         let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
         let log = text.and_then(|text| Log::parse(&text)).map_err(unusable)?;
+        let (searches, analysis) = Searches::plan_replay(analysis, rebuild, &log);
+        let options = options(arguments, url, &analysis, searches)?;
         return live::replay(&options, analysis, &log, environment)
             .await
             .map_err(unusable);
     }
+    let (searches, analysis) = match rebuild {
+        Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
+        None => (Searches::after_failures(&analysis), analysis),
+    };
+    let options = options(arguments, url, &analysis, searches)?;
     let result = if live_arguments.cleanup {
         live::clean_up(
             &options,
