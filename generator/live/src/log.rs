@@ -1,8 +1,11 @@
 //! Stores what a live test observed and wrote, so that `--replay` can add the same mapping entries without a server.
 
 use crate::derive::Fix;
+use crate::draft::Rebuild;
 use crate::plan::TOKEN_LENGTH;
+use crate::searches::Searches;
 use crate::table::Table;
+use gen_lower::report::Analysis;
 use serde::{Deserialize, Serialize};
 
 /// Format 1 does not record which entries passed their trials, so a replay derives them again.
@@ -62,6 +65,14 @@ impl Log {
             (other, _) => Err(format!(
                 "it has format {other}, and this version reads formats 1 to {FORMAT}"
             )),
+        }
+    }
+
+    /// Plans the searches of the run that saved this log, as [`Searches::plan`] does for a new run.
+    pub fn plan_searches(&self, analysis: Analysis, rebuild: &Rebuild) -> (Searches, Analysis) {
+        match self.format {
+            1 => Searches::plan_for_format_1(analysis, rebuild),
+            _ => Searches::plan(analysis, rebuild, false),
         }
     }
 

@@ -2,7 +2,6 @@
 //! is a create with the nearby operations that may read, update or delete its objects.
 
 use crate::draft::{Addition, Rebuild};
-use crate::log::Log;
 use gen_input::mapping::Extent;
 use gen_input::openapi;
 use gen_lower::infer::changes_existing;
@@ -48,11 +47,8 @@ impl Searches {
         Self::plan_families(families, analysis, rebuild, is_limited)
     }
 
-    /// Plans the searches of the run that saved `log`. A run that wrote format 1 took any complete family of a create.
-    pub fn plan_replay(analysis: Analysis, rebuild: &Rebuild, log: &Log) -> (Self, Analysis) {
-        if log.has_trials() {
-            return Self::plan(analysis, rebuild, false);
-        }
+    /// Plans as the runs that wrote logs of format 1 did, which took any complete family of a create.
+    pub(crate) fn plan_for_format_1(analysis: Analysis, rebuild: &Rebuild) -> (Self, Analysis) {
         let families = families(&analysis, Family::is_complete);
         Self::plan_families(families, analysis, rebuild, false)
     }

@@ -165,7 +165,7 @@ async fn execute(
         };
         let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
         let log = text.and_then(|text| Log::parse(&text)).map_err(unusable)?;
-        let (searches, analysis) = Searches::plan_replay(analysis, rebuild, &log);
+        let (searches, analysis) = log.plan_searches(analysis, rebuild);
         let options = options(arguments, url, &analysis, searches)?;
         return live::replay(&options, analysis, &log, environment)
             .await
