@@ -10,7 +10,7 @@ unset LIFECYCLE_TERRAFORM TERRAFORM_BINARY UPDATE
 export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 3))}
 # Terraform runs thousands of times, for a moment each. This spares it most of its garbage collections.
 export GOGC=400
-# Huge pages make rustc about 5 % faster.
+# Lets rustc's allocator use huge pages, which saves processor time.
 export MALLOC_CONF=thp:always,metadata_thp:always
 # Gitea runs as another user, who may not be able to enter the checkout.
 export TEST_SERVERS_CACHE=${TEST_SERVERS_CACHE:-${TMPDIR:-/tmp}/provider-gen-servers}

@@ -47,7 +47,7 @@ impl Searches {
         Self::plan_families(families, analysis, rebuild, is_limited)
     }
 
-    /// Plans as the runs that wrote logs of format 1 did, which took any complete family of a create.
+    /// Plans as the runs that wrote logs of format 1 did, which took the last complete family of a create.
     pub(crate) fn plan_for_format_1(analysis: Analysis, rebuild: &Rebuild) -> (Self, Analysis) {
         let families = families(&analysis, Family::is_complete);
         Self::plan_families(families, analysis, rebuild, false)
@@ -303,7 +303,8 @@ fn name(
     })
 }
 
-/// The families of the operations that the mapping does not ignore. Of those with one create, only the highest in `rank`.
+/// The families of the operations that the mapping does not ignore. Of families that share a create, only those of the
+/// highest `rank` remain. If several do, a resource gets the last.
 fn families<R: Ord + Copy>(analysis: &Analysis, rank: fn(&Family) -> R) -> Vec<Family> {
     let is_allowed = |index: usize| !analysis.is_ignored(&analysis.api.operations[index]);
     let mut all = gen_search::families(&analysis.api, is_allowed);

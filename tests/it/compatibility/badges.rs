@@ -4,7 +4,7 @@ use super::{copy, frozen, gen_in};
 use std::fs;
 
 #[test]
-fn a_replay_ends_as_the_run_of_its_log_did() {
+fn a_replay_gives_what_that_of_the_release_gave() {
     for (word, code, printed) in [
         ("awards", 0, "0 entries follow from the log"),
         ("mint", 0, "POST /badges/mint has created an object"),
