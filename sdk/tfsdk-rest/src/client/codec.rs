@@ -3,7 +3,7 @@
 use super::observe::{HttpRequest, described};
 use crate::declaration::{Attribute, Kind, Operation, Resource};
 use crate::value::{decode_quietly, untyped, with_defaults};
-use crate::wire::request::{Content, Phase, Request, Source};
+use crate::wire::request::{Content, Request, Source};
 use crate::wire::response::decode;
 use tfsdk::value::json::Json;
 use tfsdk::{Step, Value};
@@ -57,12 +57,7 @@ impl Codec {
     /// Why there is no such request.
     pub fn update(self, prior: &str, plan: &str, current: &str) -> Result<HttpRequest, String> {
         let (prior, plan) = (self.values(prior)?, self.values(plan)?);
-        let content = Content {
-            phase: Phase::Update,
-            config: &plan,
-            plan: &plan,
-            prior: &prior,
-        };
+        let content = Content::update(&plan, &plan, &prior);
         // The path has the old name of an object that is being renamed.
         let mut arguments = plan.clone();
         let update = self.0.binding.update.as_ref();

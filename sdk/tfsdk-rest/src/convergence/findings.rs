@@ -15,7 +15,7 @@ pub enum Mismatch {
     Missing,
     /// The API has another value.
     Changed,
-    /// The API has a value that resembles the planned one but may mean something else. Later plans show no diff.
+    /// The API has a value that resembles the planned one but may mean something else, or a list with further elements.
     Similar,
 }
 
@@ -28,6 +28,7 @@ pub fn is_similar(sent: &str, stored: &str) -> bool {
 pub(crate) struct Difference {
     pub path: AttributePath,
     pub mismatch: Mismatch,
+    pub resemblance: Resemblance,
     /// The planned and the returned value, unless they are secret.
     pub values: Option<(Value, Value)>,
 }

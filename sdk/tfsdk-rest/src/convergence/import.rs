@@ -174,12 +174,31 @@ pub(crate) fn hide_added(
 
 /// Whether the imported value `prior` differs from `plan` only in ways that an import cannot avoid: it leaves out the
 /// null members of a JSON document, and cannot know which members of a subset the configuration will have.
-pub(crate) fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
+fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
     let lean = json_text::without_added_nulls(&attribute.kind, prior, plan);
     lean.is_some_and(|lean| !changed(attribute, &lean, prior))
         || attribute.sameness() == Equality::Subset
             && plan != prior
             && is_subset(&attribute.kind, plan, prior)
+}
+
+/// Reduces the imported `state` to what an update to `plan` may change: the further members of a subset are others'.
+pub(crate) fn own_part_of_import(
+    attributes: &'static [Attribute],
+    plan: &Value,
+    state: &mut Value,
+) {
+    let root = Peers::root(plan, &Value::Null);
+    visit(attributes, state, &root, &mut |attribute, value, peers| {
+        if is_in_import(attribute, peers.prior, value) {
+            value.clone_from(peers.prior);
+        } else if attribute.sameness() == Equality::Subset
+            && let Some(part) = json_text::stated_part(&attribute.kind, peers.prior, value)
+        {
+            *value = part;
+        }
+        value != peers.prior
+    });
 }
 
 /// Only documents may have further members: a map has the same keys, and a list the same length.

@@ -1,7 +1,8 @@
 //! [`Memory`] records how the server treats one object's values, such as "`Tea ` is stored as `Tea`" or "this list has
 //! no order". Writes save it in the private state, so that reads and plans do not take those rewrites for drift.
 
-use crate::declaration::{Equality, Kind};
+use super::visit::attribute_key;
+use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::{View, canonical, decode_quietly, digest, untyped};
 use std::collections::BTreeMap;
 use tfsdk::Value;
@@ -26,6 +27,10 @@ pub(super) enum Fact {
     FoldsKeys,
     /// The server replaced this create-only value with a different one, and no update can change that.
     Substituted,
+    /// [`Fact::Stored`] has a scalar that only resembles the sent one, so every plan warns.
+    Similar,
+    /// [`Fact::Stored`] has elements that the server added. Reads show them until a write has tried to remove them.
+    Added,
     /// This value came from an import, or appeared without the last update sending it, so the server may have set it.
     /// On the root key: the response to the last update was lost.
     Unexplained,
@@ -46,6 +51,8 @@ impl Fact {
             Self::Unordered => "unordered",
             Self::FoldsKeys => "folds_keys",
             Self::Substituted => "substituted",
+            Self::Similar => "similar",
+            Self::Added => "added",
             Self::Unexplained => "unexplained",
             Self::Imported => "imported",
             Self::BlanksOmitted => "blanks_omitted",
@@ -107,14 +114,23 @@ impl Memory {
         next.is_some_and(|(found, _)| found.starts_with(key))
     }
 
+    /// Whether any value below `key` has the fact.
+    fn has_below(&self, key: &str, fact: Fact) -> bool {
+        let prefix = format!("{key}/");
+        let mut below =
+            (self.0.range(prefix.clone()..)).take_while(|(found, _)| found.starts_with(&prefix));
+        below.any(|(found, _)| self.has(found, fact))
+    }
+
     /// Whether a rewrite by the server is recorded for any value below `key`.
     pub(super) fn has_normalised_parts(&self, key: &str) -> bool {
-        let prefix = format!("{key}/");
-        let mut below = self
-            .0
-            .range(prefix.clone()..)
-            .take_while(|(found, _)| found.starts_with(&prefix));
-        below.any(|(found, _)| self.has(found, Fact::Stored) || self.has(found, Fact::Digest))
+        self.has_below(key, Fact::Stored) || self.has_below(key, Fact::Digest)
+    }
+
+    /// Whether the server has added elements to the top-level `attribute` that no plan has shown yet.
+    pub(crate) fn has_additions(&self, attribute: &Attribute) -> bool {
+        let key = attribute_key("", attribute);
+        self.has(&key, Fact::Added) || self.has_below(&key, Fact::Added)
     }
 
     pub(super) fn has(&self, key: &str, fact: Fact) -> bool {
@@ -233,7 +249,7 @@ fn json(value: &Value) -> Json {
 }
 
 /// The inverse of [`json`]. Whatever no longer fits the schema becomes null.
-fn typed(kind: &Kind, json: &Json) -> Value {
+pub(crate) fn typed(kind: &Kind, json: &Json) -> Value {
     match (kind, json) {
         (Kind::Json, Json::String(text)) => Value::string(text.as_str()),
         (Kind::List(element), Json::Array(all)) => {

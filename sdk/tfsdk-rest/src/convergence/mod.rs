@@ -8,6 +8,7 @@
 //! decided in `value::equality`.
 
 mod comparison;
+pub(crate) mod create_only;
 pub mod findings;
 mod followers;
 mod import;
@@ -30,9 +31,9 @@ pub(crate) use comparison::{
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
 pub(crate) use import::{
-    hide_added, hide_unconfigured, is_in_import, is_unchanged_import, make_configurable,
+    hide_added, hide_unconfigured, is_unchanged_import, make_configurable, own_part_of_import,
     presume_defaults, unconfigured_changes,
 };
-pub(crate) use memory::Memory;
+pub(crate) use memory::{Memory, typed};
 pub(crate) use restore::{restore_blanked, restore_filled};
-pub(crate) use secrets::{drop_masks, is_unread, keep_secrets};
+pub(crate) use secrets::{drop_masks, expect_new_secrets, is_unread, keep_secrets, renew_secrets};

@@ -7,10 +7,10 @@
 use super::import::is_often_on;
 use super::memory::{Fact, Memory};
 use super::visit::{Peers, visit};
-use crate::declaration::{Attribute, Body, Clear, Kind, Operation, Presence, Sent};
+use crate::declaration::{Attribute, Body, Clear, Equality, Kind, Operation, Presence, Sent};
 use crate::schema::is_valid;
 use crate::value::{is_zero, member};
-use crate::wire::request::{explicit_null, kind, may_be_merged};
+use crate::wire::request::{Phase, View, carries, explicit_null, kind, may_be_merged};
 use tfsdk::Value;
 
 /// Sets to null each unknown value in `plan` that stands for a removed optional and computed argument.
@@ -118,7 +118,8 @@ impl Removal<'_> {
         if is_zero(peers.other) || is_new_default || !attribute.returned {
             return first;
         }
-        let was_null = attribute.clear == Clear::Null || is_top && self.is_partial();
+        let was_null =
+            attribute.clear == Clear::Null || is_top && View::of(self.update) != View::Whole;
         let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
         match (first, attribute.kind) {
             // Null was sent first, so the `true` that remains may be the server's default.
@@ -149,6 +150,12 @@ impl Removal<'_> {
     fn first_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
         if !attribute.is_reset() || attribute.clear != Clear::ByBody {
             return None;
+        }
+        // Null would also remove the members of others.
+        if attribute.sameness() == Equality::Subset
+            && attribute.presence == Presence::OptionalComputed
+        {
+            return empty(attribute, peers.prior);
         }
         // A plain PATCH has no defined meaning for null, and a value that is not returned cannot be checked.
         // An omitted map that survives would need two more requests: the empty map, and its keys as null.
@@ -184,17 +191,16 @@ impl Removal<'_> {
                     return attribute.is_argument() && value != peers.prior;
                 }
                 let is_top = std::ptr::eq(peers.prior, member(self.prior, attribute.name));
-                if attribute.is_argument() && !attribute.inline && attribute.sent != Sent::Never {
+                let is_sent = attribute.sent != Sent::Never
+                    || carries(self.update, attribute, Phase::Update)
+                    || !is_top && matches!(self.update.body, Body::Fixed(_));
+                if attribute.is_argument() && !attribute.inline && is_sent {
                     *value = choose(attribute, peers, is_top).unwrap_or_default();
                 }
                 false
             },
         );
         plan
-    }
-
-    fn is_partial(self) -> bool {
-        matches!(kind(self.update), Body::Changed | Body::JsonPatch)
     }
 }
 

@@ -1,23 +1,27 @@
-//! Keeps a secret that the API returned once, when later responses omit or mask it.
+//! Keeps a secret that the API returned once, when later responses omit or mask it, until a request renews it.
 
 use super::visit::{Peers, visit};
-use crate::declaration::{Attribute, Kind, Presence};
+use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{is_empty, member};
+use crate::wire::identity;
 use tfsdk::Value;
 use tfsdk_conventions::secret;
 
-/// Removes from a request the masks, such as `****`, that the state has for unconfigured secrets.
+/// Removes from a request the masks, such as `****`, and hashes that the state has for unconfigured secrets.
 pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {
     visit(
         attributes,
         object,
         &Peers::root(&Value::Null, config),
-        &mut |_, value, peers| {
-            if peers.secret
-                && peers.other.is_null()
+        &mut |attribute, value, peers| {
+            let is_hidden = |text| {
+                mask::is_mask(text) || mask::is_hash(text) && !attribute.name.contains("hash")
+            };
+            if peers.other.is_null()
                 && !peers.guessed
-                && value.as_str().is_some_and(mask::is_mask)
+                && value.as_str().is_some_and(is_hidden)
+                && (peers.secret || may_be_secret(attribute))
             {
                 *value = Value::Null;
             }
@@ -40,24 +44,8 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
             if value == known || is_empty(known) {
                 return false;
             }
-            // An argument may really have become a part of its old value.
-            let is_shortened = |shown: &str, secret: &str| {
-                let is_part = secret.starts_with(shown)
-                    || secret.ends_with(shown)
-                    || matches!(attribute.kind, Kind::Json);
-                mask::abbreviates(shown, secret) && !(is_part && attribute.is_argument())
-            };
-            let is_hidden = is_empty(value)
-                || value
-                    .as_str()
-                    .zip(known.as_str())
-                    .is_some_and(|(shown, secret)| is_shortened(shown, secret));
-            let is_secret = match attribute.presence {
-                Presence::Computed => peers.secret || has_secret(attribute, known),
-                Presence::OptionalComputed => peers.secret,
-                _ => false,
-            };
-            if is_hidden && is_secret && known.is_wholly_known() {
+            let is_hidden = is_hidden(attribute, value, known);
+            if is_hidden && is_generated(attribute, peers, known) && known.is_wholly_known() {
                 *value = known.clone();
             }
             !is_hidden
@@ -65,12 +53,89 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
     );
 }
 
+/// Copies into `state` each generated secret that `response`, the response to a follow-up request, shows.
+pub(crate) fn renew_secrets(
+    resource: &Resource,
+    [config, response]: [&Value; 2],
+    state: &mut Value,
+) {
+    let (root, identity) = (Peers::root(response, config), identity(resource));
+    visit(
+        resource.attributes,
+        state,
+        &root,
+        &mut |attribute, value, peers| {
+            let shown = peers.prior;
+            let is_new = peers.other.is_null()
+                && is_generated(attribute, peers, shown)
+                && !is_hidden(attribute, shown, value)
+                && !shown.as_str().is_some_and(mask::is_stand_in)
+                && !identity.contains(&peers.address().as_str());
+            // The response may have only a part of an object.
+            if is_new && (attribute.kind.members().is_empty() || is_empty(value)) {
+                value.clone_from(shown);
+            }
+            !is_empty(shown)
+        },
+    );
+}
+
+/// Makes the generated secrets in `plan` unknown, because a request may renew them.
+pub(crate) fn expect_new_secrets(resource: &Resource, config: &Value, plan: &mut Value) {
+    let (root, identity) = (Peers::root(&Value::Null, config), identity(resource));
+    visit(
+        resource.attributes,
+        plan,
+        &root,
+        &mut |attribute, value, peers| {
+            let address = peers.address();
+            let is_generated = match attribute.presence {
+                Presence::Computed => {
+                    may_be_secret(attribute) || !attribute.returned && has_secret(attribute, value)
+                }
+                Presence::OptionalComputed => {
+                    attribute.sensitive
+                        && attribute.default.is_none()
+                        && !attribute.replaces
+                        && !address.contains('.')
+                }
+                _ => false,
+            };
+            let is_open = peers.other.is_null() && attribute.may_follow_name();
+            if is_generated && is_open && !identity.contains(&address.as_str()) {
+                *value = Value::unknown();
+            }
+            !peers.guessed
+        },
+    );
+}
+
+/// Whether `value` is a secret that the server chooses.
+fn is_generated(attribute: &Attribute, peers: &Peers<'_>, value: &Value) -> bool {
+    match attribute.presence {
+        Presence::Computed => peers.secret || has_secret(attribute, value),
+        Presence::OptionalComputed => peers.secret,
+        _ => false,
+    }
+}
+
+/// Whether a response omits or masks the secret `known`.
+fn is_hidden(attribute: &Attribute, shown: &Value, known: &Value) -> bool {
+    // An argument may really have become a part of its old value.
+    let is_shortened = |(shown, secret): (&str, &str)| {
+        let is_part = secret.starts_with(shown)
+            || secret.ends_with(shown)
+            || matches!(attribute.kind, Kind::Json);
+        mask::abbreviates(shown, secret) && !(is_part && attribute.is_argument())
+    };
+    is_empty(shown) || shown.as_str().zip(known.as_str()).is_some_and(is_shortened)
+}
+
 /// Whether `shown`, from a response, cannot be compared with `secret`: it is empty, a mask or a password hash.
 pub(crate) fn is_unread(attribute: &Attribute, shown: &Value, secret: &Value) -> bool {
-    let is_hash = |text: &str| text.starts_with('$') && text.matches('$').count() > 2;
     let hides = |shown: &str| {
         let secret = secret.as_str().unwrap_or_default();
-        is_hash(shown) && !is_hash(secret)
+        mask::is_hash(shown) && !mask::is_hash(secret)
             || !secret.starts_with(shown) && mask::abbreviates(shown, secret)
     };
     (is_empty(shown) || shown.as_str().is_some_and(hides)) && may_be_secret(attribute)

@@ -1,137 +1,184 @@
-//! Tracks *substitutes*: values that the server stored in place of a configured create-only argument. A replacement
-//! would end the same way, so the state keeps the configured value, the memory records the server's, and plans warn.
+//! Tracks *substitutes*: values that the server stored in place of configured ones, and that no diff can correct. One
+//! is either similar to the configured value, or stands for a create-only one, so that a replacement would end the same
+//! way. The state keeps the configured value, the memory records the server's, and plans warn.
 
 use super::memory::{Fact, Memory};
-use super::visit::{Peers, attribute_key};
+use super::visit::{Peers, entry_key, visit};
 use crate::declaration::{Attribute, Kind};
-use crate::value::{at, changed, holds_secrets};
+use crate::value::secrets::mask;
+use crate::value::{View, changed, equal, holds_secrets, member, of_elements};
 use tfsdk::Value;
 
-/// An argument that only a replacement changes, outside collections.
-pub(crate) struct CreateOnly {
-    pub address: String,
-    attribute: &'static Attribute,
-    key: String,
-    is_secret: bool,
-}
-
-fn create_only(attributes: &'static [Attribute]) -> Vec<CreateOnly> {
-    let mut found = Vec::new();
-    collect(
-        attributes,
-        "",
-        &Peers::root(&Value::Null, &Value::Null),
-        &mut found,
-    );
-    found
-}
-
-fn collect(
-    attributes: &'static [Attribute],
-    prefix: &str,
-    parent: &Peers<'_>,
-    found: &mut Vec<CreateOnly>,
-) {
-    for attribute in attributes
-        .iter()
-        .filter(|one| one.is_argument() && one.returned)
-    {
-        let address = || [prefix, attribute.name].concat();
-        if attribute.replaces {
-            found.push(CreateOnly {
-                address: address(),
-                attribute,
-                key: attribute_key(&parent.key, attribute),
-                is_secret: parent.secret || attribute.sensitive || holds_secrets(&attribute.kind),
-            });
-        } else if let Kind::Object(members) = attribute.kind {
-            collect(
-                members,
-                &(address() + "."),
-                &parent.attribute(attribute),
-                found,
-            );
-        }
-    }
-}
-
-impl CreateOnly {
-    fn is_substituted(&self, memory: &Memory, [state, stored]: [&Value; 2]) -> bool {
-        let pair = [state, stored].map(|object| at(object, &self.address));
-        memory.has(&self.key, Fact::Substituted)
-            && memory.sent(&self.key, &self.attribute.kind, pair).as_ref() == Some(pair[0])
-    }
-
+pub(crate) struct Substitute {
+    /// The attribute, and the key if the value is an entry of that map.
+    pub address: (String, Option<String>),
+    pub is_similar: bool,
+    /// The value in the state.
+    pub configured: Value,
     /// The server's value; `None` for a secret.
-    pub(crate) fn stored(&self, memory: &Memory) -> Option<Value> {
-        memory.value(&self.key, Fact::Stored, &self.attribute.kind)
-    }
+    pub stored: Option<Value>,
+    /// The value in a second object, such as the plan.
+    pub other: Value,
+    key: String,
+    pub kind: &'static Kind,
 }
 
-/// Records a substitute in `memory` for each create-only argument where `read`, the state that a read would give,
-/// differs from `state`. After an update, only if the `earlier` memory has it: any other is an outside change.
+/// Records a substitute in `memory` for each create-only argument outside collections where `read`, the state that a
+/// read would give, differs from `state`. After an update, only if the `earlier` memory has it: any other is an outside
+/// change.
 pub(crate) fn record(
     attributes: &'static [Attribute],
     earlier: Option<&Memory>,
     [state, read, stored]: [&Value; 3],
     memory: &mut Memory,
 ) {
-    for one in create_only(attributes) {
-        let [sent, read, substitute] = [state, read, stored].map(|object| at(object, &one.address));
-        if changed(one.attribute, read, sent)
-            && earlier.is_none_or(|earlier| one.is_substituted(earlier, [state, stored]))
-        {
-            memory.record(
-                &one.key,
-                &one.attribute.kind,
-                [sent, substitute],
-                one.is_secret,
+    let root = Peers::root(read, stored);
+    visit(
+        attributes,
+        &mut state.clone(),
+        &root,
+        &mut |one, sent, peers| {
+            let (key, pair, is_read) = (
+                &peers.key,
+                [&*sent, peers.other],
+                one.is_argument() && one.returned,
             );
-            memory.mark(&one.key, Fact::Substituted);
-        }
-    }
+            let is_known = |earlier: &Memory| {
+                earlier.has(key, Fact::Substituted)
+                    && earlier.sent(key, &one.kind, pair).as_ref() == Some(pair[0])
+            };
+            if is_read
+                && one.replaces
+                && changed(one, peers.prior, sent)
+                && earlier.is_none_or(is_known)
+            {
+                memory.record(
+                    key,
+                    &one.kind,
+                    pair,
+                    peers.secret || holds_secrets(&one.kind),
+                );
+                memory.mark(key, Fact::Substituted);
+            }
+            is_read && !one.replaces && matches!(one.kind, Kind::Object(_))
+        },
+    );
 }
 
-pub(crate) fn recorded(attributes: &'static [Attribute], memory: &Memory) -> Vec<CreateOnly> {
-    if !memory.has_anywhere(Fact::Substituted) {
-        return Vec::new();
+/// The substitutes for values of `state`. A similar one counts until the declaration accepts it.
+pub(crate) fn recorded(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    [state, other]: [&Value; 2],
+) -> Vec<Substitute> {
+    let mut found = Vec::new();
+    if !memory.has_anywhere(Fact::Substituted) && !memory.has_anywhere(Fact::Similar) {
+        return found;
     }
-    let mut all = create_only(attributes);
-    all.retain(|one| memory.has(&one.key, Fact::Substituted));
-    all
+    let mut accepting = Vec::<String>::new();
+    visit(
+        attributes,
+        &mut state.clone(),
+        &Peers::root(state, other),
+        &mut |one, value, peers| {
+            accepting.extend(one.may_be_similar().then(|| peers.key.clone() + "/"));
+            let mut add = |entry: Option<&String>,
+                           kind: &'static Kind,
+                           equality,
+                           [own, other]: [&Value; 2]| {
+                let key = entry.map_or(peers.key.clone(), |name| entry_key(&peers.key, name));
+                let stored = memory.value(&key, Fact::Stored, kind);
+                let is_settled = |stored: &Value| {
+                    let texts = stored.as_str().zip(own.as_str()).filter(|_| peers.secret);
+                    memory.value(&key, Fact::Sent, kind).as_ref() != Some(own)
+                        || equal(kind, equality, own, stored, View::Returned)
+                        || texts.is_some_and(|(shown, secret)| mask::covers(shown, secret))
+                };
+                let is_similar = memory.has(&key, Fact::Similar)
+                    && !accepting
+                        .iter()
+                        .any(|outer| format!("{key}/").starts_with(outer))
+                    && !stored.as_ref().is_some_and(is_settled);
+                if is_similar || memory.has(&key, Fact::Substituted) {
+                    found.push(Substitute {
+                        address: (peers.address(), entry.cloned()),
+                        is_similar,
+                        configured: own.clone(),
+                        stored: stored.filter(|_| !peers.secret && !holds_secrets(kind)),
+                        other: other.clone(),
+                        key,
+                        kind,
+                    });
+                }
+            };
+            add(None, &one.kind, one.sameness(), [value, peers.other]);
+            if let (Kind::Map(element), Value::Map(entries)) = (one.kind, &*value) {
+                for (name, entry) in entries {
+                    add(
+                        Some(name),
+                        element,
+                        of_elements(one.sameness()),
+                        [entry, member(peers.other, name)],
+                    );
+                }
+            }
+            memory.covers(&peers.key)
+        },
+    );
+    found
 }
 
-/// `memory` without the substitutes that the server no longer has; `None` if it has them all.
+/// `memory` without the substitutes that the server no longer has; `None` if it has them all. A similar one stays until
+/// the server has the configured value, since a diff shows any other.
 pub(crate) fn without_outdated(
     attributes: &'static [Attribute],
     memory: &Memory,
     [state, stored]: [&Value; 2],
 ) -> Option<Memory> {
-    let mut outdated = recorded(attributes, memory);
-    outdated.retain(|one| !one.is_substituted(memory, [state, stored]));
+    let mut outdated = recorded(attributes, memory, [state, stored]);
+    outdated.retain(|one| match one.is_similar {
+        true => one.configured == one.other,
+        false => {
+            memory
+                .sent(&one.key, one.kind, [&one.configured, &one.other])
+                .as_ref()
+                != Some(&one.configured)
+        }
+    });
     outdated.first()?;
     let mut memory = memory.clone();
     outdated.iter().for_each(|one| memory.forget(&one.key));
     Some(memory)
 }
 
-/// Whether `plan` has, at `address`, the value that the server has and the state does not show.
+/// Whether `plan` has, at `address`, the create-only value that the server has and the state does not show.
 pub(crate) fn is_planned(
     attributes: &'static [Attribute],
     memory: &Memory,
     address: &str,
     plan: &Value,
 ) -> bool {
-    let matches_plan = |one: &CreateOnly| {
-        let contains_address = address
-            .strip_prefix(&one.address)
-            .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']));
-        let planned = at(plan, &one.address);
-        contains_address
-            && planned.is_wholly_known()
-            && memory
-                .sent(&one.key, &one.attribute.kind, [&Value::Null, planned])
-                .is_some()
-    };
-    memory.has_values() && create_only(attributes).iter().any(matches_plan)
+    let (mut is_found, root) = (false, Peers::root(&Value::Null, &Value::Null));
+    if memory.has_values() {
+        visit(
+            attributes,
+            &mut plan.clone(),
+            &root,
+            &mut |one, planned, peers| {
+                let rest = address.strip_prefix(&peers.address());
+                let is_around = rest
+                    .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+                    && one.is_argument()
+                    && one.returned;
+                let is_stored = || {
+                    memory
+                        .sent(&peers.key, &one.kind, [&Value::Null, planned])
+                        .is_some()
+                };
+                is_found |= is_around && one.replaces && planned.is_wholly_known() && is_stored();
+                is_around && !one.replaces && matches!(one.kind, Kind::Object(_))
+            },
+        );
+    }
+    is_found
 }

@@ -4,8 +4,8 @@
 use super::{Exchange, Reply, Retries};
 use crate::declaration::{Method, Operation};
 use crate::failure::Failure;
-use crate::wire::request::Request;
 use crate::wire::request::kept::Kept;
+use crate::wire::request::{Masks, Phase, Request};
 use crate::wire::response::Response;
 use std::collections::BTreeSet;
 use std::sync::{MutexGuard, PoisonError};
@@ -28,8 +28,14 @@ pub(crate) struct Writes {
     pub is_partial: bool,
     /// Whether a partial update also sends the unchanged arguments.
     pub sends_all: bool,
-    /// The attributes in the accepted updates.
-    pub carried: BTreeSet<&'static str>,
+    /// The accepted writes, each with the top-level attributes in its body; for a create, these are not listed.
+    pub accepted: Vec<(&'static Operation, Phase, Vec<&'static str>)>,
+    /// Whether the read after the writes may not show them yet, and so proves nothing about unchanged values.
+    pub is_stale: bool,
+    /// The object that a write was built from, if it had masks or hashes, which were not sent back.
+    pub masked: Option<(Masks, Json)>,
+    /// The names of others' secrets that a write had to leave out, and that it may have erased.
+    pub erased: BTreeSet<String>,
     /// The attributes that a read before the update has found changed since the plan.
     pub contested: BTreeSet<&'static str>,
     /// The state according to that read.
@@ -86,6 +92,18 @@ impl Exchange<'_> {
         }
     }
 
+    /// The JSON of the last object that was decoded after a write.
+    pub(crate) fn last_json(&self) -> Option<Json> {
+        Some(self.last_object.lock().ok()?.as_ref()?.0.clone())
+    }
+
+    /// Whether `operation` is the create or the main update, to which the `kept` properties belong.
+    pub(crate) fn is_main(&self, operation: &Operation) -> bool {
+        let binding = self.object.iter().map(|(binding, _)| binding);
+        let mut main = binding.flat_map(|one| one.create.iter().chain(&one.update));
+        main.any(|one| std::ptr::eq(one, operation))
+    }
+
     pub(super) fn note_rejection(&self, response: &Response) {
         let message = self.message(response).map(|said| said.as_str().to_owned());
         let is_separator = |sign: char| !sign.is_alphanumeric() && !matches!(sign, '_' | '-');
@@ -99,11 +117,7 @@ impl Exchange<'_> {
     /// Adds the `kept` properties to the body of a create or update.
     pub(super) fn keep_members(&self, operation: &Operation, request: &mut Request) {
         let writes = self.writes();
-        let mut main = self
-            .object
-            .iter()
-            .flat_map(|(binding, _)| binding.create.iter().chain(&binding.update));
-        if !writes.kept.is_empty() && main.any(|one| std::ptr::eq(one, operation)) {
+        if !writes.kept.is_empty() && self.is_main(operation) {
             request.keep(operation, &writes.kept, writes.is_partial);
         }
     }

@@ -11,7 +11,7 @@ pub(crate) use underway::Underway;
 use crate::convergence::Memory;
 use crate::convergence::findings::Finding;
 use crate::value::digest;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tfsdk::PrivateState;
 use tfsdk::collect::IntoMap as _;
@@ -22,6 +22,8 @@ pub(crate) struct Record {
     /// Terraform created the object, so null for an attribute that reads do not return means "not set". Creates are
     /// marked rather than imports, so that setting such an attribute never replaces an object of unknown origin.
     pub created: bool,
+    /// The memory keys of the configured create-only values that stay on the server if they are removed.
+    pub create_only: BTreeSet<String>,
     /// A digest of the base URL at which the object was last written, imported or found changed.
     pub endpoint: Option<String>,
     pub etag: Option<String>,
@@ -29,6 +31,8 @@ pub(crate) struct Record {
     pub findings: Vec<Finding>,
     /// The object was imported, so the state may lack its secrets. Set by the first update; `memory` has it until then.
     pub imported: bool,
+    /// The secrets of an imported object that an update has already left out, after a warning.
+    pub left_out: BTreeSet<String>,
     /// How the server has rewritten this object's values in earlier writes.
     pub memory: Arc<Memory>,
     /// The values that renew and close an ephemeral resource. Terraform never writes these to a file.
@@ -47,7 +51,14 @@ impl Record {
     pub(crate) fn load(private: &PrivateState) -> Self {
         let json = |key| Json::parse_bytes(private.get_key(key).ok()??).ok();
         let string = |key| Some(json(key)?.as_str()?.to_owned());
+        let strings = |key| {
+            let all = json(key).unwrap_or_default();
+            let all = all.as_array().unwrap_or_default().iter();
+            all.filter_map(Json::scalar_text).collect()
+        };
         Self {
+            create_only: strings("create_only"),
+            left_out: strings("left_out"),
             created: json("created").is_some(),
             endpoint: string("endpoint"),
             etag: string("etag"),
@@ -78,6 +89,18 @@ impl Record {
         ] {
             if flag != before {
                 set(key, flag.then_some(Json::Bool(true)));
+            }
+        }
+        for (key, all, before) in [
+            ("create_only", &self.create_only, &loaded.create_only),
+            ("left_out", &self.left_out, &loaded.left_out),
+        ] {
+            if all != before {
+                set(
+                    key,
+                    all.first()
+                        .map(|_| all.iter().map(|one| string(one)).collect()),
+                );
             }
         }
         if self.endpoint != loaded.endpoint {

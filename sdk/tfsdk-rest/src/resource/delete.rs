@@ -2,14 +2,13 @@
 
 use super::RestResource;
 use super::etag::Write;
-use super::then::Main;
 use crate::declaration::{Literal, OnDestroy, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::{literal_value, put};
-use crate::wire::request::{Content, Phase};
+use crate::wire::request::Content;
 use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
 
@@ -73,12 +72,7 @@ impl RestResource {
             }
             (OnDestroy::Delete, Some(delete)) => {
                 let exchange = self.exchange(self.client()?, request.context, known);
-                let content = Content {
-                    phase: Phase::Update,
-                    config: request.prior,
-                    plan: request.prior,
-                    prior: request.prior,
-                };
+                let content = Content::unchanged(request.prior);
                 let Some(known) = self.known_to_delete(&exchange, &request).await? else {
                     return Ok(());
                 };
@@ -115,6 +109,8 @@ impl RestResource {
                         may_linger = binding.element.is_none() && !self.is_waited_for(&underway);
                     }
                 }
+                self.warn_of_erased(&exchange, &known, content, &mut response.diagnostics)
+                    .await;
                 // A request after the delete may be what removes the object.
                 self.after_delete(&exchange, &known, content).await?;
                 match may_linger {
@@ -181,15 +177,11 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let prior = request.prior;
         let plan = self.with_values(prior, values);
-        let content = Content {
-            phase: Phase::Update,
-            config: &plan,
-            plan: &plan,
-            prior,
-        };
+        let content = Content::update(&plan, &plan, prior);
         self.renew_tag(exchange, prior, content).await?;
-        let mut main = Main::NotNeeded;
-        if let Some(update) = self.update_to_send(content)? {
+        self.check_updatable_at_all(content)?;
+        let requests = self.update_requests(content);
+        if let Some(update) = requests.main {
             match self.send_update(exchange, update, prior, content).await? {
                 Reply::Gone(failure) => {
                     return self.confirm_deleted(exchange, update, prior, failure).await;
@@ -201,10 +193,9 @@ impl RestResource {
                     waited.map(|_| ()).map_err(WaitFailure::failure)?;
                 }
             }
-            main = Main::Called;
         }
-        let mut state = prior.clone();
-        let followed = self.then_after_update(exchange, content, prior, main, &mut state);
-        followed.await.map(|_| ())
+        let (due, mut state) = (&requests.follow_ups, prior.clone());
+        self.send_follow_ups(exchange, (content, prior), due, &mut state)
+            .await
     }
 }

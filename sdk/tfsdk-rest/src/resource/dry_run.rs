@@ -11,7 +11,7 @@ use crate::declaration::{Attribute, OnDestroy, Operation, Presence, Resource, Wh
 use crate::exchange::further_reads;
 use crate::value::sample::{self, Version};
 use crate::value::{elements, member, put};
-use crate::wire::request::{Content, Phase, Request, Source};
+use crate::wire::request::{Content, Request, Source};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -84,11 +84,7 @@ pub fn of_operation(
         path_parameters,
         arguments,
     };
-    build(
-        operation,
-        source,
-        Some(content(Phase::Create, arguments, &Value::Null)),
-    )
+    build(operation, source, Some(Content::of_arguments(arguments)))
 }
 
 struct Run<'a> {
@@ -109,7 +105,7 @@ impl Run<'_> {
         {
             put(&mut plan, computed.name, Value::unknown());
         }
-        let create = content(Phase::Create, &plan, &Value::Null);
+        let create = Content::of_arguments(&plan);
         self.push(
             Purpose::Create,
             declaration.binding.create.as_ref(),
@@ -120,7 +116,7 @@ impl Run<'_> {
         self.then(
             When::Create,
             &state,
-            content(Phase::Update, &state, &Value::Null),
+            Content::update(&state, &state, &Value::Null),
         );
         for attribute in declaration.attributes {
             for element in elements(member(&state, attribute.name)) {
@@ -134,7 +130,7 @@ impl Run<'_> {
                         purpose,
                         operation,
                         &arguments,
-                        Some(content(Phase::Update, &plan, &Value::Null)),
+                        Some(Content::update(&plan, &plan, &Value::Null)),
                     );
                 }
             }
@@ -158,7 +154,7 @@ impl Run<'_> {
         let plan = sample::object(declaration.attributes, Version::Changed, &|one| {
             !identity.contains(&one.name)
         });
-        let content = content(Phase::Update, &plan, &prior);
+        let content = Content::update(&plan, &plan, &prior);
         let arguments = self.resource.update_arguments(content);
         self.push(
             Purpose::Update,
@@ -171,7 +167,7 @@ impl Run<'_> {
 
     fn delete(&mut self) {
         let (declaration, state) = (self.resource.declaration, self.state.clone());
-        let (binding, unchanged) = (declaration.binding, content(Phase::Update, &state, &state));
+        let (binding, unchanged) = (declaration.binding, Content::unchanged(&state));
         match binding.on_destroy {
             OnDestroy::Delete => {
                 self.then(When::BeforeDelete, &state, unchanged);
@@ -189,7 +185,7 @@ impl Run<'_> {
                     Purpose::Delete,
                     binding.update.as_ref(),
                     &state,
-                    Some(content(Phase::Update, &plan, &state)),
+                    Some(Content::update(&plan, &plan, &state)),
                 );
             }
             OnDestroy::Forget | OnDestroy::Error => {}
@@ -198,12 +194,7 @@ impl Run<'_> {
 
     fn then(&mut self, when: When, arguments: &Value, content: Content<'_>) {
         for then in self.resource.follow_ups(when) {
-            self.push(
-                Purpose::Then(when),
-                Some(&then.operation),
-                arguments,
-                Some(content),
-            );
+            self.push(Purpose::Then(when), Some(then), arguments, Some(content));
         }
     }
 
@@ -230,15 +221,6 @@ impl Run<'_> {
                 operation,
                 request: build(operation, source, content),
             }));
-    }
-}
-
-fn content<'a>(phase: Phase, plan: &'a Value, prior: &'a Value) -> Content<'a> {
-    Content {
-        phase,
-        config: plan,
-        plan,
-        prior,
     }
 }
 

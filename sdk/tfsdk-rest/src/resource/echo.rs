@@ -4,10 +4,11 @@
 use super::RestResource;
 use super::element::Intent;
 use super::etag::explain_version_conflict;
+use super::keeping::unread;
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
-use crate::wire::request::{Content, kind};
+use crate::wire::request::{Content, Masks, kind};
 use crate::wire::response;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -31,11 +32,7 @@ impl RestResource {
         }
         let completed = completed?;
         let content = match &completed {
-            Some(completed) => Content {
-                plan: &completed.plan,
-                prior: &completed.prior,
-                ..content
-            },
+            Some([plan, prior]) => content.changing(plan, prior),
             None => content,
         };
         if let Some(element) = self.declaration.binding.element {
@@ -53,14 +50,10 @@ impl RestResource {
         };
         let accepted = match exchange.call(read, arguments, None).await? {
             gone @ Reply::Gone(_) => return Ok(gone),
-            reply => reply.accepted().map_err(|failure| {
-                failure.and(
-                    "The provider must read the object before updating it. Nothing was \
-                    changed.",
-                )
-            })?,
+            reply => reply.accepted().map_err(unread)?,
         };
-        let json = exchange.json(read, &accepted, self.declaration.attributes)?;
+        let attributes = self.declaration.attributes;
+        let json = exchange.json(read, &accepted, attributes)?;
         let current = json
             .as_ref()
             .and_then(|json| response::unwrap(json, read.unwraps));
@@ -71,8 +64,10 @@ impl RestResource {
                 accepted.call
             )));
         };
+        let stored = response::decode(attributes, current, "").value;
+        let current = self.unmasked(exchange, &Masks::of(attributes, content, &stored), current);
         let reply = exchange
-            .call_onto(update, arguments, Some(content), Some(current))
+            .call_onto(update, arguments, Some(content), Some(&current))
             .await?;
         Ok(explain_version_conflict(reply, update))
     }

@@ -2,11 +2,14 @@
 //! parent, changes the element, and writes the parent back. Other elements and unmanaged properties are preserved.
 
 use super::{RestResource, find, lock};
-use crate::declaration::{Element, Operation};
+use crate::declaration::{Element, Kind, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
-use crate::value::{entries, look_up, pointer};
-use crate::wire::request::{Content, Phase, Request, argument, element_body, is_merge_patch};
+use crate::value::{decode_quietly, entries, look_up, pointer};
+use crate::wire::request::{
+    Content, Masks, Phase, Request, argument, element_body, is_merge_patch, unseen_secrets,
+};
+use crate::wire::response::parse_quietly;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -61,13 +64,15 @@ impl RestResource {
                 let found = json.pointer_mut(&pointer::of(element.parent))?;
                 Some(std::mem::replace(found, Json::Null))
             });
-            let Some(mut parent @ Json::Object(_)) = parent else {
+            let Some(shown @ Json::Object(_)) = parent else {
                 return Err(Failure::new(format!(
                     "{} returned no parent object to update. Nothing was changed. Report this to \
                      the provider's maintainer.",
                     accepted.call
                 )));
             };
+            let masks = self.masks_of_parent(&shown, (read, element), arguments, intent)?;
+            let mut parent = masks.strip(&shown);
             let place = (read, element, &accepted);
             let before = is_merge_patch(write).then(|| parent.clone());
             if let Some(gone) =
@@ -78,6 +83,14 @@ impl RestResource {
             if let Some(before) = &before {
                 entries::mark_removed(&mut parent, before);
             }
+            let all = parent
+                .pointer(&pointer::of(element.at))
+                .unwrap_or(&Json::Null);
+            let count = all
+                .as_array()
+                .map(<[Json]>::len)
+                .or(all.as_object().map(|all| all.len()));
+            let has_others = count > Some(usize::from(matches!(intent, Intent::Put(_))));
             request.write(write, parent, accepted.response.header("etag"));
             return match exchange.send(&request).await? {
                 Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
@@ -88,9 +101,44 @@ impl RestResource {
                         accepted.call.trim_start_matches("GET ")
                     )))
                 }
+                Reply::Accepted(accepted) => {
+                    // Without the parent in the response, any secret that was left out may be gone.
+                    let json = parse_quietly(&accepted.response.body).unwrap_or_default();
+                    let after = json.pointer(&pointer::of(element.parent));
+                    let after = after.filter(|one| one.pointer(&pointer::of(element.at)).is_some());
+                    let mut erased = masks.erased(&shown, after.unwrap_or(&masks.strip(&shown)));
+                    if has_others && !(before.is_some() && read.entries.is_some()) {
+                        erased.extend(unseen_secrets(self.declaration.attributes, &shown));
+                    }
+                    exchange.writes().erased.extend(erased);
+                    Ok(Reply::Accepted(accepted))
+                }
                 reply => Ok(reply),
             };
         }
+    }
+
+    /// What the read `parent` masks, judged by this resource's own element.
+    fn masks_of_parent(
+        &self,
+        parent: &Json,
+        (read, element): (&'static Operation, &Element),
+        arguments: &Value,
+        intent: Intent<'_>,
+    ) -> Result<Masks, Failure> {
+        let attributes = self.declaration.attributes;
+        let wanted = find::criteria(attributes, read, arguments)?;
+        let all = parent
+            .pointer(&pointer::of(element.at))
+            .and_then(Json::as_array);
+        let own = (all.unwrap_or_default().iter())
+            .find(|one| wanted.iter().all(|wanted| wanted.is_in(one)));
+        let stored = decode_quietly(&Kind::Object(attributes), own.unwrap_or(&Json::Null));
+        let content = match intent {
+            Intent::Put(content) => content,
+            Intent::Remove => Content::unchanged(arguments),
+        };
+        Ok(Masks::of(attributes, content, &stored))
     }
 
     /// Applies `intent` to the element in `parent`. Returns `Ok(Some(failure))` if the element is missing.

@@ -5,10 +5,10 @@ use super::RestResource;
 use crate::declaration::{Attribute, Operation, Plan, Resource, Sent};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::value::{changed, member, put};
+use crate::value::{member, put};
 use crate::wire::identity;
+use tfsdk::AttributePath;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
-use tfsdk::{AttributePath, Diagnostics, Value};
 
 fn has_header_for(operation: &Operation, attribute: &Attribute) -> bool {
     let mut headers = operation.headers.iter().chain(operation.cookies);
@@ -72,42 +72,6 @@ impl RestResource {
                 "The provider cannot check whether the new header value selects another object.",
             )),
             Ok(None) | Err(_) => Ok(()),
-        }
-    }
-
-    /// Warns of a new value for a header that only the create sends.
-    pub(super) fn warn_of_unsent_headers(
-        &self,
-        [plan, prior]: [&Value; 2],
-        diagnostics: &mut Diagnostics,
-    ) {
-        let binding = self.declaration.binding;
-        let later = [&binding.read, &binding.update, &binding.delete];
-        let unsent = self.declaration.attributes.iter().filter(|one| {
-            let [plan, prior] = [plan, prior].map(|object| member(object, one.name));
-            binding
-                .create
-                .as_ref()
-                .is_some_and(|create| has_header_for(create, one))
-                && (one.sent, one.replaces) == (Sent::Never, false)
-                && !later
-                    .iter()
-                    .copied()
-                    .flatten()
-                    .any(|operation| has_header_for(operation, one))
-                && !prior.is_null()
-                && changed(one, plan, prior)
-        });
-        for attribute in unsent {
-            diagnostics.attribute_warning(
-                AttributePath::root().attribute(attribute.name),
-                "A new header value is not sent",
-                format!(
-                    "`{}` is a header of the create request, so its new value only changes the state. If it should \
-                     apply to the object, use `terraform apply -replace`.",
-                    attribute.name
-                ),
-            );
         }
     }
 }

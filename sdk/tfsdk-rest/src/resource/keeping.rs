@@ -2,12 +2,13 @@
 //! them first and sends them back. Warns of those that were lost anyway.
 
 use super::RestResource;
-use crate::declaration::{Body, Kind, Operation};
+use crate::declaration::{Attribute, Equality, Kind, Operation};
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
-use crate::value::{changed, decode_quietly, is_zero, member};
+use crate::value::{decode_quietly, is_zero, pointer};
 use crate::wire::request::kept::{self, Kept};
-use crate::wire::request::{Content, carries, is_json_object, kind};
+use crate::wire::request::{Content, Effect, Masks, View, carries, is_json_object};
+use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
@@ -22,31 +23,31 @@ impl RestResource {
         content: Content<'_>,
     ) -> Result<Option<Value>, Failure> {
         let attributes = self.declaration.attributes;
-        let is_partial = kind(write) == Body::Changed && !self.memory().blanks_omitted();
-        let replaces_any = attributes.iter().any(|one| {
-            let [plan, prior] =
-                [content.plan, content.prior].map(|object| member(object, one.name));
-            carries(write, one, content.phase)
-                && (!is_partial || !one.kind.members().is_empty() && changed(one, plan, prior))
-        });
+        let is_partial = View::of(write) != View::Whole && !self.memory().blanks_omitted();
+        // Others may have members in an object, or in a document of which Terraform has a subset.
+        let is_shared = |one: &&Attribute| {
+            !one.kind.members().is_empty()
+                || one.sameness() == Equality::Subset && View::of(write) != View::Merge
+        };
+        let replaces_any = match is_partial {
+            true => self
+                .decision(content)
+                .replaced_by(write)
+                .iter()
+                .any(is_shared),
+            false => attributes
+                .iter()
+                .any(|one| carries(write, one, content.phase)),
+        };
         if !replaces_any || !is_json_object(write) || self.declaration.binding.element.is_some() {
             return Ok(None);
         }
-        let current = self
-            .read_whole(exchange, arguments)
-            .await
-            .map_err(|failure| {
-                failure.and(
-                    "The provider must read the object before updating it. Nothing was changed.",
-                )
-            })?;
+        let current = self.read_whole(exchange, arguments).await.map_err(unread)?;
         let Some((current, json)) = current else {
             return Ok(None);
         };
         let all = kept::of(attributes, content, &json).into_iter();
-        let (withheld, kept) = all.partition(|one| {
-            one.is_doubtful || one.is_masked() || one.is_outdated(attributes, content)
-        });
+        let (kept, withheld) = all.partition(|one| one.can_be_sent(attributes, content));
         let mut writes = exchange.writes();
         (writes.kept, writes.withheld, writes.is_partial) = (kept, withheld, is_partial);
         Ok(Some(current))
@@ -86,7 +87,16 @@ impl RestResource {
         }
     }
 
-    /// Warns of the properties that the write could not send back, and that the object has lost.
+    /// `json`, the object as just read, without its masks and hashes. Records it for `warn_of_erased` if it had any.
+    pub(super) fn unmasked(&self, exchange: &Exchange<'_>, masks: &Masks, json: &Json) -> Json {
+        let stripped = masks.strip(json);
+        if stripped != *json {
+            exchange.writes().masked = Some((masks.clone(), json.clone()));
+        }
+        stripped
+    }
+
+    /// Warns of the values that the write could not send back, and that the object has lost or may have lost.
     pub(super) async fn warn_of_erased(
         &self,
         exchange: &Exchange<'_>,
@@ -95,11 +105,23 @@ impl RestResource {
         diagnostics: &mut Diagnostics,
     ) {
         let mut erased = std::mem::take(&mut exchange.writes().withheld);
-        if erased.is_empty() {
-            return;
-        }
+        let mut secrets = std::mem::take(&mut exchange.writes().erased);
+        let mut masked = exchange.writes().masked.take();
+        // The last response saves a read if it still has every mask.
+        masked.take_if(|(masks, before)| {
+            exchange
+                .last_json()
+                .is_some_and(|after| masks.erased(before, &after).is_empty())
+        });
         let attributes = self.declaration.attributes;
-        if let Some(current) = Box::pin(self.read_written(exchange, known, content)).await {
+        if (!erased.is_empty() || masked.is_some())
+            && let Some(current) = Box::pin(self.read_written(exchange, known, content)).await
+        {
+            secrets.extend(
+                masked
+                    .iter()
+                    .flat_map(|(masks, before)| masks.erased(before, &current)),
+            );
             let now = kept::of(attributes, content, &current);
             let rejected = std::mem::take(&mut exchange.writes().rejected);
             erased.retain(|before| {
@@ -114,8 +136,12 @@ impl RestResource {
                     )
             });
         }
-        if !erased.is_empty() {
-            let names = Vec::from_iter(erased.iter().map(|one| &one.pointer[1..])).join("`, `");
+        if !secrets.is_empty() {
+            self.forget_removed(content, &mut secrets);
+        }
+        let names = erased.iter().map(|one| &one.pointer[1..]);
+        let names = Vec::from_iter(names.chain(secrets.iter().map(String::as_str))).join("`, `");
+        if !names.is_empty() {
             let failure = Failure::new(format!(
                 "The request replaced the object, and the provider could not send back `{}`, which Terraform does not \
                  manage. Check these values in the API, and set them again there.",
@@ -128,6 +154,29 @@ impl RestResource {
             );
         }
     }
+
+    /// Takes the properties that the write removes, and their members, out of `names`.
+    fn forget_removed(&self, content: Content<'_>, names: &mut BTreeSet<String>) {
+        self.decision(content).walk(&mut |attribute, _, step| {
+            if step.effect(attribute) == Effect::Remove {
+                for place in attribute
+                    .kind
+                    .members()
+                    .iter()
+                    .chain([attribute])
+                    .map(pointer::of_attribute)
+                {
+                    names.remove(place.rsplit('/').next().unwrap_or_default());
+                }
+            }
+            true
+        });
+    }
+}
+
+/// Explains a failure of the read before a write.
+pub(super) fn unread(failure: Failure) -> Failure {
+    failure.and("The provider must read the object before updating it. Nothing was changed.")
 }
 
 /// Whether the write has reset a property. Counters, times, ETags and derived values change with every write.

@@ -2,14 +2,15 @@
 
 use super::RestResource;
 use crate::convergence::is_respelled;
-use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Step};
+use crate::declaration::{Attribute, Body, Kind, Operation, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
 use crate::value::{changed, collection, elements, identifying, member, put};
-use crate::wire::request::{Content, Phase, parameter_attribute, path};
+use crate::wire::request::{Content, Phase};
 use std::collections::BTreeSet;
 use tfsdk::Value;
+use tfsdk_conventions::placeholder;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Edit {
@@ -59,30 +60,6 @@ impl Applied {
     }
 }
 
-/// Whether `operation` adds or removes one element of `attribute`.
-pub(super) fn edits(resource: &Resource, operation: &Operation, attribute: &Attribute) -> bool {
-    [Edit::Add, Edit::Remove]
-        .into_iter()
-        .any(|edit| performs(resource, operation, attribute, edit))
-}
-
-fn performs(resource: &Resource, operation: &Operation, attribute: &Attribute, edit: Edit) -> bool {
-    if !matches!(attribute.kind, Kind::Set(_) | Kind::List(_)) {
-        return false;
-    }
-    let placeholder = format!("{}.{}", attribute.name, edit.placeholder());
-    let path_parameters = resource.binding.path_parameters;
-    let in_path = path::parameters(operation.path).filter_map(|parameter| {
-        parameter_attribute(parameter, resource.attributes, path_parameters)
-    });
-    let arguments = [operation.query, operation.headers, operation.cookies]
-        .into_iter()
-        .flatten();
-    let in_query = arguments.filter_map(|(_, one)| one.source());
-    in_path.chain(in_query).any(|name| name == placeholder)
-        || matches!(operation.body, Body::Fixed(text) if text.contains(&format!("\"{{{placeholder}}}\"")))
-}
-
 /// The elements of `all` that `others` has, and those that it lacks, by the attribute's equality.
 fn partition(attribute: &Attribute, all: &[Value], others: &[Value]) -> (Vec<Value>, Vec<Value>) {
     let key = |value: &Value| match attribute.kind {
@@ -119,14 +96,42 @@ fn edits_between(
 }
 
 impl RestResource {
+    fn performs(&self, operation: &Operation, attribute: &Attribute, edit: Edit) -> bool {
+        matches!(attribute.kind, Kind::Set(_) | Kind::List(_)) && {
+            let element = Some((attribute.name, edit.placeholder()));
+            let template = match operation.body {
+                Body::Fixed(text) => text,
+                _ => "",
+            };
+            let mut addresses = self
+                .parameters(operation)
+                .chain(placeholder::in_template(template));
+            addresses.any(|address| address.split_once('.') == element)
+        }
+    }
+
+    /// Whether `operation` adds or removes one element of a set.
+    pub(super) fn edits_members(&self, operation: &Operation) -> bool {
+        let edits = |one| [Edit::Add, Edit::Remove].map(|edit| self.performs(operation, one, edit));
+        self.declaration
+            .attributes
+            .iter()
+            .flat_map(edits)
+            .any(|is_edit| is_edit)
+    }
+
     pub(super) fn member_request(
         &self,
         attribute: &Attribute,
         edit: Edit,
     ) -> Option<&'static Operation> {
-        let then = self.declaration.binding.then.iter();
-        then.map(|then| &then.operation)
-            .find(|operation| performs(self.declaration, operation, attribute, edit))
+        let mut all = self
+            .declaration
+            .binding
+            .then
+            .iter()
+            .map(|then| &then.operation);
+        all.find(|operation| self.performs(operation, attribute, edit))
     }
 
     pub(super) fn has_members(&self, attribute: &Attribute) -> bool {
@@ -214,12 +219,7 @@ impl RestResource {
             Phase::Update => Step::Update,
         };
         let [arguments, plan] = edit.values(known, attribute, element);
-        let content = Content {
-            phase: Phase::Update,
-            plan: &plan,
-            prior: &Value::Null,
-            ..content
-        };
+        let content = content.changing(&plan, &Value::Null);
         let request = async {
             let reply = exchange.call(operation, &arguments, Some(content)).await?;
             let accepted = match (edit, reply) {
@@ -230,9 +230,8 @@ impl RestResource {
                 }
                 (_, reply) => reply.accepted_write()?,
             };
-            let underway = self.underway(step, exchange, &accepted, known);
-            let waited = self.wait_for_operations(exchange, &underway).await;
-            waited.map(|_| ()).map_err(WaitFailure::failure)
+            let waited = self.await_follow_up(exchange, step, &accepted, known);
+            waited.await.map_err(WaitFailure::failure)
         };
         request.await.map_err(|failure: Failure| {
             let verb = match edit {

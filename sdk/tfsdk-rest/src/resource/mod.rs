@@ -61,13 +61,14 @@ mod update;
 mod upgrade;
 mod versions;
 mod waiting;
+mod write;
 
 pub(crate) use import::parse_template;
 pub(crate) use upgrade::move_state;
 
 use crate::client::Client;
 use crate::convergence::{
-    Memory, hide_added, make_configurable, presume_defaults, takeover, variants,
+    Memory, create_only, hide_added, make_configurable, presume_defaults, takeover, variants,
 };
 use crate::declaration;
 use crate::exchange::siblings::Writing;
@@ -236,11 +237,19 @@ impl Resource for RestResource {
         if let Err(failure) = self.plan_provided(&request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
-        versions::plan_increments(self.declaration, &record.write_only, &request, response);
+        self.plan_versions(&record, &request, response);
         let attributes = self.declaration.attributes;
         variants::drop_other_variants(attributes, request.config, &mut response.plan);
         if let Err(failure) = hooks::planned(self.declaration, &request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
+        }
+        let is_update = !request.prior.is_null() && !response.plan.is_null();
+        if is_update && response.requires_replace.is_empty() {
+            self.warn_of_unapplied(&record, &request, response);
+            if response.plan != *request.prior {
+                *self.private.get() = record;
+                self.check_planned_update(&request, response);
+            }
         }
     }
 
@@ -262,6 +271,7 @@ impl Resource for RestResource {
             Ok(()) => {
                 let mut record = self.private.get();
                 versions::remember(self.declaration, config, &mut record.write_only);
+                record.create_only = create_only::configured(self.declaration, config);
                 record.created = unreturned::needs_record(self.declaration, config);
             }
             Err(failure) => {
@@ -342,7 +352,9 @@ impl Resource for RestResource {
         let writing = self.begin_write();
         match self.update_object(request, response).await {
             Ok(()) => {
-                versions::remember(self.declaration, config, &mut self.private.get().write_only)
+                let mut record = self.private.get();
+                versions::remember(self.declaration, config, &mut record.write_only);
+                record.create_only = create_only::configured(self.declaration, config);
             }
             Err(failure) => self
                 .blame_siblings(writing, failure)

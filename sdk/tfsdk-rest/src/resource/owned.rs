@@ -1,20 +1,20 @@
 //! Handles collections that Terraform shares with others (`owns_listed`, and maps with system keys). Only the
 //! configured elements are managed. The *foreign* ones are hidden on reads, and sent back unchanged on writes.
 
+use super::keeping::unread;
 use super::{RestResource, system_keys};
-use crate::declaration::{Attribute, Body, Kind, Operation};
+use crate::convergence::typed;
+use crate::declaration::{Attribute, Kind, Operation};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::value::{at, changed, collection, declared, elements, identifying, put, put_into};
-use crate::wire::request::{Content, Phase, carries, kind, sent_unchanged};
+use crate::value::{
+    at, collection, declared, elements, identifying, is_empty, put, put_into, untyped,
+};
+use crate::wire::request::kept::{self, Kept, Reason};
+use crate::wire::request::{Content, Masks, View, is_json_object, unseen_secrets};
 use std::collections::BTreeSet;
 use tfsdk::Value;
-
-/// The plan and the prior state of an update, both with the foreign elements added.
-pub(super) struct WithForeign {
-    pub plan: Value,
-    pub prior: Value,
-}
+use tfsdk::value::json::Json;
 
 impl RestResource {
     /// The shared collections with their dotted addresses.
@@ -51,61 +51,76 @@ impl RestResource {
         }
     }
 
-    /// Reads the foreign elements to send back; `None` if the update has no shared collection, or the object is gone.
+    /// The plan and the prior state with the foreign elements, as they are read now; `None` if the request has no shared
+    /// collection, or the object is gone.
     pub(super) async fn with_foreign(
         &self,
         exchange: &Exchange<'_>,
         update: &'static Operation,
         arguments: &Value,
         content: Content<'_>,
-    ) -> Result<Option<WithForeign>, Failure> {
-        let partial = matches!(kind(update), Body::Changed | Body::JsonPatch);
+    ) -> Result<Option<[Value; 2]>, Failure> {
         let attributes = self.declaration.attributes;
-        // A nested collection is sent whenever its top-level attribute is.
-        let is_sent = |outer: &Attribute| {
-            carries(update, outer, Phase::Update)
-                && (!partial
-                    || changed(
-                        outer,
-                        at(content.plan, outer.name),
-                        at(content.prior, outer.name),
-                    )
-                    || sent_unchanged(update, attributes, content).contains(&outer.name))
-        };
-        let outermost = |name: &str| declared(attributes, name.split('.').next()?);
-        let due: Vec<_> = self
-            .shared_collections()
-            .filter(|(name, _)| outermost(name).is_some_and(is_sent))
-            .collect();
+        let mut due = Vec::from_iter(self.shared_collections());
+        if !due.is_empty() {
+            // A nested collection is sent whenever its top-level attribute is.
+            let replaced = self.decision(content).replaced_by(update);
+            due.retain(|(name, _)| {
+                replaced
+                    .iter()
+                    .any(|one| name.split('.').next() == Some(one.name))
+            });
+        }
         if due.is_empty() {
             return Ok(None);
         }
-        let found = self.fetch(exchange, arguments).await.map_err(|failure| {
-            failure.and(
-                "The provider must read the object before updating it. Nothing was \
-                changed.",
-            )
-        })?;
+        exchange.writes().object = Some(Json::Null);
+        let found = self.fetch(exchange, arguments).await.map_err(unread)?;
+        let json = exchange.writes().object.take().unwrap_or_default();
         let Some(current) = found else {
             return Ok(None);
         };
-        let mut completed = WithForeign {
-            plan: content.plan.clone(),
-            prior: content.prior.clone(),
-        };
+        let mut masks = Masks::of(attributes, content, &current.value);
+        masks.is_foreign = true;
+        let [mut new, mut old] = [content.plan.clone(), content.prior.clone()];
         for (name, attribute) in due {
             let (plan, prior) = (at(content.plan, name), at(content.prior, name));
-            let foreign = self
-                .split((name, attribute), &[plan, prior], at(&current.value, name))
-                .1;
-            for (object, managed) in [(&mut completed.plan, plan), (&mut completed.prior, prior)] {
+            let stored = at(&current.value, name);
+            let (own, foreign) = self.split((name, attribute), &[plan, prior], stored);
+            let is_resent = View::of(update) != View::Merge || foreign.as_map().is_none();
+            if is_resent && !is_empty(&foreign) {
+                let all = untyped::json(&joined(own, &foreign)).unwrap_or_default();
+                exchange
+                    .writes()
+                    .erased
+                    .extend(unseen_secrets(attribute.kind.members(), &all));
+            }
+            let foreign =
+                masks.strip_value(&untyped::json(&foreign).unwrap_or_default(), attribute);
+            let foreign = typed(&attribute.kind, &foreign);
+            for (object, managed) in [(&mut new, plan), (&mut old, prior)] {
                 let all = joined(managed.clone(), &foreign);
                 if !all.is_null() {
                     put_into(attributes, object, name, all);
                 }
             }
         }
-        Ok(Some(completed))
+        self.unmasked(exchange, &masks, &json);
+        if exchange.is_main(update) && is_json_object(update) {
+            // The foreign elements have undocumented members too, and they move those of a set.
+            let all = kept::of(attributes, content.changing(&new, &old), &json).into_iter();
+            let mut writes = exchange.writes();
+            writes
+                .kept
+                .retain(|one| one.reason == Reason::Demanded || !one.pointer[1..].contains('/'));
+            let is_new =
+                |one: &Kept| one.pointer[1..].contains('/') && !writes.withheld.contains(one);
+            let nested = Vec::from_iter(
+                all.filter(|one| is_new(one) && one.can_be_sent(attributes, content)),
+            );
+            writes.kept.extend(nested);
+        }
+        Ok(Some([new, old]))
     }
 }
 

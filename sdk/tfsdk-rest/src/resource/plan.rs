@@ -1,16 +1,20 @@
 //! Adjusts the plan for an existing object with what earlier writes have recorded in its private state (the *memory*),
 //! and warns of replacements, resets and values that the API did not store.
 
-use super::{RestResource, replacement};
+use super::settle::UNTIL_RESPELLED;
+use super::{RestResource, replacement, versions};
 use crate::convergence::observations::Case;
-use crate::convergence::{Memory, is_unchanged_import, plan, substitutes, unconfigured_changes};
+use crate::convergence::substitutes::{self, Substitute};
+use crate::convergence::{Memory, create_only, is_unchanged_import, plan, unconfigured_changes};
+use crate::declaration::Equality;
 use crate::failure::{FOR_MAINTAINER, Failure, paragraph};
 use crate::private_state::Record;
+use crate::value::changes::value_changed;
 use crate::value::plain_text::one_line;
+use crate::value::put;
 use crate::value::secrets::Secrets;
-use crate::value::{at, put};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
-use tfsdk::{AttributePath, Value};
+use tfsdk::{AttributePath, Diagnostics, Value};
 
 impl RestResource {
     /// Adjusts `response.plan` and `requires_replace` for an existing object, and adds the warnings.
@@ -43,10 +47,8 @@ impl RestResource {
             self.warn_of_unused_updates(response);
             return Ok(());
         }
-        self.warn_of_substitutes(memory, request.prior, response);
         if response.plan != *request.prior {
             self.warn_of_resets(memory, objects, response);
-            self.warn_of_unsent_headers([&response.plan, request.prior], &mut response.diagnostics);
         }
         Ok(())
     }
@@ -66,47 +68,80 @@ impl RestResource {
         );
     }
 
-    /// Warns of each create-only argument for which the server stored another value (a *substitute*).
-    fn warn_of_substitutes(
+    /// Warns of what the server has in place of the configuration, although the plan shows no diff.
+    pub(super) fn warn_of_unapplied(
         &self,
-        memory: &Memory,
-        prior: &Value,
+        record: &Record,
+        request: &ModifyPlanRequest<'_>,
         response: &mut ModifyPlanResponse,
     ) {
-        let attributes = self.declaration.attributes;
-        for one in substitutes::recorded(attributes, memory) {
-            let (address, configured) = (&one.address, at(prior, &one.address));
-            if at(&response.plan, address) != configured {
-                continue;
-            }
-            let secrets = Secrets::of(attributes);
-            let stored = one.stored(memory);
-            let steps = address.split('.');
-            let case = Case {
-                resource: self.declaration,
-                secrets: &secrets,
-                path: &steps.fold(AttributePath::root(), |path, name| path.attribute(name)),
-                objects: [&Value::Null, prior, &Value::Null],
-                response: None,
-            };
-            let observation = stored.as_ref().and_then(|one| case.of_substitute(one));
-            let values = stored.map_or_else(
-                || "has another value in the API than in the state".to_owned(),
-                |stored| {
-                    let [configured, stored] =
-                        [configured, &stored].map(|value| secrets.shown_value(value, 200));
-                    format!("is {configured} in the state, but the API has stored {stored}")
-                },
-            );
+        let (attributes, prior) = (self.declaration.attributes, request.prior);
+        for address in
+            create_only::removed(attributes, &record.create_only, [request.config, prior])
+        {
             response.diagnostics.warning(
-                "The API did not store a value as configured",
+                "A removed value stays in the API",
                 format!(
-                    "`{address}` {values}. Only a create can set it, and a replacement would end the same way. Configure \
-                     the API's value, which keeps the object, or another value that the API accepts.{}",
-                    paragraph(self.declaration.type_name, observation.as_ref())
+                    "`{address}` is no longer configured, but only a create can set it, so the object keeps its value. \
+                     Configure it again, or replace the object with `terraform apply -replace`."
                 ),
             );
         }
+        for one in substitutes::recorded(attributes, &record.memory, [prior, &response.plan]) {
+            if !value_changed(one.kind, Equality::Exact, &one.other, &one.configured) {
+                self.warn_of_substitute(&one, prior, &mut response.diagnostics);
+            }
+        }
+    }
+
+    fn warn_of_substitute(
+        &self,
+        substitute: &Substitute,
+        prior: &Value,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let ((address, key), secrets) = (
+            &substitute.address,
+            Secrets::of(self.declaration.attributes),
+        );
+        let case = Case {
+            resource: self.declaration,
+            secrets: &secrets,
+            path: &versions::path(address),
+            objects: [&Value::Null, prior, &Value::Null],
+            response: None,
+        };
+        let observation = substitute
+            .stored
+            .as_ref()
+            .and_then(|one| case.of_substitute(one));
+        let values = substitute.stored.as_ref().map_or_else(
+            || "has another value in the API than in the state".to_owned(),
+            |stored| {
+                let [configured, stored] =
+                    secrets.shown_pair([&substitute.configured, stored], 200);
+                format!("is {configured} in the state, but the API has stored {stored}")
+            },
+        );
+        let (summary, action) = match substitute.is_similar {
+            true => ("The API stored a similar value", UNTIL_RESPELLED),
+            false => (
+                "The API did not store a value as configured",
+                "Only a create can set it, and a replacement would end the same way. Configure the API's value, which \
+                 keeps the object, or another value that the API accepts.",
+            ),
+        };
+        let entry = key
+            .as_ref()
+            .map(|key| format!("[{:?}]", secrets.shown(key, 80).as_str()));
+        let advice = paragraph(self.declaration.type_name, observation.as_ref());
+        diagnostics.warning(
+            summary,
+            format!(
+                "`{address}{}` {values}. {action}{advice}",
+                entry.unwrap_or_default()
+            ),
+        );
     }
 
     /// Warns if the plan resets unconfigured values after an import, which cannot tell defaults from values someone

@@ -134,15 +134,6 @@ fn changes_at(
         }
 }
 
-/// Whether the plan does more to `attribute` than supply values that no response has.
-pub(super) fn is_change(attribute: &Attribute, record: &Record, objects: Values<'_>) -> bool {
-    let gaps = StateGaps {
-        hides_unreturned: true,
-        ..StateGaps::of(record)
-    };
-    changes(attribute, member(objects, attribute.name), gaps)
-}
-
 fn member<'a>(values: Values<'a>, name: &str) -> Values<'a> {
     values.map(|value| value.attribute(name).unwrap_or(&Value::Null))
 }

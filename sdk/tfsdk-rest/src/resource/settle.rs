@@ -8,13 +8,16 @@ use crate::convergence::{
     Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
     keep_secrets, observations, substitutes,
 };
-use crate::declaration::Attribute;
+use crate::declaration::{Attribute, When};
 use crate::exchange::Exchange;
 use crate::failure::paragraph;
-use crate::value::{fill, is_zero, member, put};
-use crate::wire::request::{Content, Phase, Sending};
+use crate::value::{Resemblance, fill, is_zero, member, put};
+use crate::wire::request::{Content, Phase};
 use std::sync::Arc;
 use tfsdk::{Diagnostics, Value};
+
+pub(super) const UNTIL_RESPELLED: &str = "Plans show no diff for this pair, but warn until you configure the API's \
+    value or another that it keeps.";
 
 /// An accepted create or update.
 #[derive(Clone, Copy)]
@@ -24,7 +27,6 @@ pub(super) struct Written<'a> {
     pub content: Content<'a>,
     /// The state so far. It has the identity, and the secrets that were returned once.
     pub known: &'a Value,
-    pub requests: &'a [Sending<'a>],
 }
 
 pub(super) struct Observed {
@@ -83,28 +85,37 @@ impl RestResource {
     ) -> (Value, Vec<Enforced>) {
         let mut observed = self.observe_in_any_order(written, stored).await;
         let (mut was_blanked, mut enforced) = (false, Vec::new());
-        if let Some(repair) = self.plan_repair(written, &observed) {
-            match Box::pin(self.repair(written, &repair)).await {
-                Ok(mut stored) => {
-                    keep_secrets(self.declaration.attributes, &observed.stored, &mut stored);
-                    enforced.extend(
-                        repair
-                            .lost
-                            .iter()
-                            .map(|name| (*name, member(&stored, name).clone())),
-                    );
-                    enforced.retain(|(name, value)| value == member(&observed.stored, name));
-                    observed = self.observe_in_any_order(written, stored).await;
-                    was_blanked = repair.was_blanked;
+        let update = self.declaration.binding.update.iter();
+        for operation in update.chain(self.follow_ups(When::Update)) {
+            let mut next = self.plan_repair(written, &observed, (operation, false));
+            let mut is_second = false;
+            while let Some(repair) = next.take() {
+                let mut stored = match Box::pin(self.repair(written, &repair)).await {
+                    Ok(stored) => stored,
+                    Err(failure) => {
+                        repair.report(&failure, diagnostics);
+                        break;
+                    }
+                };
+                keep_secrets(self.declaration.attributes, &observed.stored, &mut stored);
+                let lost = repair
+                    .lost
+                    .iter()
+                    .map(|name| (*name, member(&stored, name).clone()));
+                enforced
+                    .extend(lost.filter(|(name, value)| value == member(&observed.stored, name)));
+                observed = self.observe_in_any_order(written, stored).await;
+                was_blanked |= repair.was_blanked;
+                if repair.may_need_nulls && !std::mem::replace(&mut is_second, true) {
+                    next = self.plan_repair(written, &observed, (operation, true));
                 }
-                Err(failure) => repair.report(&failure, diagnostics),
             }
         }
         if self.memory().has_unknown_origins() {
             observed = self.accept_survivors(written, observed, diagnostics);
         }
         if self.may_be_stale(written, &observed) {
-            written.exchange.writes().carried.clear();
+            written.exchange.writes().is_stale = true;
             observed = self.observe(written, observed.stored, Leniency::Survivors);
         }
         if was_blanked {
@@ -312,27 +323,24 @@ impl RestResource {
         });
         let is_similar = difference.mismatch == Mismatch::Similar;
         let is_removed = prior.is_some() && plan.is_none();
-        let is_as_before = (difference.values.as_ref()).is_some_and(|(_, now)| Some(now) == prior);
-        let (summary, cause) = match is_removed
-            || written.requests.iter().any(|request| request.has(path))
-        {
-            _ if is_similar && is_as_before => (
-                "The API stored a similar value",
-                " It had that value before, so it may have ignored the change. The provider cannot prove that both \
-                 mean the same.",
-            ),
-            _ if is_similar => (
+        let is_sent = self.was_sent(exchange, &observations::chain(self.declaration, path));
+        let (summary, cause) = match (is_similar, is_removed || is_sent) {
+            (true, _) => (
                 "The API stored a similar value",
                 " The provider cannot prove that both mean the same.",
             ),
-            true => ("The API did not store a value as planned", ""),
-            false => (
+            (_, true) => ("The API did not store a value as planned", ""),
+            (_, false) => (
                 "The API has a value that was not planned",
                 " The request did not include the value, so the API or someone else has set it.",
             ),
         };
         let contrast = describe_contrast(&planned, &returned);
         let action = match (config, is_removed) {
+            _ if difference.resemblance == Resemblance::Similar => UNTIL_RESPELLED,
+            _ if difference.resemblance == Resemblance::Extended => {
+                "The next plan shows the added elements. Configure them, or apply that plan to remove them."
+            }
             _ if is_similar => {
                 "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
                  a value that the API keeps."

@@ -2,10 +2,11 @@
 //! configuration to build requests from. So the write fails only if some of its requests were not sent yet.
 
 use super::RestResource;
+use super::members::Applied;
+use super::write::FollowUp;
 use crate::convergence::{Carried, Leniency, Memory, compare_write};
-use crate::declaration::{Sent, When};
 use crate::failure::Failure;
-use crate::value::{configured, member, put};
+use crate::value::{member, put};
 use crate::wire::request::Content;
 use crate::wire::response::Decoded;
 use std::sync::Arc;
@@ -70,27 +71,13 @@ impl RestResource {
         mut state: Value,
         response: &mut CreateResponse,
     ) -> Result<(), Failure> {
-        let mut due = self
-            .follow_ups(When::Create)
-            .any(|then| self.sent_by(then).next().is_none());
-        for attribute in self
-            .declaration
-            .attributes
-            .iter()
-            .filter(|one| one.is_shown())
-        {
-            let is_sent_later = attribute.sent == Sent::OnUpdate
-                || self.is_sent_by_follow_up(When::Create, attribute);
-            if is_sent_later && !configured(attribute, config).is_null() {
-                due = true;
-                if !self.identity().contains(&attribute.name) {
-                    put(&mut state, attribute.name, Value::Null);
-                }
-            }
-        }
-        if !due {
+        let due = self.create_follow_ups(config);
+        let members = self.changed_members(config, &Value::Null);
+        if due.is_empty() && !members.is_due() {
             return Ok(());
         }
+        self.undo(&due, &Value::Null, &mut state);
+        members.keep_in(&mut state);
         response.created(state);
         Err(Failure::new(
             "Terraform was interrupted before the provider sent the requests that complete the \
@@ -98,29 +85,14 @@ impl RestResource {
         ))
     }
 
-    /// Fails if requests were still to follow the update, and keeps the prior values of their attributes.
+    /// Fails if requests were still to follow the update.
     pub(super) fn stopped_update(
         &self,
-        content: Content<'_>,
-        state: &mut Value,
+        follow_ups: &[FollowUp],
+        members: &Applied,
     ) -> Result<(), Failure> {
-        let mut due = Vec::new();
-        for then in self.follow_ups(When::Update) {
-            let names = self.changes_sent_by(then, content);
-            if !names.is_empty() || self.sent_by(then).next().is_none() {
-                due.push(then.operation.path);
-            }
-            for name in names {
-                put(
-                    state,
-                    name,
-                    content.prior.attribute(name).cloned().unwrap_or_default(),
-                );
-            }
-        }
-        if self.changed_members(content.plan, content.prior).is_due() {
-            due.push("the operations for its members");
-        }
+        let mut due = Vec::from_iter(follow_ups.iter().map(|one| one.operation.path));
+        due.extend(members.is_due().then_some("the operations for its members"));
         match due.is_empty() {
             true => Ok(()),
             false => Err(Failure::new(format!(

@@ -1,51 +1,62 @@
 //! Plans the version attribute of each write-only argument, such as `password_wo_version`, so that a new value causes
 //! an update. The state cannot hold the value, so the private state keeps a salted digest to compare with.
 
-use crate::declaration::{Body, Resource};
+use super::RestResource;
+use crate::convergence::observations::chain;
+use crate::declaration::Resource;
+use crate::private_state::Record;
 use crate::value::{at, declared, digest, put, untyped};
-use crate::wire::request::kind;
 use std::collections::BTreeMap;
 use tfsdk::collect::IntoMap as _;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Number, Value};
 
-/// Increments each version whose write-only value differs from the one last sent. A configured version is left alone.
-pub(super) fn plan_increments(
-    declaration: &Resource,
-    digests: &BTreeMap<String, String>,
-    request: &ModifyPlanRequest<'_>,
-    response: &mut ModifyPlanResponse,
-) {
-    if response.plan.is_null() || declaration.binding.versions.is_empty() {
-        return;
-    }
-    for (secret, version) in declaration.binding.versions {
-        if !at(request.config, version).is_null() {
-            continue;
-        }
-        let value = at(request.config, secret);
-        let prior = at(request.prior, version);
-        let is_create_only = declared(declaration.attributes, version).is_some_and(|a| a.replaces);
-        // Terraform plans the new object of a replacement with the private data of the old one, and again
-        // without them before it applies.
-        let digest = digests.get(*secret).filter(|_| !request.prior.is_null());
-        let lacks_digest = !request.prior.is_null() && is_create_only && digest.is_none();
-        let planned = match text(value) {
-            // After an import there is no digest, which is no reason to replace the object.
-            _ if lacks_digest => prior.clone(),
-            _ if !value.is_wholly_known() => Value::unknown(),
-            None => prior.clone(),
-            Some(text) if digest.is_some_and(|digest| digest::matches(digest, &text)) => {
-                prior.clone()
-            }
-            Some(_) => {
-                if is_create_only && !request.prior.is_null() {
-                    response.requires_replace.push(path(version));
+impl RestResource {
+    /// Increments each automatic version whose write-only value differs from the one last sent. A change that no update
+    /// can send replaces the object, unless an import has left open what the object has.
+    pub(super) fn plan_versions(
+        &self,
+        record: &Record,
+        request: &ModifyPlanRequest<'_>,
+        response: &mut ModifyPlanResponse,
+    ) {
+        let (resource, is_new) = (self.declaration, request.prior.is_null());
+        for (secret, version) in resource
+            .binding
+            .versions
+            .iter()
+            .filter(|_| !request.config.is_null())
+        {
+            let (value, prior) = (at(request.config, secret), at(request.prior, version));
+            let stated = at(request.config, version);
+            // Terraform plans the new object of a replacement with the private data of the old one, and again
+            // without them before it applies.
+            let digest = record.write_only.get(*secret).filter(|_| !is_new);
+            let was_unset = record.created && prior.is_null();
+            let is_known = was_unset
+                || if stated.is_null() {
+                    digest.is_some()
+                } else {
+                    !prior.is_null()
+                };
+            let is_create_only =
+                declared(resource.attributes, version).is_some_and(|one| one.replaces);
+            let planned = match text(value) {
+                _ if !stated.is_null() => stated.clone(),
+                _ if is_create_only && !is_new && !is_known => prior.clone(),
+                _ if !value.is_wholly_known() => Value::unknown(),
+                None => prior.clone(),
+                Some(text) if digest.is_some_and(|one| digest::matches(one, &text)) => {
+                    prior.clone()
                 }
-                next(prior)
+                Some(_) => next(prior),
+            };
+            let is_changed = !is_new && is_known && planned != *prior && !value.is_null();
+            if is_changed && (is_create_only || !self.can_update(&chain(resource, &path(secret)))) {
+                response.requires_replace.push(path(version));
             }
-        };
-        put(&mut response.plan, version, planned);
+            put(&mut response.plan, version, planned);
+        }
     }
 }
 
@@ -73,28 +84,20 @@ pub(super) fn remember(
     *digests = sent.into_map();
 }
 
-/// The configuration without the write-only values whose version is unchanged, if the update is partial.
-pub(super) fn without_unchanged(
+/// The write-only values whose version does not change, each with that version.
+pub(super) fn unchanged(
     declaration: &Resource,
-    config: &Value,
     plan: &Value,
     prior: &Value,
-) -> Value {
-    let mut config = config.clone();
-    let update = declaration.binding.update.as_ref();
-    if update.is_some_and(|update| !matches!(kind(update), Body::Changed | Body::JsonPatch)) {
-        return config;
-    }
-    for (secret, version) in declaration.binding.versions {
-        let planned = at(plan, version);
-        if !planned.is_null() && planned == at(prior, version) {
-            put(&mut config, secret, Value::Null);
-        }
-    }
-    config
+) -> Vec<(&'static str, &'static str)> {
+    let all = declaration.binding.versions.iter().copied();
+    all.filter(|(_, version)| {
+        !at(plan, version).is_null() && at(plan, version) == at(prior, version)
+    })
+    .collect()
 }
 
-fn path(name: &str) -> AttributePath {
+pub(super) fn path(name: &str) -> AttributePath {
     let steps = name.split('.');
     steps.fold(AttributePath::root(), |path, step| path.attribute(step))
 }

@@ -12,8 +12,12 @@ use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 pub(crate) enum Resemblance {
     /// A truncated or another value.
     Different,
+    /// A list with elements that were not sent.
+    Extended,
     /// Recognisably made from the sent value, but it may mean something else.
     Similar,
+    /// The sent values in another order, or beside further keys or known elements.
+    Rearranged,
     Equal,
 }
 
@@ -34,21 +38,9 @@ impl Resemblance {
         }
     }
 
-    /// `Similar` if the condition holds, else `Equal`.
-    pub(crate) fn similar_if(is_unproven: bool) -> Self {
-        if is_unproven {
-            Self::Similar
-        } else {
-            Self::Equal
-        }
-    }
-
-    pub(crate) fn equal_if(is_equal: bool) -> Self {
-        if is_equal {
-            Self::Equal
-        } else {
-            Self::Different
-        }
+    /// `self` if the condition holds, else `Equal`.
+    pub(crate) fn only_if(self, holds: bool) -> Self {
+        if holds { self } else { Self::Equal }
     }
 }
 

@@ -8,7 +8,7 @@ use super::{Against, Comparison};
 use crate::convergence::memory::Fact;
 use crate::declaration::{Equality, Kind};
 use crate::value::pairing::{Pairing, pair, resembles};
-use crate::value::{collection, elements};
+use crate::value::{Resemblance, collection, elements};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
@@ -52,10 +52,11 @@ impl Comparison<'_> {
         let (pairing, exact) = self.pairing(node, counterparts.as_ref());
         let (partners, mut added) = (&pairing.partners, pairing.unpaired());
         let keeps_order = self.keeps_order(node, counterparts.as_ref(), partners);
-        let mut is_similar = false;
+        let mut resemblance = Resemblance::Equal;
         if let Some(counterparts) = &counterparts {
-            is_similar = self.drop_server_additions(node, counterparts, &mut added);
-            is_similar |= !keeps_order && self.has_new_order(node, counterparts, partners);
+            let is_reordered = !keeps_order && self.has_new_order(node, counterparts, partners);
+            let additions = self.drop_server_additions(node, counterparts, &mut added);
+            resemblance = additions.min(Resemblance::Rearranged.only_if(is_reordered));
         }
         let is_complete = added.is_empty() && partners.iter().all(Option::is_some);
         let mut differs = !is_complete || keeps_order && !partners.iter().flatten().is_sorted();
@@ -96,8 +97,8 @@ impl Comparison<'_> {
             added.extend(partners.iter().flatten());
             added.sort_unstable();
             self.report(node, start, select(node, &added));
-        } else if is_similar {
-            self.report_similar(node);
+        } else if resemblance != Resemblance::Equal {
+            self.report_similar(node, resemblance);
         }
         collection(
             node.kind,
@@ -216,15 +217,15 @@ impl Comparison<'_> {
         })
     }
 
-    /// Empties `added` if the server added those elements by itself. Returns whether this write is the first to show them.
+    /// Empties `added` if the server added those elements by itself. Returns `Equal` unless the write must warn of them.
     fn drop_server_additions(
         &mut self,
         node: &Node<'_>,
         counterparts: &Counterparts<'_>,
         added: &mut Vec<usize>,
-    ) -> bool {
+    ) -> Resemblance {
         let Some(keys) = node.keys.as_ref().filter(|_| !added.is_empty()) else {
-            return false;
+            return Resemblance::Equal;
         };
         let kept: BTreeSet<_> = counterparts.before.iter().flatten().collect();
         let priors = counterparts.priors.iter().enumerate();
@@ -238,12 +239,15 @@ impl Comparison<'_> {
             role: Role::ExtraElements,
             ..*node
         };
-        let verdict = self.classify(&extra);
-        if let Verdict::Normalised(sent) | Verdict::Similar(sent) = &verdict {
-            self.learn_normalisation(&extra, sent);
-            added.clear();
-        }
-        matches!(verdict, Verdict::Similar(_))
+        let (sent, resemblance) = match self.classify(&extra) {
+            Verdict::Normalised(sent) => (sent, Resemblance::Equal),
+            Verdict::Similar(sent, resemblance) => (sent, resemblance),
+            _ => return Resemblance::Equal,
+        };
+        self.learn_unproven(&extra, resemblance);
+        self.learn_normalisation(&extra, &sent);
+        added.clear();
+        resemblance
     }
 }
 

@@ -6,7 +6,7 @@ use super::node::{Keys, Node, Role};
 use super::rules::is_derived_link;
 use crate::convergence::memory::Fact;
 use crate::declaration::{Kind, Presence};
-use crate::value::{elements, is_empty};
+use crate::value::{Resemblance, elements, is_empty};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 
@@ -80,6 +80,12 @@ impl Comparison<'_> {
         {
             self.learn(node, Fact::Unordered);
         }
+        // A write that repeats the pair proves no more than the first, unless it has tried to remove added elements.
+        for (fact, lasts) in [(Fact::Similar, true), (Fact::Added, node.within.omitted)] {
+            if lasts && self.memory.has(&keys.old, fact) && self.is_known_rewrite(node, keys) {
+                self.learn(node, fact);
+            }
+        }
         let learned = &mut self.result.learned;
         learned.record(
             &keys.new,
@@ -87,6 +93,16 @@ impl Comparison<'_> {
             [sent, node.stored],
             node.holds_secret(),
         );
+    }
+
+    /// Records that plans must go on showing a similar scalar, or added elements, unless the mapping accepts them.
+    pub(super) fn learn_unproven(&mut self, node: &Node<'_>, resemblance: Resemblance) {
+        match resemblance {
+            _ if node.within.accepts_similar => {}
+            Resemblance::Similar => self.learn(node, Fact::Similar),
+            Resemblance::Extended => self.learn(node, Fact::Added),
+            _ => {}
+        }
     }
 
     /// Marks drift that the server may have caused itself, so that the next write accepts it if it cannot be removed.

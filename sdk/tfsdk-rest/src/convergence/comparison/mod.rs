@@ -9,7 +9,7 @@
 //! | --- | --- | --- |
 //! | `Same` | The expected value | |
 //! | `Normalised`: proven equal, or filled in by the server | The sent value | A record in the memory |
-//! | `Similar`: rewritten, perhaps with another meaning | The sent value | A record, and one warning |
+//! | `Similar`: rewritten, perhaps with another meaning | The sent value | A record and a warning. Plans repeat that of a scalar, and reads show added elements |
 //! | `Chosen`: the plan was unknown | The stored value | |
 //! | `Subset`, `Rekeyed`, `ByParts` | The result of comparing the parts | |
 //! | `Drift` | The stored value; after a write, the planned one | One repair, then a warning |
@@ -55,7 +55,7 @@ pub(crate) struct Compared {
     pub value: Value,
     /// Where the server differs from the plan.
     pub differences: Vec<Difference>,
-    /// Where the server has a similar value for the first time. The memory accepts it from now on.
+    /// Where the server has a similar value for the first time.
     pub similar: Vec<Difference>,
     /// The new memory, after a write.
     pub learned: Memory,

@@ -24,7 +24,7 @@ pub(super) enum Verdict {
     /// The stored value is the server's form of this sent value.
     Normalised(Value),
     /// Like `Normalised`, but nothing proves that both mean the same, so the write warns.
-    Similar(Value),
+    Similar(Value, Resemblance),
     /// The stored map, with its keys in the letter case of the configuration.
     Rekeyed(Value),
     /// Only this part of the stored document counts.
@@ -47,7 +47,12 @@ impl Comparison<'_> {
             && node.role != Role::OneSidedEntry
             && let Some(part) = json_text::stated_part(node.kind, node.expected, node.stored)
         {
-            return Verdict::Subset(part);
+            // After an import, the prior state also has the members of others.
+            let values = [node.expected, node.prior, node.stored];
+            return match !self.memory.is_imported() && json_text::keeps_removed(node.kind, values) {
+                true => Verdict::Drift,
+                false => Verdict::Subset(part),
+            };
         }
         if let Some(part) = self.without_added_nulls(node) {
             return Verdict::Subset(part);
@@ -103,6 +108,7 @@ impl Comparison<'_> {
             return Some(Verdict::Rekeyed(stored));
         }
         if !self.is_learning() {
+            (!self.memory.has(&keys.old, Fact::Added)).then_some(())?;
             let state = Some(node.expected).filter(|state| !state.is_unknown());
             let values = [state.unwrap_or(&Value::Null), node.stored];
             return self
@@ -118,34 +124,71 @@ impl Comparison<'_> {
         {
             return None;
         }
-        match self.judge_write(node, keys) {
-            Resemblance::Different => None,
-            Resemblance::Similar if is_mask_of_expected(node) => None,
+        let resemblance = match self.judge_write(node, keys) {
+            Resemblance::Different => return None,
+            Resemblance::Similar if is_mask_of_expected(node) => return None,
             Resemblance::Equal if !self.is_new_addition(node, keys) => {
-                Some(Verdict::Normalised(node.config.clone()))
+                return Some(Verdict::Normalised(node.config.clone()));
             }
-            Resemblance::Similar | Resemblance::Equal => {
-                Some(Verdict::Similar(node.config.clone()))
+            Resemblance::Equal => Resemblance::Rearranged,
+            // Only a replacement could remove the elements, and it would end the same way.
+            Resemblance::Extended if node.within.create_only => Resemblance::Rearranged,
+            resemblance => resemblance,
+        };
+        Some(Verdict::Similar(node.config.clone(), resemblance))
+    }
+
+    /// Whether the server has added a key to a configured map and no earlier write warned of that, or has kept the
+    /// added elements that this write was to remove.
+    fn is_new_addition(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        match node.parent {
+            _ if self.memory.has(&keys.old, Fact::Added) => !node.within.omitted,
+            Some((map, Step::Key(_)))
+                if node.config.is_null()
+                    && !map.config.is_null()
+                    && node.role != Role::ExtraElements =>
+            {
+                match self.is_known_rewrite(node, keys) {
+                    // A key that the state shows has come from a refresh.
+                    true => map.prior.is_null() || !node.prior.is_null(),
+                    // A survivor has a warning of its own.
+                    false => self.judge_survivor(node, keys) != Resemblance::Equal,
+                }
             }
+            _ => false,
         }
     }
 
-    /// Whether the server has added a key or objects to a configured collection, and no earlier write warned of that.
-    fn is_new_addition(&self, node: &Node<'_>, keys: &Keys) -> bool {
-        let was_configured = match (node.role, node.parent) {
-            (Role::ExtraElements, _) => true,
-            (_, Some((map, Step::Key(_)))) if node.config.is_null() && !map.config.is_null() => {
-                !map.prior.is_null()
+    /// Grades the stored objects that pair with no configured one. `node.prior` has those that the write removed.
+    fn judge_extra_elements(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
+        let recorded = self
+            .memory
+            .value(&keys.old, Fact::Stored, node.kind)
+            .unwrap_or_default();
+        let kind = node.kind.element().unwrap_or(node.kind);
+        // After an import, nothing shows that Terraform has set these elements.
+        let may_be_added =
+            self.leniency == Some(Leniency::Survivors) && self.memory.has_missed_write();
+        let grade = |one: &Value| {
+            if (elements(&recorded).iter())
+                .any(|own| equal(kind, Equality::Exact, own, one, View::Returned))
+            {
+                Resemblance::Equal
+            } else if !elements(node.prior)
+                .iter()
+                .any(|prior| includes(one, prior))
+            {
+                Resemblance::Extended
+            } else if may_be_added {
+                Resemblance::Rearranged
+            } else {
+                Resemblance::Different
             }
-            _ => return false,
         };
-        // A key that the state shows has come from a refresh.
-        let is_shown = node.role != Role::ExtraElements && !node.prior.is_null();
-        match self.is_known_rewrite(node, keys) {
-            true => !was_configured || is_shown,
-            // A survivor has a warning of its own.
-            false => self.judge_survivor(node, keys) != Resemblance::Equal,
-        }
+        let worst = elements(node.stored).iter().map(grade).min();
+        worst
+            .unwrap_or(Resemblance::Equal)
+            .only_if(!self.is_known_rewrite(node, keys))
     }
 
     /// Whether the value is judged as a whole, and not by its parts.
@@ -159,21 +202,28 @@ impl Comparison<'_> {
         }
     }
 
-    /// Grades a rewrite: `Equal` is recorded silently, `Similar` with a warning, and `Different` is drift.
+    /// Grades a rewrite: `Equal` is recorded silently, `Different` is drift, and any other with a warning.
     fn judge_write(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
+        if node.role == Role::ExtraElements && !node.within.omitted {
+            return self.judge_extra_elements(node, keys);
+        }
         if let Some(is_harmless) = self.is_harmless(node, keys) {
-            return Resemblance::equal_if(is_harmless);
+            return Resemblance::Different.only_if(!is_harmless);
         }
         let is_unordered = self.is_unordered(node);
         if (is_unordered || self.memory.has_missed_write()) && has_same_elements(node, node.config)
         {
-            return Resemblance::similar_if(!is_unordered || node.config != node.prior);
+            return Resemblance::Rearranged.only_if(!is_unordered || node.config != node.prior);
         }
         let stored_before = self.stored_before(node, keys);
         let trimmed = self
             .without_added_nulls(node)
             .filter(|_| !node.config.is_null());
+        // The prior state shows the elements that the server added, which Terraform never sent.
+        let sent_before = self.memory.value(&keys.old, Fact::Sent, node.kind);
+        let sent_before = sent_before.filter(|_| self.memory.has(&keys.old, Fact::Added));
         let write = Write {
+            sent_before: sent_before.as_ref().unwrap_or(node.prior),
             stored: trimmed.as_ref().unwrap_or(node.stored),
             may_merge: self.carried.is_partial() && !node.within.list,
             ..Write::of(node, &stored_before)
@@ -195,17 +245,6 @@ impl Comparison<'_> {
                     || self.is_back_at_default(node, keys)
                     || self.was_in_filled_map(node),
             );
-        }
-        if node.role == Role::ExtraElements {
-            let is_removed = |one| {
-                elements(node.prior)
-                    .iter()
-                    .any(|prior| includes(one, prior))
-            };
-            // After an import, nothing shows that Terraform has set these elements.
-            let may_be_added =
-                self.leniency == Some(Leniency::Survivors) && self.memory.has_missed_write();
-            return Some(may_be_added || !elements(stored).iter().any(is_removed));
         }
         if self.is_back_at_default(node, keys)
             || self.is_known_rewrite(node, keys)
@@ -231,7 +270,7 @@ impl Comparison<'_> {
     }
 
     /// Whether an earlier write has shown that the server stores this for the configured value.
-    fn is_known_rewrite(&self, node: &Node<'_>, keys: &Keys) -> bool {
+    pub(super) fn is_known_rewrite(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let recalled = self
             .memory
             .sent(&keys.old, node.kind, [node.config, node.stored]);
@@ -259,7 +298,17 @@ impl Comparison<'_> {
                 sent_before: &Value::Null,
                 ..Write::of(node, &Value::Null)
             };
-            write.verdict(node.attribute, node.kind)
+            let is_shown = |one| {
+                [node.config, node.prior]
+                    .iter()
+                    .any(|list| elements(list).contains(one))
+            };
+            match write.verdict(node.attribute, node.kind) {
+                Resemblance::Extended if elements(node.stored).iter().all(is_shown) => {
+                    Resemblance::Rearranged
+                }
+                resemblance => resemblance,
+            }
         };
         if self.leniency != Some(Leniency::Survivors) {
             Resemblance::Different
@@ -269,7 +318,7 @@ impl Comparison<'_> {
             grade_as_create()
         } else if self.memory.has_missed_write() && !node.config.is_null() {
             // The state has the server's value, not the one last sent, so the write is graded like a create.
-            grade_as_create().min(Resemblance::Similar)
+            grade_as_create().min(Resemblance::Rearranged)
         } else {
             Resemblance::Different
         }

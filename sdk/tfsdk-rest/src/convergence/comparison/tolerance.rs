@@ -1,6 +1,6 @@
-//! Grades a value that the server stored differently from what was sent: `Equal` (another spelling), `Similar`
-//! (completed or reordered) or `Different` (not stored). [`Write`] does so for scalars, lists and JSON documents, using
-//! the values from before the write as evidence.
+//! Grades a value that the server stored differently from what was sent: from `Equal` (another spelling) to
+//! `Different` (not stored). [`Write`] does so for scalars, lists and JSON documents, using the values from before the
+//! write as evidence.
 
 use super::node::Node;
 use crate::declaration::{Attribute, Kind, Presence};
@@ -96,6 +96,8 @@ pub(super) struct Write<'a> {
     pub in_document: bool,
     /// Whether the value is a list that is declared to have no order.
     pub ignores_order: bool,
+    /// Whether the mapping accepts a similar value.
+    pub accepts_similar: bool,
 }
 
 impl<'a> Write<'a> {
@@ -107,6 +109,7 @@ impl<'a> Write<'a> {
             stored_before,
             is_secret: node.within.secret,
             may_merge: false,
+            accepts_similar: node.within.accepts_similar,
             scalars: innermost(node.kind),
             in_document: matches!(innermost(node.kind), Kind::Dynamic) && !node.config.is_null(),
             ignores_order: matches!(node.kind, Kind::List(_)) && !node.is_ordered(),
@@ -163,8 +166,17 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// Grades `stored` against `sent` by their types, descending into maps, lists and JSON strings.
+    /// Grades `stored` against `sent`. An old value that was stored as sent is no spelling of a similar new one.
     fn grade_values(self, is_enum: bool) -> Resemblance {
+        let is_ignored = self.stored == self.sent_before && self.stored == self.stored_before;
+        match self.grade_by_type(is_enum) {
+            Resemblance::Similar if is_ignored && !self.accepts_similar => Resemblance::Different,
+            resemblance => resemblance,
+        }
+    }
+
+    /// Descends into maps, lists and JSON strings.
+    fn grade_by_type(self, is_enum: bool) -> Resemblance {
         let (sent, stored) = (self.sent.undynamic(), self.stored.undynamic());
         match (sent, stored) {
             _ if sent == stored => Resemblance::Equal,
@@ -188,11 +200,15 @@ impl<'a> Write<'a> {
             _ if is_proven_equal(self.scalars, sent, stored)
                 || is_zero(sent) && is_zero(stored) =>
             {
-                Resemblance::similar_if(self.in_document && !self.is_secret)
+                let unproven = match sent.is_null() || stored.is_null() {
+                    true => Resemblance::Rearranged,
+                    false => Resemblance::Similar,
+                };
+                unproven.only_if(self.in_document && !self.is_secret)
             }
-            (Value::Null, _) => Resemblance::equal_if(
-                self.sent_before.is_null()
-                    || self.stored != self.stored_before && !self.keeps_all_elements(),
+            (Value::Null, _) => Resemblance::Different.only_if(
+                !self.sent_before.is_null()
+                    && (self.stored == self.stored_before || self.keeps_all_elements()),
             ),
             (Value::String(sent), Value::String(stored)) => {
                 self.grade_strings(sent, stored, is_enum)
@@ -204,8 +220,7 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// Grades two strings. If a new string was sent and the server kept the old one, the old one may be its spelling of
-    /// the new one, so the history is ignored and only the two strings are compared.
+    /// Grades two strings. What the server kept may be its spelling of a new string too, so only the two are compared.
     fn grade_strings(self, sent: &str, stored: &str, is_enum: bool) -> Resemblance {
         let is_document = |text| json_text::parse_document(text).is_some();
         let is_new = self.sent != self.sent_before;
@@ -244,7 +259,7 @@ impl<'a> Write<'a> {
             let is_open = self.in_document || matches!(self.sent, Value::Map(_));
             let is_added = is_open && own.sent.is_null() && !own.stored.is_null();
             own.grade_values(is_enum)
-                .min(Resemblance::similar_if(is_added))
+                .min(Resemblance::Rearranged.only_if(is_added))
         }
     }
 
@@ -266,16 +281,20 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// Added, merged or reordered elements are similar. A missing element, or a kept removed one, is different.
+    /// A missing element, or a kept removed one, is different.
     fn grade_elements(self, is_enum: bool) -> Resemblance {
         let [sent, stored, before] = [self.sent, self.stored, self.sent_before]
             .map(|list| elements(list).iter().map(folded).collect::<BTreeSet<_>>());
-        // A removed element does not count as kept if it may be the server's spelling of a newly sent one.
+        // A removed element does not count as kept if it is the server's spelling of a newly sent one.
         let missing = without(self.sent, self.stored);
         let is_kept = |one: &&Value| {
             let own = folded(one);
-            let stands_for =
-                |new: &&Value| self.grade_element(new, one, is_enum) != Resemblance::Different;
+            let least = if self.accepts_similar {
+                Resemblance::Extended
+            } else {
+                Resemblance::Rearranged
+            };
+            let stands_for = |new: &&Value| self.grade_element(new, one, is_enum) >= least;
             before.contains(&own) && !sent.contains(&own) && !missing.iter().any(stands_for)
         };
         if elements(self.stored).iter().any(|one| is_kept(&one)) || self.has_ignored_order() {
@@ -290,7 +309,7 @@ impl<'a> Write<'a> {
         let is_ordered = matches!(self.sent.undynamic(), Value::List(_)) && !self.ignores_order;
         let is_rearranged = is_ordered || all_sent.len() != all_stored.len();
         self.grade_pairs(&stored, is_enum)
-            .min(Resemblance::similar_if(is_rearranged))
+            .min(Resemblance::Rearranged.only_if(is_rearranged))
     }
 
     /// Whether the server ignored a write that changed only the order. That is no harmless reordering.
@@ -307,7 +326,7 @@ impl<'a> Write<'a> {
         for one in without(self.stored, self.sent) {
             free.entry(folded(one)).or_default().push(one);
         }
-        worst(without(self.sent, self.stored).into_iter().map(|missing| {
+        let pairs = worst(without(self.sent, self.stored).into_iter().map(|missing| {
             let own = folded(missing);
             let take = |all: &mut Vec<&Value>| {
                 let verdicts = all
@@ -320,12 +339,14 @@ impl<'a> Write<'a> {
                 Some(verdict)
             };
             let found = match free.get_mut(&own).and_then(take) {
-                None if stored.contains(&own) => Some(Resemblance::Similar),
+                None if stored.contains(&own) => Some(Resemblance::Rearranged),
                 None => free.values_mut().find_map(take),
                 found => found,
             };
             found.unwrap_or(Resemblance::Different)
-        }))
+        }));
+        let is_new = |one: &&Value| !elements(self.stored_before).contains(one);
+        pairs.min(Resemblance::Extended.only_if(free.values().flatten().any(is_new)))
     }
 
     fn grade_element(self, sent: &Value, stored: &Value, is_enum: bool) -> Resemblance {

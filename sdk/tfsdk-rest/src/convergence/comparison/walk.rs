@@ -8,7 +8,7 @@ use crate::convergence::findings::{Difference, Mismatch};
 use crate::convergence::memory::Fact;
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::{
-    chosen, collection, configured, elements, holds_secrets, is_empty, is_zero, member,
+    Resemblance, chosen, collection, configured, elements, holds_secrets, is_empty, is_zero, member,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
@@ -31,8 +31,9 @@ impl Comparison<'_> {
                 self.learn_normalisation(node, &sent);
                 self.value(&node.with_stored(&sent))
             }
-            Verdict::Similar(sent) => {
-                self.report_similar(node);
+            Verdict::Similar(sent, resemblance) => {
+                self.learn_unproven(node, resemblance);
+                self.report_similar(node, resemblance);
                 self.resolve(Verdict::Normalised(sent), node)
             }
             Verdict::Rekeyed(stored) => {
@@ -89,18 +90,20 @@ impl Comparison<'_> {
                 _ if is_zero(&found) => Mismatch::Missing,
                 _ => Mismatch::Changed,
             },
+            resemblance: Resemblance::Different,
             values: is_shown.then(|| (node.expected.clone(), found)),
         };
         self.result.differences.insert(at, difference);
     }
 
     /// Notes that the stored value is accepted without proof, unless the mapping accepts that.
-    pub(super) fn report_similar(&mut self, node: &Node<'_>) {
+    pub(super) fn report_similar(&mut self, node: &Node<'_>, resemblance: Resemblance) {
         if !node.within.accepts_similar {
             let is_shown = !node.holds_secret();
             self.result.similar.push(Difference {
                 path: node.path(),
                 mismatch: Mismatch::Similar,
+                resemblance,
                 values: is_shown.then(|| (node.config.clone(), node.stored.clone())),
             });
         }

@@ -4,16 +4,14 @@ use super::Creation;
 use super::conflict::Before;
 use super::identify::NewObject;
 use super::response::is_unknown_in;
-use crate::declaration::{Sent, Step, When};
 use crate::exchange::poll::WaitFailure;
-use crate::exchange::{Exchange, check_types, warn_of_misfits};
+use crate::exchange::{check_types, warn_of_misfits};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::waiting::Done;
-use crate::value::{configured, fill, look_up, put};
-use crate::wire::request::{Content, Phase};
+use crate::value::{fill, look_up, put};
 use tfsdk::Value;
-use tfsdk::resource::{CreateRequest, CreateResponse};
+use tfsdk::resource::CreateResponse;
 
 impl RestResource {
     /// Waits until the object is ready; `None` when Terraform asked to stop.
@@ -47,58 +45,21 @@ impl RestResource {
         Ok(None)
     }
 
-    /// Sends an update with the arguments that the create request does not accept. Returns whether there were any.
+    /// Sends the requests that complete the object, and keeps `state` current. Returns whether there were any.
     pub(super) async fn follow_up(
         &self,
-        exchange: &Exchange<'_>,
-        request: &CreateRequest<'_>,
-        created: &Value,
+        creation: &Creation<'_>,
+        state: &mut Value,
+        response: &mut CreateResponse,
     ) -> Result<bool, Failure> {
-        let Some(update) = &self.declaration.binding.update else {
-            return Ok(false);
-        };
-        let create = self.declaration.binding.create.as_ref();
-        let path = create.map_or("", |create| create.path);
-        let update_only: Vec<_> = self
-            .declaration
-            .attributes
-            .iter()
-            .filter(|attribute| attribute.sent == Sent::OnUpdate && attribute.is_shown())
-            .filter(|attribute| !self.is_sent_by_follow_up(When::Create, attribute))
-            // The create has set the name in its path, and an update would rename the object to it.
-            .filter(|attribute| !path.contains(&format!("{{{}}}", attribute.name)))
-            .filter(|attribute| !configured(attribute, request.config).is_null())
-            .collect();
-        if update_only.is_empty() {
+        let due = self.create_follow_ups(creation.content.config);
+        if due.is_empty() {
             return Ok(false);
         }
-        let mut prior = created.clone();
-        for attribute in update_only {
-            put(&mut prior, attribute.name, Value::Null);
-        }
-        let content = Content {
-            phase: Phase::Update,
-            config: request.config,
-            plan: request.plan,
-            prior: &prior,
-        };
-        let mut reply = self.send_update(exchange, update, created, content).await?;
-        while self.simplify_body(exchange, update, content, &reply) {
-            reply = self.send_update(exchange, update, created, content).await?;
-        }
-        let unset = |failure: Failure| {
-            failure.and(
-                "The object was created, but the arguments that require a follow-up \
-                update are not set yet.",
-            )
-        };
-        let accepted = reply.accepted().map_err(unset)?;
-        let underway = self.underway(Step::Update, exchange, &accepted, created);
-        let waited = self
-            .wait(&exchange.confirming(), &underway, created, &Value::Null)
-            .await;
-        waited.map_err(|error| unset(error.failure()))?;
-        Ok(true)
+        let created = (creation.content, &state.clone());
+        let sent = Box::pin(self.send_follow_ups(creation.exchange, created, &due, state)).await;
+        response.created(state.clone());
+        sent.map(|()| true)
     }
 
     /// Fills the sets that have their own add and remove requests. Returns whether there is such a set.

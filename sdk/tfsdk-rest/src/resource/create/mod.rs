@@ -1,5 +1,5 @@
 //! Creates an object, in steps: check that its id is free (`conflict`), `send` the request, `identify` the new object,
-//! check that it is really new (`origin`), `complete` it with waits and further writes, and `store` the state.
+//! check that it is really new (`origin`), `complete` it with waits and further writes, and settle the state.
 
 mod complete;
 mod confirm;
@@ -11,10 +11,9 @@ mod origin;
 mod other_type;
 mod response;
 mod send;
-mod store;
 
 use super::RestResource;
-use super::settle::Enforced;
+use super::settle::{Enforced, Written};
 use crate::client::Client;
 use crate::declaration::{OnConflict, Operation};
 use crate::exchange::check_types;
@@ -25,8 +24,8 @@ use crate::wire::request::{Content, Phase};
 use conflict::{Adoption, Before};
 use identify::NewObject;
 use std::time::Instant;
+use tfsdk::Context;
 use tfsdk::resource::{CreateRequest, CreateResponse};
-use tfsdk::{Context, Value};
 
 /// Advice for an object that may exist without being in the state.
 pub(super) const ORPHAN_ADVICE: &str = "look it up in the API, and delete it there or import it";
@@ -80,12 +79,7 @@ impl RestResource {
             Known::nothing().config(request.config).plan(request.plan),
         );
         let _locks = self.lock(request.context, &[request.plan]).await?;
-        let content = Content {
-            phase: Phase::Create,
-            config: request.config,
-            plan: request.plan,
-            prior: &Value::Null,
-        };
+        let content = Content::create(request.config, request.plan);
         self.remember_endpoint();
         let before = self
             .check_for_existing(&exchange, &request, response)
@@ -103,6 +97,10 @@ impl RestResource {
         else {
             return Ok(());
         };
+        exchange
+            .writes()
+            .accepted
+            .push((create, Phase::Create, Vec::new()));
         let creation = Creation {
             exchange: &exchange,
             request: &request,
@@ -152,10 +150,9 @@ impl RestResource {
         {
             response.created(object.state.clone());
         }
-        let followed = self.follow_up(exchange, request, &object.state).await?
-            | self
-                .then_after_create(exchange, content, &object.state)
-                .await?
+        let followed = self
+            .follow_up(creation, &mut object.state, response)
+            .await?
             | self.add_members(creation, &object.state, response).await?;
         let mut enforced = Vec::new();
         match self
@@ -163,9 +160,15 @@ impl RestResource {
             .await
         {
             Ok(Some(last)) => {
-                enforced = self
-                    .store_created(creation, &object.state, last, followed, response)
-                    .await
+                let plan = self.with_known_unreturned(content.plan, &object.state);
+                let written = Written {
+                    exchange,
+                    content: Content::create(content.config, &plan),
+                    known: &object.state,
+                };
+                let state;
+                (state, enforced) = self.settle(written, last, &mut response.diagnostics).await;
+                response.created(state);
             }
             Ok(None) => {}
             Err(_) if exchange.is_cut_short() => {
@@ -174,6 +177,7 @@ impl RestResource {
             }
             Err(failure) => return Err(failure),
         }
+        self.warn_of_uncarried(exchange, content, &mut response.diagnostics);
         self.warn_of_erased(exchange, &object.state, content, &mut response.diagnostics)
             .await;
         Ok(enforced)

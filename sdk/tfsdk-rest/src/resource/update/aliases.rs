@@ -36,8 +36,9 @@ impl RestResource {
                 .unwrap_or(stored);
         }
         let write = async || -> Result<Decoded, Failure> {
-            let accepted = self.send_planned(exchange, update, known, content).await?;
-            self.read_rewritten(exchange, &accepted, known).await
+            let reply = self.send_planned(exchange, update, known, content).await?;
+            self.read_rewritten(exchange, &reply.accepted_write()?, known)
+                .await
         };
         let mut to_restore = None;
         for suspect in self.suspects(exchange, content, &stored) {

@@ -7,6 +7,7 @@ use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
 use crate::value::{changed, declared, member};
 use crate::wire::request::{Content, Phase, is_merge_patch, kind};
+use std::collections::BTreeSet;
 use tfsdk::Value;
 
 impl RestResource {
@@ -15,8 +16,10 @@ impl RestResource {
         if written.content.phase == Phase::Create {
             return Carried::Everything;
         }
-        let contested = written.exchange.writes().contested.clone();
-        let mut names = written.exchange.writes().carried.clone();
+        let writes = written.exchange.writes();
+        let contested = writes.contested.clone();
+        let accepted = writes.accepted.iter().filter(|_| !writes.is_stale);
+        let mut names = BTreeSet::from_iter(accepted.flat_map(|(.., names)| names).copied());
         names.extend(self.planned_changes(written.content));
         // The server derives these attributes from the sent ones, as a slug from a name.
         names.extend(self.followers(&self.memory(), written.content).names());

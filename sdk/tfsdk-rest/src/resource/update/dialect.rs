@@ -9,7 +9,7 @@ use crate::resource::RestResource;
 use crate::resource::etag::Write;
 use crate::value::{is_zero, member, pointer, put};
 use crate::wire::request::kept::{Kept, Reason};
-use crate::wire::request::{Content, Phase, Sending, carries, kind};
+use crate::wire::request::{Content, Phase, carries, kind};
 use tfsdk::Value;
 
 impl RestResource {
@@ -38,18 +38,17 @@ impl RestResource {
                     put(&mut prior, attribute.name, Value::Null);
                 }
             }
-            let content = Content {
-                plan: &plan,
-                prior: &prior,
-                ..content
-            };
+            let content = content.changing(&plan, &prior);
             let reply = self
                 .send_write(exchange, Write::Update(update), arguments, content)
                 .await?;
             match &reply {
                 Reply::Accepted(_) => {
-                    let sent = self.sending(update, content).names();
-                    exchange.writes().carried.extend(sent);
+                    let sent = self.sent_by(update, content);
+                    exchange
+                        .writes()
+                        .accepted
+                        .push((update, Phase::Update, sent));
                 }
                 Reply::Refused(failure, Refusal::Other)
                     if self.adapt_to_rejection(exchange, update, content, failure) =>
@@ -85,7 +84,7 @@ impl RestResource {
             .into_iter()
             .any(|one| is_named(exchange, one));
         let mut writes = exchange.writes();
-        writes.withhold_named()
+        exchange.is_main(update) && writes.withhold_named()
             || is_named
                 && failure.is_invalid_request()
                 && !std::mem::replace(&mut writes.sends_all, true)
@@ -101,7 +100,7 @@ impl RestResource {
         content: Content<'_>,
     ) -> bool {
         let attributes = self.declaration.attributes;
-        let sent = self.sending(update, content).names();
+        let sent = self.sent_by(update, content);
         let is_tried = |pointer: &String| {
             let writes = exchange.writes();
             let mut all = writes.kept.iter().chain(&writes.withheld);
@@ -147,10 +146,10 @@ impl RestResource {
         content: Content<'_>,
         reply: &Reply,
     ) -> bool {
-        let Reply::Refused(failure, refusal) = reply else {
+        let (Reply::Refused(failure, refusal), true) = (reply, exchange.is_main(write)) else {
             return false;
         };
-        let sent = self.sending(write, content).names();
+        let sent = self.sent_by(write, content);
         let mut arguments = self.declaration.attributes.iter();
         let may_lack = failure.is_invalid_request()
             && !self.unsent(write, content).is_empty()
@@ -168,12 +167,8 @@ impl RestResource {
         drops || adds
     }
 
-    fn sending<'a>(&self, operation: &'static Operation, content: Content<'a>) -> Sending<'a> {
-        Sending {
-            operation: Some(operation),
-            attributes: self.declaration.attributes,
-            content,
-        }
+    fn sent_by(&self, operation: &Operation, content: Content<'_>) -> Vec<&'static str> {
+        self.decision(content).seen_by(operation).sent_by(operation)
     }
 
     /// The arguments with a value that a partial body leaves out.
@@ -182,7 +177,7 @@ impl RestResource {
             return Vec::new();
         }
         let attributes = self.declaration.attributes;
-        let sent = self.sending(update, content).names();
+        let sent = self.sent_by(update, content);
         let unsent = attributes.iter().filter(|one| {
             let has_value = !member(content.config, one.name).is_null()
                 || !is_zero(member(content.plan, one.name));

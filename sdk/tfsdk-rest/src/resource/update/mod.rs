@@ -12,20 +12,23 @@ mod unsent;
 
 use super::members::Applied;
 use super::settle::{Written, fill_unknown, plan_or_prior};
-use super::then::Main;
 use super::{RestResource, versions};
-use crate::convergence::{is_in_import, keep_secrets};
-use crate::declaration::{Argument, Attribute, Operation, Presence, Sent, Step, When};
+use crate::convergence::{keep_secrets, renew_secrets};
+use crate::declaration::{Operation, Presence, Sent, Step};
 use crate::exchange::{Accepted, Exchange, check_types, warn_of_misfits};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::value::{at, changed, configured, fill, look_up, member, put};
-use crate::wire::request::{Content, Phase, Sending, carries, is_silent};
+use crate::value::{at, fill, look_up, member, put};
+use crate::wire::request::Content;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
 
 struct Progress {
+    /// The main request, if one was needed.
+    main: Option<&'static Operation>,
+    /// Whether follow-up requests were sent.
+    has_followed: bool,
     /// The values for paths, queries and headers.
     arguments: Value,
     /// The object in the latest response, while that is current.
@@ -69,129 +72,174 @@ impl RestResource {
         members: &mut Applied,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
-        let attributes = self.declaration.attributes;
         let known = Known::nothing()
             .config(request.config)
             .plan(request.plan)
             .prior(request.prior);
         let exchange = self.exchange(self.client()?, request.context, known);
-
         exchange.writes().patience = self.lag_left(&exchange);
 
-        let config = versions::without_unchanged(
-            self.declaration,
-            request.config,
-            request.plan,
-            request.prior,
-        );
+        let unchanged = versions::unchanged(self.declaration, request.plan, request.prior);
         let planned = Content {
-            phase: Phase::Update,
-            config: &config,
-            plan: request.plan,
-            prior: request.prior,
+            unchanged: &unchanged,
+            ..Content::update(request.config, request.plan, request.prior)
         };
-        let plan = self.with_removals(planned);
-        let content = Content {
-            plan: &plan,
-            ..planned
-        };
-        let sending = Sending {
-            operation: self.update_to_send(content)?,
-            attributes,
-            content,
-        };
-        let mut progress = Progress {
-            arguments: self.update_arguments(content),
-            returned: None,
-            new_id: None,
-        };
+        let [plan, prior] = self.decide(planned);
+        let content = planned.changing(&plan, &prior);
+        self.check_updatable_at_all(content)?;
+        let left_out = self.secrets_at_risk(content);
 
-        self.finish_saved_wait(&exchange, request.prior).await?;
-        self.renew_tag(&exchange, &progress.arguments, content)
-            .await?;
-        self.check_new_name(&exchange, &request).await?;
-        if let Some(update) = sending.operation {
-            let accepted = self
-                .request_update(&exchange, update, &progress.arguments, content)
-                .await?;
-            // The update has been accepted, so the state must show it even if a later step fails.
-            response.state = plan_or_prior(attributes, request.plan, request.prior);
-            self.locate_updated(
-                &exchange,
-                (update, &accepted),
-                [request.plan, request.prior],
-                &mut progress,
-                &mut response.state,
-            )
-            .await?;
-            if !self
-                .await_update(&exchange, &accepted, &request, &mut progress, response)
-                .await?
-            {
-                return self.stopped_update(content, &mut response.state);
-            }
-        }
-        let main = sending.operation.map_or(Main::NotNeeded, |_| Main::Called);
-        if self
-            .then_after_update(
-                &exchange,
-                content,
-                &progress.arguments,
-                main,
-                &mut response.state,
-            )
+        let Some(mut progress) = self
+            .send_requests(&exchange, &request, content, members, response)
             .await?
-        {
-            progress.returned = None;
+        else {
+            return Ok(());
+        };
+        if self.private.get().imported {
+            self.private.get().left_out.extend(left_out);
         }
         self.confirm_rename(&exchange, &request, &mut response.state)
             .await?;
         let known = self.known_after(&request, &progress, &response.state);
         let has_members = Box::pin(self.write_members(&exchange, planned, &known, members)).await?;
-        let is_stale = has_members || self.has_further_reads();
-        let returned = progress.returned.filter(|_| !is_stale);
+        progress
+            .returned
+            .take_if(|_| has_members || self.has_further_reads());
+        let written = Written {
+            exchange: &exchange,
+            content: planned,
+            known: &known,
+        };
+        let issued = self
+            .confirm_update(written, content, progress, response)
+            .await?;
+        self.warn_of_uncarried(&exchange, content, &mut response.diagnostics);
+        match issued.as_slice() {
+            [] => Ok(()),
+            names => Err(Failure::new(format!(
+                "The update was accepted and renewed `{}`, which the plan showed as unchanged. The state has the new \
+                 value. Apply again to update the resources that refer to it.",
+                names.join("`, `")
+            ))
+            .for_maintainer("set `volatile: true` for such an attribute.")),
+        }
+    }
+
+    /// Sends the main request and the follow-up ones, and waits for each. `None` if Ctrl-C ends the last wait.
+    async fn send_requests(
+        &self,
+        exchange: &Exchange<'_>,
+        request: &UpdateRequest<'_>,
+        content: Content<'_>,
+        members: &Applied,
+        response: &mut UpdateResponse,
+    ) -> Result<Option<Progress>, Failure> {
+        let (attributes, requests) = (self.declaration.attributes, self.update_requests(content));
+        let due = &requests.follow_ups;
+        let mut progress = Progress {
+            main: requests.main,
+            arguments: self.update_arguments(content),
+            returned: None,
+            new_id: None,
+            has_followed: !due.is_empty(),
+        };
+        self.finish_saved_wait(exchange, request.prior).await?;
+        self.renew_tag(exchange, &progress.arguments, content)
+            .await?;
+        self.check_new_name(exchange, request).await?;
+        if let Some(update) = requests.main {
+            let accepted = self
+                .request_update(exchange, update, &progress.arguments, content)
+                .await?;
+            // The update has been accepted, so the state must show it even if a later step fails.
+            response.state = plan_or_prior(attributes, request.plan, request.prior);
+            self.undo(due, request.prior, &mut response.state);
+            let (sent, objects) = ((update, &accepted), [request.plan, request.prior]);
+            self.locate_updated(exchange, sent, objects, &mut progress, &mut response.state)
+                .await?;
+            if !self
+                .await_update(exchange, &accepted, request, &mut progress, response)
+                .await?
+            {
+                return self.stopped_update(due, members).map(|()| None);
+            }
+        }
+        if progress.has_followed {
+            // The main request may have changed the object's id.
+            response.state = plan_or_prior(attributes, content.plan, &response.state);
+            let values = (content, &progress.arguments);
+            Box::pin(self.send_follow_ups(exchange, values, due, &mut response.state)).await?;
+            progress.returned = None;
+        }
+        Ok(Some(progress))
+    }
+
+    /// Reads the object, compares it with the plan, and sets the state. `decided` is the content of the requests.
+    /// Returns the attributes with a new secret that the plan did not expect.
+    async fn confirm_update(
+        &self,
+        written: Written<'_>,
+        decided: Content<'_>,
+        progress: Progress,
+        response: &mut UpdateResponse,
+    ) -> Result<Vec<&'static str>, Failure> {
+        let (exchange, planned, known) = (written.exchange, written.content, written.known);
+        let (attributes, main) = (self.declaration.attributes, progress.main);
+        let has_written = main.is_some() || progress.has_followed;
+        let state = &mut response.state;
         let read = self
             .read_updated(
-                &exchange,
-                (planned, &known),
-                returned,
-                main,
-                &mut response.state,
+                exchange,
+                (planned, known),
+                progress.returned,
+                has_written,
+                state,
             )
             .await;
         if read.is_err() && exchange.is_cut_short() {
-            response.state = plan_or_prior(attributes, &known, request.prior);
+            response.state = plan_or_prior(attributes, known, planned.prior);
             self.warn_of_unconfirmed("updated", &mut response.diagnostics);
-            return Ok(());
+            return Ok(Vec::new());
         }
-        let Some(mut stored) = read? else {
-            response.state = plan_or_prior(attributes, request.plan, request.prior);
-            return Ok(());
+        let before = if progress.has_followed {
+            known
+        } else {
+            planned.prior
         };
-        if let Some(update) = sending.operation {
+        let Some(mut stored) = read? else {
+            response.state = plan_or_prior(attributes, planned.plan, before);
+            return Ok(Vec::new());
+        };
+        if let Some(update) = main {
             stored =
-                Box::pin(self.retry_without_aliases(&exchange, update, (content, &known), stored))
+                Box::pin(self.retry_without_aliases(exchange, update, (decided, known), stored))
                     .await;
         }
-        check_types(&exchange, &stored)?;
-        warn_of_misfits(&exchange, &stored, &mut response.diagnostics);
+        check_types(exchange, &stored)?;
+        warn_of_misfits(exchange, &stored, &mut response.diagnostics);
+        let mut plan = self.with_known_unreturned(planned.plan, before);
+        // Only the state can keep a secret that no read shows, also against the plan.
+        let names = attributes
+            .iter()
+            .map(|one| one.name)
+            .filter(|_| progress.has_followed);
+        let issued = Vec::from_iter(names.filter(|name| {
+            let [planned, known, read] = [&plan, known, &stored.value].map(|one| member(one, name));
+            planned != known && planned.is_wholly_known() && ![planned, known].contains(&read)
+        }));
+        issued
+            .iter()
+            .for_each(|name| put(&mut plan, name, member(known, name).clone()));
         let written = Written {
-            exchange: &exchange,
-            content: Content {
-                plan: &self.with_known_unreturned(request.plan, request.prior),
-                ..planned
-            },
-            known: &known,
-            requests: &self.update_requests(sending),
+            content: planned.changing(&plan, planned.prior),
+            ..written
         };
-        (response.state, _) = self
-            .settle(written, stored.value, &mut response.diagnostics)
+        let diagnostics = &mut response.diagnostics;
+        (response.state, _) = self.settle(written, stored.value, diagnostics).await;
+        self.warn_of_unsent(written, diagnostics).await;
+        self.warn_of_erased(exchange, known, decided, diagnostics)
             .await;
-        self.warn_of_unsent(written, &mut response.diagnostics)
-            .await;
-        self.warn_of_erased(&exchange, &known, content, &mut response.diagnostics)
-            .await;
-        Ok(())
+        Ok(issued)
     }
 
     /// Takes the object and its id from the response into `progress` and `state`, since an update may change the id.
@@ -291,6 +339,9 @@ impl RestResource {
             fill_unknown(&mut known, value);
         }
         fill(&mut known, &self.identity(), request.prior);
+        if progress.has_followed {
+            renew_secrets(self.declaration, [request.config, state], &mut known);
+        }
         keep_secrets(self.declaration.attributes, state, &mut known);
         known
     }
@@ -301,7 +352,7 @@ impl RestResource {
         exchange: &Exchange<'_>,
         (content, known): (Content<'_>, &Value),
         returned: Option<Decoded>,
-        main: Main,
+        has_written: bool,
         state: &mut Value,
     ) -> Result<Option<Decoded>, Failure> {
         // The response to an update may leave out the parents that a read expands.
@@ -321,8 +372,8 @@ impl RestResource {
         {
             return Ok(returned);
         }
-        match (self.fetch(exchange, known).await?, main) {
-            (Some(mut found), Main::Called) => {
+        match (self.fetch(exchange, known).await?, has_written) {
+            (Some(mut found), true) => {
                 let mut retries = self.read_retries(exchange);
                 while self.lacks_update(content, &found.value) && retries.pause().await {
                     found = self.fetch(exchange, known).await?.unwrap_or(found);
@@ -331,7 +382,7 @@ impl RestResource {
                     .await
                     .map(Some)
             }
-            (Some(found), Main::NotNeeded) => Ok(Some(found)),
+            (Some(found), false) => Ok(Some(found)),
             (None, _) => {
                 if let Some(moved) = Box::pin(self.find_moved(exchange, known, None)).await {
                     self.check_changed_ids(exchange, known, &moved, state)
@@ -343,81 +394,6 @@ impl RestResource {
                 ))
             }
         }
-    }
-
-    fn update_requests<'a>(&self, main: Sending<'a>) -> Vec<Sending<'a>> {
-        let follow_ups = self.follow_ups(When::Update).map(|then| Sending {
-            operation: Some(&then.operation),
-            ..main
-        });
-        follow_ups.chain([main]).collect()
-    }
-
-    /// The update operation, unless no changed attribute needs it. Fails if one does and the resource has none.
-    pub(super) fn update_to_send(
-        &self,
-        content: Content<'_>,
-    ) -> Result<Option<&'static Operation>, Failure> {
-        let binding = self.declaration.binding;
-        let differs = |attribute: &&Attribute| {
-            let [plan, prior] =
-                [content.plan, content.prior].map(|one| member(one, attribute.name));
-            let is_adopted = attribute.replaces
-                && super::replacement::is_already_stored(
-                    self.declaration,
-                    &self.memory(),
-                    attribute.name,
-                    [content.plan, content.prior],
-                );
-            let is_imported =
-                || self.memory().is_imported() && is_in_import(attribute, plan, prior);
-            !is_adopted && changed(attribute, plan, prior) && !is_imported()
-        };
-        let attributes = self.declaration.attributes;
-        let Some(update) = &binding.update else {
-            let fixed: Vec<_> = attributes
-                .iter()
-                .filter(|attribute| attribute.returned)
-                .filter(|attribute| !self.is_sent_by_follow_up(When::Update, attribute))
-                .filter(differs)
-                .filter(|attribute| {
-                    super::replacement::is_change(
-                        attribute,
-                        &self.private.get(),
-                        [content.config, content.prior, content.plan],
-                    )
-                })
-                .map(|attribute| format!("`{}`", attribute.name))
-                .collect();
-            return if fixed.is_empty() {
-                Ok(None)
-            } else {
-                Err(Failure::new(format!(
-                    "The API cannot update objects of this resource type, so {} cannot be \
-                     changed in place. Replace the object with `terraform apply -replace`.",
-                    fixed.join(" and ")
-                )))
-            };
-        };
-        let is_argument = |attribute: &Attribute| {
-            let mut parameters = update.query.iter().chain(update.headers);
-            let named = |(_, argument): &(_, Argument)| {
-                argument
-                    .source()
-                    .and_then(|address| address.split('.').next())
-                    == Some(attribute.name)
-            };
-            parameters.any(named) || update.cookies.iter().any(named)
-        };
-        let mut sent = attributes.iter().filter(|attribute| {
-            let is_sendable = carries(update, attribute, Phase::Update) || is_argument(attribute);
-            let secret = attribute.write_only && !configured(attribute, content.config).is_null();
-            is_sendable
-                && (secret
-                    || differs(attribute)
-                        && !is_silent(attribute, member(content.plan, attribute.name)))
-        });
-        Ok(sent.next().is_some().then_some(update))
     }
 
     /// The values for path, query and header parameters: the prior identity, and otherwise the plan.

@@ -1,17 +1,17 @@
-//! Plans and sends one more update (a *repair*) when a write has dropped or reset values, or kept removed ones. The
+//! Plans and sends one more request (a *repair*) when a write has dropped or reset values, or kept removed ones. The
 //! *memory* is what earlier writes have recorded about the server's behaviour.
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::{Against, compare, restore_blanked, restore_filled};
-use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
+use crate::declaration::{Attribute, Body, Equality, Kind, Operation, Presence, Step};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
 use crate::value::{changed, elements, is_zero, member, put};
 use crate::wire::request::{
-    Content, Phase, carries, explicit_null, is_merge_patch, kind, may_be_merged, with_nulls,
+    Content, Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls,
 };
 use crate::wire::response::Decoded;
 use tfsdk::{Diagnostics, Value};
@@ -27,27 +27,31 @@ pub(in crate::resource) struct Repair {
     pub lost: Vec<&'static str>,
     /// Whether the server blanked values because the update left them out.
     pub was_blanked: bool,
+    /// Whether a server that merges would need yet another request, with null for the removed keys.
+    pub may_need_nulls: bool,
 }
 
 impl RestResource {
-    /// Builds the repair; `None` if the object is as planned, or if the repair would only repeat the first request.
+    /// Builds the repair by `update`; `None` if the object is as planned, or if the repair would only repeat a request.
+    /// A repair that `is_second` only clears removed keys.
     pub(in crate::resource) fn plan_repair(
         &self,
         written: Written<'_>,
         observed: &Observed,
+        (update, is_second): (&'static Operation, bool),
     ) -> Option<Repair> {
         let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
-        let update = binding
-            .update
-            .as_ref()
-            .filter(|update| update.told.is_none())?;
         let (content, memory) = (written.content, self.memory());
         // With no differences and an empty memory, the server had no values of its own to keep or blank.
         let followers = self.followers(&memory, content);
         let left_out = Vec::from_iter(followers.names());
         let is_as_planned =
             observed.compared.differences.is_empty() && !memory.has_values() && left_out.is_empty();
-        if is_as_planned || binding.element.is_some() || binding.read.is_none() {
+        if is_as_planned
+            || update.told.is_some()
+            || binding.element.is_some()
+            || binding.read.is_none()
+        {
             return None;
         }
         let refreshed = self.as_refreshed(content.plan, observed);
@@ -58,6 +62,13 @@ impl RestResource {
             Against::Plan,
         );
         let mut target = planned.value;
+        // Only a plan that shows them may remove the elements that the server has added.
+        for one in attributes
+            .iter()
+            .filter(|one| observed.compared.learned.has_additions(one))
+        {
+            put(&mut target, one.name, member(&refreshed, one.name).clone());
+        }
         follow_server(attributes, [content.config, &refreshed], &mut target);
         let mut restored = target.clone();
         restore_blanked(
@@ -67,13 +78,20 @@ impl RestResource {
             &mut restored,
         );
         followers.restore_blanked(&mut restored);
-        if planned.differences.is_empty() && restored == target {
+        if planned.differences.is_empty()
+            && observed.compared.differences.is_empty()
+            && restored == target
+        {
             return None;
         }
         let differences = compare(attributes, &target, &refreshed, Against::Plan).differences;
         let removal = self.removal(update, &memory, content.prior);
-        let first = removal.first(&restored);
         let plan = removal.second(&restored, &refreshed);
+        let first = if is_second {
+            plan.clone()
+        } else {
+            removal.first(&restored)
+        };
         let drifted = self.changed_by_others(written, [&target, &refreshed], restored != target);
         let mut repair = Repair {
             update,
@@ -82,15 +100,24 @@ impl RestResource {
             kept: Vec::new(),
             lost: Vec::new(),
             was_blanked: false,
+            may_need_nulls: false,
         };
         for attribute in attributes
             .iter()
             .filter(|one| !one.replaces && carries(update, one, Phase::Update))
         {
             let name = attribute.name;
+            // A refresh hides the members of a subset that the plan lacks. After an import, they are others'.
+            let is_subset = |one: &Attribute| one.sameness() == Equality::Subset;
+            let stored = match (is_subset(attribute) || attribute.kind.has(is_subset))
+                && !memory.is_imported()
+            {
+                true => &observed.stored,
+                false => &refreshed,
+            };
             repair.clear_again(
                 attribute,
-                [&first, content.prior, &refreshed].map(|one| member(one, name)),
+                [&first, content.prior, stored].map(|one| member(one, name)),
             );
             let has = |mismatch| {
                 differences
@@ -101,11 +128,12 @@ impl RestResource {
                 has(Mismatch::Missing) || member(&restored, name) != member(&target, name);
             if (is_blank || has(Mismatch::Changed))
                 && !drifted.contains(&name)
-                && (self.can_send_more(update, content.phase)
-                    || is_blank && left_out.contains(&name))
+                && !is_second
+                && (self.can_send_more(written, update) || is_blank && left_out.contains(&name))
             {
                 repair.lost.push(name);
                 repair.was_blanked |= is_blank
+                    && written.exchange.is_main(update)
                     && !changed(
                         attribute,
                         member(content.plan, name),
@@ -204,13 +232,18 @@ impl RestResource {
         }
     }
 
-    /// Whether an update with all values differs from the request that was sent.
-    fn can_send_more(&self, update: &Operation, phase: Phase) -> bool {
-        match (phase, &self.declaration.binding.create) {
-            (Phase::Create, Some(create)) => {
-                (create.method, create.path) != (update.method, update.path)
+    /// Whether `update` with all values differs from the requests that were sent. A follow-up request may be an action,
+    /// so it only puts back what a main one with a whole body has reset.
+    fn can_send_more(&self, written: Written<'_>, update: &Operation) -> bool {
+        let accepted = &written.exchange.writes().accepted;
+        let first = accepted.first().map_or(update, |(operation, ..)| operation);
+        match (written.content.phase, written.exchange.is_main(update)) {
+            (Phase::Create, true) => (first.method, first.path) != (update.method, update.path),
+            (Phase::Update, true) => kind(update) == Body::Changed,
+            (phase, false) => {
+                let is_sent = accepted.iter().any(|(one, ..)| std::ptr::eq(*one, update));
+                phase == Phase::Update && !is_sent && View::of(first) == View::Whole
             }
-            _ => kind(update) == Body::Changed,
         }
     }
 
@@ -242,12 +275,7 @@ impl RestResource {
         let Written {
             exchange, known, ..
         } = written;
-        let content = Content {
-            phase: Phase::Update,
-            config: written.content.config,
-            plan: &repair.plan,
-            prior: &repair.prior,
-        };
+        let content = written.content.changing(&repair.plan, &repair.prior);
         let mut reply = self
             .send_update(exchange, repair.update, known, content)
             .await?;
@@ -284,8 +312,13 @@ impl Repair {
     /// Adds `attribute` to the repair if the server kept removed values, and another way than `first` may clear them.
     fn clear_again(&mut self, attribute: &Attribute, [first, prior, stored]: [&Value; 3]) {
         let mut value = member(&self.plan, attribute.name).clone();
-        if !is_merge_patch(self.update) {
-            value = with_nulls(attribute, [&value, prior, stored]);
+        let nulled = with_nulls(&attribute.kind, [&value, prior, stored]);
+        // A server that replaces values would store the nulls, so it must first have kept the keys without them.
+        if View::of(self.update) != View::Merge && nulled != value {
+            match value == *first {
+                true => value = nulled,
+                false => self.may_need_nulls = true,
+            }
         }
         if value != *first {
             put(&mut self.plan, attribute.name, value);

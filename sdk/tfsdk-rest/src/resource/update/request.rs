@@ -1,4 +1,4 @@
-//! Builds and sends the main request of an update. Its body is the plan, with values that clear the removed arguments,
+//! Builds and sends a request of an update, the main one or a follow-up. Its body is the plan, with values that clear the removed arguments,
 //! and with the unconfigured values that the server had filled in.
 
 use crate::convergence::plan::echo_versions;
@@ -14,18 +14,6 @@ use std::sync::Arc;
 use tfsdk::Value;
 
 impl RestResource {
-    /// The plan with null for every removed argument.
-    pub(in crate::resource) fn with_removals(&self, content: Content<'_>) -> Value {
-        let mut plan = content.plan.clone();
-        removal::mark(
-            self.declaration.attributes,
-            &self.memory(),
-            content.prior,
-            &mut plan,
-        );
-        plan
-    }
-
     pub(super) fn followers<'a>(&self, memory: &'a Memory, content: Content<'a>) -> Followers<'a> {
         Followers::of(
             self.declaration.attributes,
@@ -48,7 +36,7 @@ impl RestResource {
         }
     }
 
-    /// Sends the update. If the server rejects the way in which it clears values, tries the others.
+    /// Sends the main request, after reading the object if that is needed.
     pub(super) async fn request_update(
         &self,
         exchange: &Exchange<'_>,
@@ -63,18 +51,26 @@ impl RestResource {
             self.private.get().memory = memory.into();
         }
         Box::pin(self.read_first(exchange, update, arguments, content)).await?;
-        self.send_planned(exchange, update, arguments, content)
-            .await
+        match self
+            .send_planned(exchange, update, arguments, content)
+            .await?
+        {
+            Reply::Gone(failure) => {
+                Err(failure
+                    .advise("The object no longer exists. Plan and apply again to recreate it."))
+            }
+            reply => reply.accepted_write(),
+        }
     }
 
-    /// Like `request_update`, without reading the object first.
-    pub(super) async fn send_planned(
+    /// Sends a request. If the server rejects the way in which it clears values, tries the others.
+    pub(in crate::resource) async fn send_planned(
         &self,
         exchange: &Exchange<'_>,
         update: &'static Operation,
         arguments: &Value,
         content: Content<'_>,
-    ) -> Result<Accepted, Failure> {
+    ) -> Result<Reply, Failure> {
         let (attributes, memory) = (self.declaration.attributes, self.memory());
         let [mut plan, mut prior] = [content.plan, content.prior].map(|object| {
             let mut object = object.clone();
@@ -83,7 +79,7 @@ impl RestResource {
         });
         echo_versions(attributes, content.prior, &mut plan);
         let followers = self.followers(&memory, content);
-        if memory.blanks_omitted() {
+        if memory.blanks_omitted() && exchange.is_main(update) {
             for name in self.attributes_to_resend(content.config, &plan, true) {
                 if member(&plan, name) == member(&prior, name) {
                     put(&mut prior, name, Value::Null);
@@ -108,12 +104,17 @@ impl RestResource {
             followers.send_back(&mut with_slugs[0]);
             others.extend(Some(with_slugs).filter(|attempt| *attempt != first));
         }
+        // Another attempt must change this request, and not another of the same update.
+        others.retain(|[plan, _]| {
+            self.in_body(update)
+                .any(|one| member(plan, one.name) != member(&first[0], one.name))
+        });
         others.insert(0, first);
-        let attempts = Vec::from_iter(others.iter().map(|[plan, prior]| Content {
-            plan,
-            prior,
-            ..content
-        }));
+        let attempts = Vec::from_iter(
+            others
+                .iter()
+                .map(|[plan, prior]| content.changing(plan, prior)),
+        );
         let send = || self.first_accepted(exchange, update, arguments, &attempts);
         let mut reply = send().await;
         while reply
@@ -127,13 +128,7 @@ impl RestResource {
         }) {
             Arc::make_mut(&mut self.private.get().memory).mark_missed_write();
         }
-        match reply? {
-            Reply::Gone(failure) => {
-                Err(failure
-                    .advise("The object no longer exists. Plan and apply again to recreate it."))
-            }
-            reply => reply.accepted_write(),
-        }
+        reply
     }
 
     /// The first response that is no rejection, or else the rejection of the first attempt.

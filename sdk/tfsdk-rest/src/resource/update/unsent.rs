@@ -2,6 +2,7 @@
 //! happens after an import, to arguments that the document says no read returns. The document may be wrong, so the
 //! response is searched for properties with similar names.
 
+use crate::convergence::observations::chain;
 use crate::declaration::{Attribute, Kind};
 use crate::resource::RestResource;
 use crate::resource::settle::Written;
@@ -33,13 +34,9 @@ impl RestResource {
             true,
             &mut unsent,
         );
-        unsent.retain(|one| {
-            one.attribute.replaces
-                || !written
-                    .requests
-                    .iter()
-                    .any(|request| request.has(&one.path))
-        });
+        let is_sent =
+            |one: &Unsent<'_>| self.was_sent(exchange, &chain(self.declaration, &one.path));
+        unsent.retain(|one| one.attribute.replaces || !is_sent(one));
         // The ids must be right, since the read found the object by them.
         unsent.retain(|one| !self.identity().contains(&one.path.to_string().as_str()));
         if unsent.is_empty() {

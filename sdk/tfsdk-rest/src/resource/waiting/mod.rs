@@ -40,8 +40,13 @@ pub(super) struct Done {
 const NOT_FOUND: Duration = Duration::from_secs(30);
 impl RestResource {
     fn waits(&self, step: Step) -> impl Iterator<Item = (usize, &'static Wait)> + use<> {
-        let waits = self.declaration.binding.waits.iter().enumerate();
-        waits.filter(move |(_, wait)| wait.is_after(step))
+        let binding = self.declaration.binding;
+        // Without an update, a declaration has no waits for one, although follow-up requests change the object.
+        let is_like_create = step == Step::Update && binding.update.is_none();
+        let waits = binding.waits.iter().enumerate();
+        waits.filter(move |(_, wait)| {
+            wait.is_after(step) || is_like_create && wait.is_after(Step::Create)
+        })
     }
 
     /// The request of `step`, whose server and credentials are also used for polling.
@@ -50,7 +55,7 @@ impl RestResource {
         match step {
             Step::Create => binding.create.as_ref(),
             Step::Read => binding.read.as_ref(),
-            Step::Update => binding.update.as_ref(),
+            Step::Update => binding.update.as_ref().or(binding.create.as_ref()),
             Step::Delete => binding.delete.as_ref(),
         }
     }

@@ -85,15 +85,40 @@ pub(crate) fn stated_part(kind: &Kind, expected: &Value, stored: &Value) -> Opti
     }
 }
 
-/// `stored` without the null members and timestamps that `expected` lacks; `None` if it has none.
-pub(crate) fn without_added_nulls(kind: &Kind, expected: &Value, stored: &Value) -> Option<Value> {
-    let document = |value: &Value| match (kind, value) {
+/// Whether the document `stored` still has a member of `prior`, with the same value, that `planned` lacks.
+pub(crate) fn keeps_removed(kind: &Kind, [planned, prior, stored]: [&Value; 3]) -> bool {
+    fn keeps([planned, prior, stored]: [&Json; 3]) -> bool {
+        let mut members = prior
+            .as_object()
+            .filter(|_| planned.as_object().is_some())
+            .into_iter()
+            .flatten();
+        members.any(|(name, old)| match (planned.get(name), stored.get(name)) {
+            (None, Some(now)) => !now.is_null() && part(old, now.clone()) == *old,
+            (Some(new), Some(now)) => keeps([new, old, now]),
+            (_, None) => false,
+        })
+    }
+    !prior.is_null()
+        && keeps(
+            [planned, prior, stored]
+                .map(|one| document(kind, one).unwrap_or_default())
+                .each_ref(),
+        )
+}
+
+fn document(kind: &Kind, value: &Value) -> Option<Json> {
+    match (kind, value) {
         (Kind::Json, Value::String(text)) => parse_document(text),
         (Kind::Dynamic, Value::Dynamic(_)) => untyped::json(value).ok(),
         _ => None,
-    };
-    let mut stored = document(stored)?;
-    let expected = document(expected).unwrap_or_default();
+    }
+}
+
+/// `stored` without the null members and timestamps that `expected` lacks; `None` if it has none.
+pub(crate) fn without_added_nulls(kind: &Kind, expected: &Value, stored: &Value) -> Option<Value> {
+    let mut stored = document(kind, stored)?;
+    let expected = document(kind, expected).unwrap_or_default();
     (drop_nulls(&mut stored, &expected) | drop_stamps(&mut stored, &expected))
         .then(|| decode_quietly(kind, &stored))
 }

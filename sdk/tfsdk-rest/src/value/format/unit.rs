@@ -1,7 +1,10 @@
-//! Letter case matters in a unit: `500m` is not `500M`, and `1Gb` is not `1GB`.
+//! Letter case matters in a unit, where `500m` is not `500M`, and in a regular expression, where `\d` is not `\D`.
 
-/// `text` in lower case, except for the units of its numbers.
+/// `text` in lower case, except for the units of its numbers. A string with a character class stays as it is.
 pub(crate) fn lowercase_outside_units(text: &str) -> String {
+    if has_character_class(text) {
+        return text.to_owned();
+    }
     let mut folded = String::with_capacity(text.len());
     let mut follows_number = false;
     let has_words = text
@@ -22,6 +25,21 @@ pub(crate) fn lowercase_outside_units(text: &str) -> String {
         follows_number = word.parse::<u64>().is_ok() && piece.ends_with(' ');
     }
     folded
+}
+
+/// A range of letters in brackets, or an escape such as `\d` or `\p{`. One before a word is part of a Windows path.
+fn has_character_class(text: &str) -> bool {
+    let is_range = |signs: &[u8]| matches!(signs, [from, b'-', to] if from.is_ascii_alphabetic() && to.is_ascii_alphabetic() && from < to);
+    let mut bracketed = text
+        .split('[')
+        .skip(1)
+        .filter_map(|rest| rest.split_once(']'));
+    let mut escapes = text.split('\\').skip(1).map(str::to_ascii_lowercase);
+    bracketed.any(|(inside, _)| inside.as_bytes().windows(3).any(is_range))
+        || escapes.any(|rest| {
+            let after = rest.strip_prefix(['b', 'd', 's', 'w', 'p']);
+            after.is_some_and(|after| !after.starts_with(char::is_alphabetic))
+        })
 }
 
 /// `5B` in `Room 5B`: an integer with one letter, which no `=` or `:` assigns. `m` and `M` are both common prefixes.

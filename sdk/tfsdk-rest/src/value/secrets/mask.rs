@@ -30,15 +30,28 @@ pub(crate) fn is_mask(text: &str) -> bool {
     is_word(text) || is_cut || pieces(text).len() > 1
 }
 
-/// Whether `text`, from a property named like a secret, may be a placeholder: a mask, one repeated character, or a word
-/// between symbols, such as `$encrypted$`.
-pub(crate) fn may_be_placeholder(text: &str) -> bool {
+/// Whether `text` looks like a password hash in the modular crypt format.
+pub(crate) fn is_hash(text: &str) -> bool {
+    text.starts_with('$') && text.matches('$').count() > 2
+}
+
+/// Whether `text`, which a read has for a secret, is not that secret.
+pub(crate) fn is_stand_in(text: &str) -> bool {
+    is_mask(text) || is_hash(text)
+}
+
+/// Whether `text` stands for a secret in any property. In one that is named like a secret, a hash, one repeated
+/// character, or a word between symbols, such as `$encrypted$`, does too.
+pub(crate) fn stands_in(name: &str, text: &str) -> bool {
     let word = text.trim_matches(|sign: char| !sign.is_alphanumeric());
     let is_enclosed = !text.starts_with(word)
         && !text.ends_with(word)
         && !word.contains(char::is_numeric)
         && word.len() <= 24;
-    is_mask(text) || is_enclosed || text.len() >= 3 && abbreviates(text, "")
+    covers(text, "")
+        || text.contains("***") && !text.contains(char::is_whitespace)
+        || tfsdk_conventions::secret::is_likely(name)
+            && (is_stand_in(text) || is_enclosed || text.len() >= 3 && abbreviates(text, ""))
 }
 
 /// `text` with `mask` for the password of each URL in it.

@@ -47,6 +47,7 @@ fn sent(operation: &'static Operation, current: Option<&str>) -> (String, String
         config: &plan,
         plan: &plan,
         prior: &prior,
+        unchanged: &[],
     };
     let current = current.map(|text| Json::parse(text).unwrap());
     let request = Request::build_onto(operation, source, Some(content), current.as_ref()).unwrap();

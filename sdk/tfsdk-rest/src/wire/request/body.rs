@@ -1,51 +1,17 @@
-//! Builds the body of a request from the plan. The two main styles are:
-//!
-//! - **Full** (`POST`, `PUT`): the planned value of every sendable attribute, whether configured, a default, or kept
-//!   from the state. A server that replaces objects would otherwise reset unchanged values. Null and unknown values are
-//!   omitted.
-//! - **Changed** (`PATCH`): the attributes that differ from the prior state, with an empty array or null for removed
-//!   ones. A changed object is sent whole, except in a merge patch (RFC 7396), which has only changes at every depth,
-//!   and null for arrays too. Write-only values, whose changes cannot be detected, and the attributes in `always` are
-//!   always sent.
+//! Builds the body of a request: the [`View`] of a [`Decision`] in its template, envelope and encoding.
 
-use super::changes::{Depth, changes, changing};
+use super::decision::Decision;
 use super::json_patch::commands;
-use super::wanted::wanted;
-use super::{Content, Phase, Transition};
-use super::{cleared, echo, encode, form, mask, multipart, stated, version, whole};
+use super::view::{View, kind};
+use super::{Content, echo, encode, form, mask, multipart, stated, version, whole};
 use crate::declaration::{Attribute, Body, Method, Operation};
 use crate::failure::Failure;
-use crate::value::pointer;
+use crate::value::{member, pointer};
 use crate::wire::keyed;
 use bytes::Bytes;
-use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::placeholder::has_others;
-
-impl<'a> Content<'a> {
-    /// The `known` values, for a read that has a declared body.
-    fn of_read(operation: &Operation, known: &'a Value) -> Option<Self> {
-        matches!(operation.body, Body::Only(_) | Body::Fixed(_)).then_some(Self {
-            phase: Phase::Update,
-            config: known,
-            plan: known,
-            prior: known,
-        })
-    }
-}
-
-/// The style of the body of `operation`, with the method's default resolved.
-pub(crate) fn kind(operation: &Operation) -> Body {
-    match (operation.body, operation.method) {
-        (Body::Fixed(text), Method::Patch) if has_others(text) => Body::Changed,
-        (Body::Fixed(text), _) if has_others(text) => Body::Full,
-        (Body::ByMethod, Method::Post | Method::Put) => Body::Full,
-        (Body::ByMethod, Method::Patch) => Body::Changed,
-        (Body::ByMethod, Method::Get | Method::Delete) => Body::None,
-        (stated, _) => stated,
-    }
-}
+use tfsdk_conventions::placeholder;
 
 /// Whether a `then` request is a further read, whose `always` lists the attributes that it returns.
 pub(crate) fn is_further_read(operation: &Operation) -> bool {
@@ -55,81 +21,27 @@ pub(crate) fn is_further_read(operation: &Operation) -> bool {
                 && matches!(kind(operation), Body::Fixed(_) | Body::None))
 }
 
-/// Whether the body of `operation` can contain `attribute`.
-pub(crate) fn carries(operation: &Operation, attribute: &Attribute, phase: Phase) -> bool {
-    match operation.body {
-        Body::Only(names) => names.contains(&attribute.name),
-        Body::Fixed(text) => {
-            stated::mentions(text, attribute)
-                || has_others(text) && encode::is_sendable(attribute, phase)
-        }
-        _ => encode::is_sendable(attribute, phase),
-    }
-}
-
-/// The attributes that a partial body has although they are unchanged: those in `always`, and those that share a nested
-/// JSON object with a changed one. Only JSON Patch and merge patch can change a part of an object.
-pub(crate) fn sent_unchanged(
-    operation: &Operation,
-    attributes: &[Attribute],
-    content: Content<'_>,
-) -> Vec<&'static str> {
-    let mut names = operation.always.to_vec();
-    let is_patch = matches!(
-        Encoding::of(operation.media_type),
-        Encoding::MergePatch | Encoding::JsonPatch
-    );
-    if is_patch || kind(operation) != Body::Changed {
-        return names;
-    }
-    let around = |attribute: &Attribute| {
-        let place = pointer::in_request(attribute);
-        Some(place.strip_prefix('/')?.split_once('/')?.0.to_owned())
-    };
-    let step = Transition {
-        phase: content.phase,
-        wanted: &wanted(attributes, content.config, content.plan),
-        prior: content.prior,
-    };
-    let objects: Vec<_> = changing(attributes, step)
-        .into_iter()
-        .filter_map(around)
-        .collect();
-    let along = attributes.iter().filter(|attribute| {
-        encode::is_sendable(attribute, step.phase)
-            && around(attribute).is_some_and(|own| objects.contains(&own))
-    });
-    names.extend(along.map(|attribute| attribute.name));
-    names
-}
-
 /// Whether the body is a merge patch (RFC 7396): an omitted member stays, and a null one is removed.
 pub(crate) fn is_merge_patch(operation: &Operation) -> bool {
-    Encoding::of(operation.media_type) == Encoding::MergePatch
+    Encoding::of(operation) == Encoding::MergePatch
 }
 
-/// Whether the body is the object as JSON, and not a form, a JSON Patch or a single value.
+/// Whether the body has the object or its changes as JSON, and is no form, echo, single value or plain template.
 pub(crate) fn is_json_object(operation: &Operation) -> bool {
-    matches!(kind(operation), Body::Full | Body::Changed)
-        && matches!(
-            Encoding::of(operation.media_type),
-            Encoding::Json | Encoding::MergePatch
-        )
+    let is_form = matches!(
+        Encoding::of(operation),
+        Encoding::UrlEncoded | Encoding::Multipart
+    );
+    matches!(
+        kind(operation),
+        Body::Full | Body::Changed | Body::JsonPatch
+    ) && !is_form
         && operation.content.is_none()
-}
-
-/// Whether the media type of a partial body leaves open if nested objects are merged or replaced.
-pub(crate) fn may_be_merged(operation: &Operation) -> bool {
-    kind(operation) == Body::Changed
-        && matches!(
-            Encoding::of(operation.media_type),
-            Encoding::Json | Encoding::UrlEncoded
-        )
 }
 
 /// The encoding of a body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Encoding {
+pub(super) enum Encoding {
     Json,
     MergePatch,
     JsonPatch,
@@ -138,8 +50,8 @@ enum Encoding {
 }
 
 impl Encoding {
-    fn of(media_type: &str) -> Self {
-        let essence = media_type.split(';').next().unwrap_or("").trim();
+    pub(super) fn of(operation: &Operation) -> Self {
+        let essence = operation.media_type.split(';').next().unwrap_or("").trim();
         match essence.to_ascii_lowercase().as_str() {
             "application/merge-patch+json" => Encoding::MergePatch,
             "application/json-patch+json" => Encoding::JsonPatch,
@@ -150,89 +62,47 @@ impl Encoding {
     }
 }
 
-/// The body and its media type.
+/// The body and its media type. `current` is the object that an echo starts from.
 pub(super) fn build(
     operation: &Operation,
-    attributes: &[Attribute],
+    attributes: &'static [Attribute],
     content: Option<Content<'_>>,
     arguments: &Value,
     current: Option<&Json>,
 ) -> Result<Option<(Bytes, String)>, Failure> {
     let is_read = content.is_none();
-    let Some(content) = content.or_else(|| Content::of_read(operation, arguments)) else {
+    let is_stated = matches!(operation.body, Body::Only(_) | Body::Fixed(_));
+    let content = content.or(is_stated.then(|| Content::unchanged(arguments)));
+    let Some(content) = content.filter(|_| kind(operation) != Body::None) else {
         return Ok(None);
     };
-    let form = Encoding::of(operation.media_type);
-    let wanted = wanted(attributes, content.config, content.plan);
-    if let (Some(whole), false) = (operation.content, kind(operation) == Body::None) {
-        let value = wanted.attribute(whole.attribute()).unwrap_or(&Value::Null);
-        let body = whole::bytes(whole, value)?;
+    let decision = Decision::of(attributes, content).seen_by(operation);
+    let (form, known) = (Encoding::of(operation), [&decision.wanted, content.prior]);
+    if let Some(whole) = operation.content {
+        let body = whole::bytes(whole, member(&decision.wanted, whole.attribute()))?;
         return Ok(Some((body, operation.media_type.to_owned())));
     }
-    let step = Transition {
-        phase: content.phase,
-        wanted: &wanted,
-        prior: content.prior,
-    };
-    let (all, frame) = (attributes, stated::frame(operation));
-    let attributes = &*frame.map_or(Cow::Borrowed(all), |text| stated::others(text, all).into());
-    let mut json = match kind(operation) {
-        Body::None | Body::ByMethod => return Ok(None),
-        Body::Echo if let Some(current) = current => {
-            let mut json = current.clone();
-            echo::merge(&mut json, attributes, step)?;
-            json
-        }
-        Body::Full | Body::Echo => {
-            let mut json = encode::object(attributes, &wanted, content.phase)?;
-            cleared::complete(&mut json, attributes, step);
-            stated::complete(&mut json, operation.always, attributes, step)?;
-            json
-        }
-        Body::Only(names) => stated::only(names, attributes, step, operation.method)?,
-        Body::Fixed(text) => stated::filled(text, all, step, operation.method, None)?,
-        Body::JsonPatch => commands(attributes, step, "")?,
-        Body::Changed if form == Encoding::JsonPatch => {
-            let around = pointer::of(operation.wraps);
-            let mut commands = commands(attributes, step, &around)?;
-            version::put(&mut commands, operation, attributes, content, &around)?;
-            return Ok(Some((
-                Bytes::from(commands.to_string()),
-                operation.media_type.to_owned(),
-            )));
-        }
-        Body::Changed => {
-            let depth = match form {
-                Encoding::MergePatch => Depth::Every,
-                _ => Depth::Top,
-            };
-            let mut json = changes(attributes, step, depth)?;
-            let along = sent_unchanged(operation, attributes, content);
-            stated::complete(&mut json, &along, attributes, step)?;
-            json
-        }
-    };
-    version::put(&mut json, operation, all, content, "")?;
-    keyed::name_members(
-        &mut json,
-        keyed::of_requests(attributes),
-        &[&wanted, content.prior],
-    )?;
-    let mut body = match frame {
-        Some(text) => stated::filled(text, all, step, operation.method, Some(&json))?,
+    if (kind(operation), form) == (Body::Changed, Encoding::JsonPatch) {
+        let around = pointer::of(operation.wraps);
+        let mut commands = commands(&decision, &around)?;
+        version::put(&mut commands, operation, attributes, content, &around)?;
+        let body = commands.to_string().into();
+        return Ok(Some((body, operation.media_type.to_owned())));
+    }
+    let mut json = unwrapped(operation, &decision, current)?;
+    version::put(&mut json, operation, attributes, content, "")?;
+    keyed::name_members(&mut json, keyed::of_requests(attributes), &known)?;
+    let mut body = match stated::frame(operation) {
+        Some(text) => template(operation, &decision, Some(&json)).filled(text)?,
         // The `wraps` of a further read is the place of its response.
         None if is_read && is_further_read(operation) => json,
         None => {
             let mut body = pointer::wrap(operation.wraps, json);
-            keyed::name_members(
-                &mut body,
-                [operation.wraps.to_owned()],
-                &[&wanted, content.prior],
-            )?;
+            keyed::name_members(&mut body, [operation.wraps.to_owned()], &known)?;
             body
         }
     };
-    mask::put(&mut body, operation, all, step);
+    mask::put(&mut body, operation, &decision);
     form::flatten(&mut body, operation.parts);
     let stated = match operation.media_type {
         "" => "application/json",
@@ -249,28 +119,62 @@ pub(super) fn build(
     Ok(Some((bytes, media_type)))
 }
 
+/// The JSON inside the envelope, or in the place of `"{*}"`.
+fn unwrapped(
+    operation: &Operation,
+    decision: &Decision<'_>,
+    current: Option<&Json>,
+) -> Result<Json, Failure> {
+    let (all, step, view) = (
+        decision.attributes.iter(),
+        decision.root(),
+        View::of(operation),
+    );
+    match (kind(operation), current) {
+        (Body::Echo, Some(current)) => echo::of(decision, current),
+        (Body::Fixed(text), _) => template(operation, decision, None).filled(text),
+        (Body::JsonPatch, _) => commands(decision, ""),
+        (Body::Only(names), _) => {
+            let mut json = Json::object();
+            for attribute in all.filter(|one| names.contains(&one.name)) {
+                if let Some(own) = encode::member(attribute, step.of(attribute.name).known(), view)?
+                {
+                    encode::put(&mut json, attribute, own);
+                }
+            }
+            Ok(json)
+        }
+        _ => {
+            let frame = stated::frame(operation).unwrap_or_default();
+            let others =
+                all.filter(|one| !placeholder::in_template(frame).any(|name| name == one.name));
+            encode::object(others, step, view, &decision.repeated_by(operation))
+        }
+    }
+}
+
+fn template<'a>(
+    operation: &Operation,
+    decision: &'a Decision<'_>,
+    others: Option<&'a Json>,
+) -> stated::Values<'a> {
+    stated::Values {
+        attributes: decision.attributes,
+        step: decision.root(),
+        view: View::of(operation),
+        others,
+    }
+}
+
 /// The JSON of an object that is an element of a parent: a new one, or `current` with the changes applied.
 pub(crate) fn element_body(
-    attributes: &[Attribute],
+    attributes: &'static [Attribute],
     content: Content<'_>,
     current: Option<&Json>,
 ) -> Result<Json, Failure> {
-    let wanted = wanted(attributes, content.config, content.plan);
-    let step = Transition {
-        phase: content.phase,
-        wanted: &wanted,
-        prior: content.prior,
-    };
+    let decision = Decision::of(attributes, content);
     match current {
-        None => {
-            let mut json = encode::object(attributes, &wanted, content.phase)?;
-            cleared::complete(&mut json, attributes, step);
-            Ok(json)
-        }
-        Some(current) => {
-            let mut json = current.clone();
-            echo::merge(&mut json, attributes, step)?;
-            Ok(json)
-        }
+        None => encode::object(attributes, decision.root(), View::Whole, &[]),
+        Some(current) => echo::of(&decision, current),
     }
 }

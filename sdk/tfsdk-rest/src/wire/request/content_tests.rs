@@ -46,6 +46,7 @@ fn request(operation: &'static Operation, prior: &Value, plan: &Value) -> Result
         config: plan,
         plan,
         prior,
+        unchanged: &[],
     };
     Request::build(operation, source, Some(content))
 }

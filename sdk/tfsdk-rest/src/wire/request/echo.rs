@@ -1,89 +1,120 @@
 //! Builds a body from the object that the API returned, with the plan's changes. Properties that Terraform does not
 //! manage are sent back unchanged.
 
-use super::{Transition, cleared, encode};
+use super::decision::{Decision, Effect, Transition};
+use super::view::View;
+use super::{encode, kept, removed};
 use crate::declaration::{Attribute, Kind, Wire};
 use crate::failure::Failure;
-use crate::value::{changed, configured, pointer};
+use crate::value::secrets::may_be_secret;
+use crate::value::{decode_quietly, elements, pair, pointer};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::secret;
 
-/// Applies the changes of `step` to `object`.
-pub(super) fn merge(
-    object: &mut Json,
-    attributes: &[Attribute],
-    step: Transition<'_>,
-) -> Result<(), Failure> {
-    // Remove the former variant first: the new one may have the same properties.
-    for form in attributes.iter().filter(|attribute| attribute.is_form()) {
-        if let (Kind::Object(members), true) = (&form.kind, step.of(form.name).wanted.is_null()) {
-            for member in members
-                .iter()
-                .filter(|_| !step.of(form.name).prior.is_null())
-            {
-                remove(object, &pointer::of_attribute(member));
-            }
+/// The decision applied to `current`, from which the caller has stripped what reads only [mask](super::Masks).
+pub(super) fn of(decision: &Decision<'_>, current: &Json) -> Result<Json, Failure> {
+    let (attributes, content, mut json) = (decision.attributes, decision.content, current.clone());
+    merge(&mut json, attributes, decision.root())?;
+    // A changed list or document is replaced, but others' members of it stay.
+    for one in kept::of(attributes, content, current) {
+        if one.can_be_sent(attributes, content) {
+            one.add_to(&mut json, "", true);
         }
     }
+    Ok(json)
+}
+
+fn merge(object: &mut Json, attributes: &[Attribute], step: Transition<'_>) -> Result<(), Failure> {
+    let sendable = attributes
+        .iter()
+        .filter(|one| encode::is_sendable(one, step.phase));
     // Remove all before any is put back: one attribute's response property may be another's request property.
-    for attribute in attributes
-        .iter()
-        .filter(|a| encode::is_sendable(a, step.phase))
-    {
-        if let Wire::Different(_) = attribute.wire {
-            remove(object, &pointer::of_attribute(attribute));
-        }
+    let moved = sendable
+        .clone()
+        .filter(|one| matches!(one.wire, Wire::Different(_)));
+    for attribute in moved.chain(removed::of_former_variants(attributes, step)) {
+        remove(object, &pointer::of_attribute(attribute));
     }
-    for attribute in attributes
-        .iter()
-        .filter(|a| encode::is_sendable(a, step.phase))
-    {
-        let part = step.of(attribute.name);
-        if attribute.write_only {
-            if let Some(secret) = encode::member(attribute, part.wanted, step.phase)? {
-                encode::put(object, attribute, secret);
-            }
+    for attribute in sendable {
+        let (part, place) = (step.of(attribute.name), pointer::in_request(attribute));
+        let effect = part.effect(attribute);
+        if effect == Effect::Leave && attribute.is_shown() {
             continue;
         }
-        if !attribute.is_shown() {
-            let value = configured(attribute, part.wanted);
-            if let Some(constant) = encode::member(attribute, &value, step.phase)? {
-                encode::put(object, attribute, constant);
-            }
-            continue;
-        }
-        let is_moved = moves(attribute) && !part.wanted.is_null() && !part.wanted.is_unknown();
-        if !changed(attribute, part.wanted, part.prior) && !is_moved {
-            continue;
-        }
-        let place = pointer::in_request(attribute);
-        if let (Kind::Object(members), Value::Object(_), Value::Object(_), false) =
-            (&attribute.kind, part.wanted, part.prior, attribute.inline)
-            && let Some(inner @ Json::Object(_)) = object.pointer_mut(&place)
+        if let (Kind::Map(_), Value::Map(prior), true) =
+            (attribute.kind, part.prior, attribute.inline)
         {
-            merge(inner, members, part)?;
+            let gone = prior.keys().filter(|key| part.of(key).wanted.is_null());
+            gone.for_each(|key| remove(object, &pointer::of(key)));
+        }
+        if let Some(current) = object.pointer_mut(&place)
+            && merge_inside(current, &attribute.kind, part, effect == Effect::Keep)?
+        {
             continue;
         }
-        match encode::member(attribute, part.wanted, step.phase)? {
+        let shown = object.pointer(&place).unwrap_or(&Json::Null);
+        match encode::defaulted(attribute, part, View::Whole)? {
+            Some(value) if effect == Effect::Keep && !is_hidden(attribute, &value, shown) => {}
             Some(value) => encode::put(object, attribute, value),
-            None if cleared::is_silent(attribute, part.wanted) || attribute.inline => {}
-            None => match cleared::full(attribute) {
-                Some(cleared) => encode::put(object, attribute, cleared),
-                None => remove(object, &place),
-            },
+            None => remove(object, &place),
         }
     }
     Ok(())
 }
 
+/// Merges an object that existed before, or the objects of a collection that `is_kept`. Returns whether it was one.
+fn merge_inside(
+    json: &mut Json,
+    kind: &Kind,
+    step: Transition<'_>,
+    is_kept: bool,
+) -> Result<bool, Failure> {
+    match (kind, &mut *json, step.wanted, step.prior) {
+        (Kind::Object(members), Json::Object(_), Value::Object(_), Value::Object(_)) => {
+            merge(json, members, step)?;
+        }
+        _ if !is_kept || kind.members().is_empty() || kind.members().iter().any(moves) => {
+            return Ok(false);
+        }
+        (Kind::Map(element), Json::Object(entries), ..) => {
+            for (key, entry) in entries {
+                merge_inside(entry, element, step.of(key), true)?;
+            }
+        }
+        (Kind::List(element) | Kind::Set(element), Json::Array(all), ..) => {
+            let stored = Vec::from_iter(all.iter().map(|one| decode_quietly(element, one)));
+            let partners = pair(elements(step.wanted), &stored);
+            for (one, at) in step.elements(element).into_iter().zip(partners) {
+                if let Some(at) = at {
+                    merge_inside(&mut all[at], element, one, true)?;
+                }
+            }
+        }
+        _ => return Ok(false),
+    }
+    Ok(true)
+}
+
+/// Whether a read may not show the unchanged `value` as a request needs it.
+fn is_hidden(attribute: &Attribute, value: &Json, shown: &Json) -> bool {
+    fn lacks(value: &Json, shown: &Json) -> bool {
+        let mut members = value.as_object().into_iter().flatten();
+        let elements = value.as_array().unwrap_or_default().iter();
+        let mut elements = elements.zip(shown.as_array().unwrap_or_default());
+        members.any(|(name, one)| {
+            let shown = shown.get(name).unwrap_or(&Json::Null);
+            secret::mentions_credential(name) && one != shown || lacks(one, shown)
+        }) || elements.any(|(one, shown)| lacks(one, shown))
+            || shown.is_null() && value.as_str().is_some_and(|text| !text.is_empty())
+    }
+    !attribute.returned || may_be_secret(attribute) || moves(attribute) || lacks(value, shown)
+}
+
 /// Whether requests have the attribute, or something in it, elsewhere than responses do.
 fn moves(attribute: &Attribute) -> bool {
-    let mut kind = &attribute.kind;
-    while let Kind::List(element) | Kind::Set(element) | Kind::Map(element) = kind {
-        kind = element;
-    }
-    matches!(attribute.wire, Wire::Different(_))
-        || matches!(kind, Kind::Object(members) if members.iter().any(moves))
+    let is_moved = |one: &Attribute| matches!(one.wire, Wire::Different(_));
+    is_moved(attribute) || attribute.kind.has(is_moved)
 }
 
 fn remove(object: &mut Json, place: &str) {

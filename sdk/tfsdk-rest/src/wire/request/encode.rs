@@ -1,10 +1,11 @@
-//! Encodes Terraform values as the JSON of request bodies.
+//! Encodes the values of a write as the JSON of a request body, in one [`View`].
 
-use super::Phase;
-use crate::declaration::{Attribute, Clear, Kind, Presence, Sent};
+use super::decision::Transition;
+use super::view::View;
+use super::{Phase, removed};
+use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Sent};
 use crate::failure::Failure;
-use crate::value::wire_form;
-use crate::value::{configured, pointer, projection, untyped};
+use crate::value::{configured, pointer, projection, untyped, wire_form};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -28,22 +29,34 @@ pub(crate) fn is_explicit_null(value: &Value) -> bool {
     matches!(value, Value::Dynamic(inner) if matches!(**inner, (tfsdk::Type::Dynamic, Value::Null)))
 }
 
-/// Whether a value of `kind` holds write-only ones.
-pub(super) fn write_only_inside(kind: &Kind) -> bool {
-    kind.has(|one| one.write_only)
-}
-
-/// The JSON object with the sendable attributes of `wanted`.
-pub(super) fn object(
-    attributes: &[Attribute],
-    wanted: &Value,
-    phase: Phase,
+/// The JSON object of `attributes`. It has those in `repeated` even if they are unchanged or computed.
+pub(super) fn object<'a>(
+    attributes: impl IntoIterator<Item = &'a Attribute> + Clone,
+    step: Transition<'_>,
+    view: View,
+    repeated: &[&str],
 ) -> Result<Json, Failure> {
     let mut json = Json::object();
-    for attribute in attributes.iter().filter(|a| is_sendable(a, phase)) {
-        let value = configured(attribute, wanted);
-        if let Some(member) = member(attribute, &value, phase)? {
-            put(&mut json, attribute, member);
+    // Clear the former variant first: the new one may have the same properties.
+    for property in removed::of_former_variants(attributes.clone(), step) {
+        if view != View::Whole && !property.is_form() {
+            let cleared = removed::value(property, View::Top).unwrap_or_default();
+            put(&mut json, property, cleared);
+        }
+    }
+    for attribute in attributes {
+        let (part, is_repeated) = (step.of(attribute.name), repeated.contains(&attribute.name));
+        let is_sent = is_sendable(attribute, step.phase);
+        let found = if view != View::Whole && is_sent && part.effect(attribute).is_change() {
+            member(attribute, part, view)?.or_else(|| removed::value(attribute, view))
+        } else if is_repeated || is_sent && view == View::Whole {
+            let part = if is_repeated { part.known() } else { part };
+            defaulted(attribute, part, View::Whole)?
+        } else {
+            None
+        };
+        if let Some(found) = found {
+            put(&mut json, attribute, found);
         }
     }
     Ok(json)
@@ -66,21 +79,38 @@ pub(super) fn put(object: &mut Json, attribute: &Attribute, member: Json) {
     }
 }
 
-/// The JSON of one attribute; `None` for a null that is left out.
+/// Like [`member`], with the declaration's value for a constant or a default, which a plan may lack.
+pub(super) fn defaulted(
+    attribute: &Attribute,
+    step: Transition<'_>,
+    view: View,
+) -> Result<Option<Json>, Failure> {
+    if !step.wanted.is_null() || is_explicit_null(step.wanted) {
+        return member(attribute, step, view);
+    }
+    let default = configured(attribute, &Value::Null);
+    member(attribute, step.between(&default, step.prior), view)
+}
+
+/// The JSON of one attribute; `None` if the body omits it.
 pub(super) fn member(
     attribute: &Attribute,
-    value: &Value,
-    phase: Phase,
+    step: Transition<'_>,
+    view: View,
 ) -> Result<Option<Json>, Failure> {
+    let value = step.wanted;
     if is_explicit_null(value) {
         return Ok(Some(Json::Null));
     }
+    if step.is_removal(attribute) {
+        return Ok(removed::value(attribute, view));
+    }
     if value.is_null() || value.is_unknown() {
         // In an update, null would clear a value that only the API knows.
-        let kept = phase == Phase::Update && (value.is_unknown() || attribute.write_only);
+        let kept = step.phase == Phase::Update && (value.is_unknown() || attribute.write_only);
         return Ok((attribute.clear == Clear::AlwaysNull && !kept).then_some(Json::Null));
     }
-    json(&attribute.kind, value, phase)
+    inside(&attribute.kind, step, view == View::Merge)
         .map(|json| wire_form::encode(attribute, json))
         .map_err(|what| {
             Failure::new(format!("The value of `{}` {what}.", attribute.name))
@@ -90,33 +120,60 @@ pub(super) fn member(
 
 /// The JSON of `value`; the error completes the sentence "the value …".
 pub(super) fn json(kind: &Kind, value: &Value, phase: Phase) -> Result<Json, String> {
-    let elements = |element: &'static Kind, values: &[Value]| {
-        let values = values.iter().map(|value| json(element, value, phase));
-        Ok(Json::Array(values.collect::<Result<_, String>>()?))
+    let step = Transition {
+        phase,
+        wanted: value,
+        prior: &Value::Null,
     };
-    match (kind, value.undynamic()) {
-        (_, Value::Null) => Ok(Json::Null),
-        (_, Value::Unknown(_)) => Err("is not known yet".to_owned()),
+    inside(kind, step, false)
+}
+
+/// The whole wanted value or, if it `is_merged` into the prior one, the merge patch (RFC 7396) between both.
+fn inside(kind: &Kind, step: Transition<'_>, is_merged: bool) -> Result<Json, String> {
+    let is_merged = is_merged && !step.prior.is_null();
+    let mut json = match (kind, step.wanted.undynamic()) {
+        (_, Value::Null) => Json::Null,
+        (_, Value::Unknown(_)) => return Err("is not known yet".to_owned()),
         (Kind::Json, Value::String(text)) => {
-            Json::parse(text).map_err(|error| format!("is {error}"))
+            Json::parse(text).map_err(|error| format!("is {error}"))?
         }
-        (Kind::Scalar(of), Value::String(text)) => untyped::scalar(*of, text),
-        (Kind::Dynamic, value) => untyped::json(value),
-        (Kind::List(element), Value::List(values)) => elements(element, values),
-        (Kind::Set(element), Value::Set(values)) => elements(element, values),
-        (Kind::Map(element), Value::Map(members)) => {
-            let members = members
-                .iter()
-                .map(|(key, value)| Ok((key.as_str(), json(element, value, phase)?)));
-            members.collect::<Result<Json, String>>()
+        (Kind::Scalar(of), Value::String(text)) => untyped::scalar(*of, text)?,
+        (Kind::Dynamic, value) => untyped::json(value)?,
+        (Kind::List(element), Value::List(_)) | (Kind::Set(element), Value::Set(_)) => {
+            let all = step.elements(element).into_iter();
+            let all = all.map(|one| inside(element, one, false));
+            Json::Array(all.collect::<Result<_, _>>()?)
         }
-        (Kind::Object(attributes), value @ Value::Object(_)) => object(attributes, value, phase)
-            .map_err(|failure| format!("is invalid: {}", failure.cause().trim_end_matches('.'))),
-        (_, Value::String(text)) => Ok(Json::String(text.clone())),
-        (_, Value::Number(number)) => Ok(Json::Number(number.clone())),
-        (_, Value::Bool(value)) => Ok(Json::Bool(*value)),
-        (_, value) => Err(format!("has the wrong type: {}", value_kind(value))),
+        (Kind::Map(element), Value::Map(wanted)) => {
+            let prior = step.prior.as_map().filter(|_| is_merged).into_iter();
+            let gone = prior
+                .flatten()
+                .filter(|(key, _)| !wanted.contains_key(*key));
+            let entries = (wanted.iter())
+                .filter(|(key, _)| !is_merged || step.of(key).differs(element, Equality::Exact));
+            let entry = |(key, _): (&String, _)| {
+                Ok((key.clone(), inside(element, step.of(key), is_merged)?))
+            };
+            gone.chain(entries)
+                .map(entry)
+                .collect::<Result<_, String>>()?
+        }
+        (Kind::Object(members), Value::Object(_)) => {
+            let view = if is_merged { View::Merge } else { View::Whole };
+            let invalid =
+                |failure: Failure| format!("is invalid: {}", failure.cause().trim_end_matches('.'));
+            object(*members, step, view, &[]).map_err(invalid)?
+        }
+        (_, Value::String(text)) => Json::String(text.clone()),
+        (_, Value::Number(number)) => Json::Number(number.clone()),
+        (_, Value::Bool(value)) => Json::Bool(*value),
+        (_, value) => return Err(format!("has the wrong type: {}", value_kind(value))),
+    };
+    if is_merged && matches!(kind, Kind::Json | Kind::Dynamic) {
+        let prior = self::json(kind, step.prior, step.phase).unwrap_or_default();
+        removed::add_nulls(&mut json, &prior, &prior);
     }
+    Ok(json)
 }
 
 fn value_kind(value: &Value) -> &'static str {

@@ -1,69 +1,58 @@
 //! Updates as JSON Patch (RFC 6902).
 
-use super::changes::{Depth, changed_members};
-use super::{Transition, cleared, encode};
+use super::decision::{Decision, Transition};
+use super::encode;
+use super::view::View;
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
 use crate::value::{pointer, projection};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The JSON Patch that turns the prior object into the planned one. `add` replaces what is there.
-pub(super) fn commands(
-    attributes: &[Attribute],
-    step: Transition<'_>,
-    around: &str,
-) -> Result<Json, Failure> {
-    let mut commands = Vec::new();
-    for form in attributes.iter().filter(|attribute| attribute.is_form()) {
-        let part = step.of(form.name);
-        if part.wanted.is_null() {
-            remove_variant(form, part, around, &mut commands);
-        }
+/// The JSON Patch that turns the prior object into the wanted one. `add` replaces what is there.
+pub(super) fn commands(decision: &Decision<'_>, around: &str) -> Result<Json, Failure> {
+    let (step, mut commands) = (decision.root(), Vec::new());
+    for inlined in decision.attributes.iter().filter(|one| one.inline) {
+        remove_inlined(inlined, step.of(inlined.name), around, &mut commands);
     }
-    for (attribute, value) in changed_members(attributes, step, Depth::Top)? {
-        match (attribute.inline, value) {
+    let changes = decision.changes();
+    for attribute in changes.filter(|one| encode::is_sendable(one, step.phase)) {
+        match encode::member(attribute, step.of(attribute.name), View::Whole)? {
             // The members of a variant are properties of the object itself.
-            (true, Some(Json::Object(members))) => {
+            Some(Json::Object(members)) if attribute.inline => {
                 for (name, member) in members {
                     let path = format!("{around}{}", pointer::of(&name));
                     commands.push(command(path, Some(member)));
                 }
             }
-            (true, _) => {}
-            (false, value) => {
+            _ if attribute.inline => {}
+            value => {
                 let path = format!("{around}{}", pointer::in_request(attribute));
-                let value = value.or_else(|| cleared::full(attribute));
-                commands.push(command(
-                    path,
-                    value.map(|one| projection::written(attribute, one)),
-                ));
+                let value = value.map(|one| projection::written(attribute, one));
+                commands.push(command(path, value));
             }
         }
     }
     Ok(Json::Array(commands))
 }
 
-/// Removes the properties of the variant `form` that had a value: `remove` fails on a missing one (RFC 6902).
-fn remove_variant(form: &Attribute, step: Transition<'_>, around: &str, commands: &mut Vec<Json>) {
-    let Kind::Object(members) = form.kind else {
-        return;
-    };
-    for member in members {
+/// Removes the properties that a variant or an inlined map had and loses: `remove` fails on a missing one (RFC 6902).
+fn remove_inlined(inlined: &Attribute, step: Transition<'_>, around: &str, all: &mut Vec<Json>) {
+    let mut places = Vec::new();
+    if let (Kind::Map(_), Value::Map(prior)) = (inlined.kind, step.prior) {
+        let gone = prior.keys().filter(|key| step.of(key).wanted.is_null());
+        places.extend(gone.map(|key| pointer::of(key)));
+    }
+    for member in inlined.kind.members() {
         let part = step.of(member.name);
-        let there = !part.prior.is_null() && member.is_shown();
-        if member.is_form() {
-            remove_variant(member, part, around, commands);
-        } else if let (true, Value::Map(others)) = (member.inline, part.prior) {
-            let paths = others
-                .keys()
-                .map(|key| format!("{around}{}", pointer::of(key)));
-            commands.extend(paths.map(|path| command(path, None)));
-        } else if there && encode::is_sendable(member, step.phase) {
-            let path = format!("{around}{}", pointer::in_request(member));
-            commands.push(command(path, None));
+        if member.inline {
+            remove_inlined(member, part, around, all);
+        } else if part.is_removal(member) && encode::is_sendable(member, step.phase) {
+            places.push(pointer::in_request(member));
         }
     }
+    let places = places.into_iter().filter(|_| !step.wanted.is_unknown());
+    all.extend(places.map(|place| command(format!("{around}{place}"), None)));
 }
 
 fn command(path: String, value: Option<Json>) -> Json {

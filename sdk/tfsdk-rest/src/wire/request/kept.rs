@@ -2,7 +2,7 @@
 //! body: undocumented ones, those that the provider cannot read, and arguments that only the server has a value for.
 
 use super::{Content, Phase, Request, encode};
-use crate::declaration::{Attribute, Kind, Operation, Presence, Validator};
+use crate::declaration::{Attribute, Equality, Kind, Operation, Presence, Validator};
 use crate::value::followers::{Changes, Tie};
 use crate::value::secrets::mask;
 use crate::value::undocumented::{Claim, claim};
@@ -13,7 +13,7 @@ use crate::value::{
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
-use tfsdk_conventions::{id, secret};
+use tfsdk_conventions::id;
 
 /// A property to send back, with its pointer and value in the request.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,6 +43,33 @@ impl Kept {
 
     pub(crate) fn is_masked(&self) -> bool {
         has_mask(&self.name(), &self.value)
+    }
+
+    pub(crate) fn can_be_sent(
+        &self,
+        attributes: &'static [Attribute],
+        content: Content<'_>,
+    ) -> bool {
+        !self.is_doubtful && !self.is_masked() && !self.is_outdated(attributes, content)
+    }
+
+    /// Adds it to `json`, the part of a body at the pointer `base`. A partial body only replaces the objects that it has.
+    pub(super) fn add_to(&self, json: &mut Json, base: &str, is_partial: bool) {
+        let inside = self.pointer.strip_prefix(base);
+        let Some(pointer) = inside.filter(|rest| rest.starts_with('/')) else {
+            return;
+        };
+        let parent = pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
+        let has = |pointer| json.pointer(pointer).is_some_and(|one| !one.is_null());
+        let is_replaced = !is_partial || has(parent) && (base, parent) != ("", "");
+        let is_sent = match self.reason {
+            Reason::Unset => is_replaced && !has(pointer),
+            Reason::Unreadable => is_replaced || has(pointer),
+            Reason::Demanded => json.pointer(pointer).is_none(),
+        };
+        if is_sent {
+            json.insert(pointer, self.value.clone());
+        }
     }
 
     /// Whether it repeats or follows a value that the write changes. If it is sent back, it could undo the change.
@@ -76,11 +103,7 @@ impl Kept {
 
 fn has_mask(name: &str, json: &Json) -> bool {
     match json {
-        Json::String(text) => {
-            mask::covers(text, "")
-                || text.contains("***")
-                || secret::is_likely(name) && mask::may_be_placeholder(text)
-        }
+        Json::String(text) => text.contains("***") || mask::stands_in(name, text),
         Json::Array(all) => all.iter().any(|one| has_mask(name, one)),
         Json::Object(all) => all.iter().any(|(name, one)| has_mask(name, one)),
         _ => false,
@@ -183,6 +206,9 @@ impl Finder {
                     let values = values.map(|object| member(object, own.name));
                     match is_unreadable(own, json, values) {
                         true => self.add_unreadable(at, json),
+                        false if own.sameness() == Equality::Subset => {
+                            self.subset(own, json, &at, values)
+                        }
                         false => self.inside(&own.kind, json, &at, values),
                     }
                 }
@@ -227,6 +253,32 @@ impl Finder {
                 }
             }
             _ => {}
+        }
+    }
+
+    /// Finds the members of a document that neither the plan nor the prior state has. Removing an argument that is not
+    /// computed removes those too.
+    fn subset(&mut self, attribute: &Attribute, json: &Json, at: &str, values: [&Value; 2]) {
+        let [plan, prior] = values.map(|one| encode::json(&attribute.kind, one, self.phase));
+        if !values[0].is_null() || attribute.presence == Presence::OptionalComputed {
+            self.unstated(
+                json,
+                at,
+                [&plan.unwrap_or_default(), &prior.unwrap_or_default()],
+            );
+        }
+    }
+
+    fn unstated(&mut self, json: &Json, at: &str, documents: [&Json; 2]) {
+        for (name, json) in json.as_object().into_iter().flatten() {
+            let at = format!("{at}/{}", pointer::escape(name));
+            match documents.map(|one| one.get(name)) {
+                [None, None] if !json.is_null() => self.add(at, json.clone()),
+                [Some(plan @ Json::Object(_)), prior] => {
+                    self.unstated(json, &at, [plan, prior.unwrap_or(&Json::Null)])
+                }
+                _ => {}
+            }
         }
     }
 
@@ -323,36 +375,36 @@ fn may_be_another(members: &[Attribute], [plan, stored]: [&Value; 2]) -> bool {
 }
 
 impl Request {
-    /// Adds the members that the JSON body lacks. A partial body only replaces the objects that it has.
+    /// Adds the members that the JSON body lacks, or the values of its JSON Patch.
     pub(crate) fn keep(&mut self, operation: &Operation, members: &[Kept], is_partial: bool) {
-        let Some(mut body) = self
-            .body
-            .as_ref()
-            .and_then(|body| Json::parse_bytes(body).ok())
-        else {
+        let Some(Ok(mut body)) = self.body.as_deref().map(Json::parse_bytes) else {
             return;
         };
-        let Some(object) = body.pointer_mut(&pointer::of(operation.wraps)) else {
-            return;
+        // A JSON Patch is either inside the envelope, or has it in its paths.
+        let wraps = pointer::of(operation.wraps);
+        let (place, around) = match body.as_array() {
+            Some(_) if body.pointer("/0/op").is_some() => ("", &*wraps),
+            _ => (&*wraps, ""),
         };
-        for Kept {
-            pointer,
-            value,
-            reason,
-            ..
-        } in members
-        {
-            let parent = pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
-            let has = |pointer| object.pointer(pointer).is_some_and(|one| !one.is_null());
-            let is_replaced = !is_partial || !parent.is_empty() && has(parent);
-            let is_sent = match reason {
-                Reason::Unset => is_replaced && !has(pointer),
-                Reason::Unreadable => is_replaced || has(pointer),
-                Reason::Demanded => object.pointer(pointer).is_none(),
-            };
-            if is_sent {
-                object.insert(pointer, value.clone());
+        match body.pointer_mut(place) {
+            Some(Json::Array(commands)) => {
+                for command in commands {
+                    let path = command
+                        .get("path")
+                        .and_then(Json::as_str)
+                        .unwrap_or_default();
+                    let base = path.strip_prefix(around).unwrap_or(path).to_owned();
+                    if let Some(value) = command.pointer_mut("/value") {
+                        members
+                            .iter()
+                            .for_each(|one| one.add_to(value, &base, true));
+                    }
+                }
             }
+            Some(object) => members
+                .iter()
+                .for_each(|one| one.add_to(object, "", is_partial)),
+            None => return,
         }
         self.body = Some(body.to_string().into());
     }

@@ -1,9 +1,12 @@
 //! Builds requests from declarations and values.
+//!
+//! `decision` says what a write does to each attribute, and `view` which part of that a request has. `encode`,
+//! `json_patch`, `echo` and `stated` only print it. What belongs to others comes from a read: `kept` finds what must be
+//! sent back, and `masks` what must not.
 
 mod arguments;
 mod body;
-mod changes;
-mod cleared;
+mod decision;
 mod echo;
 mod encode;
 mod form;
@@ -11,27 +14,25 @@ mod json_patch;
 pub(crate) mod kept;
 mod key;
 mod mask;
+mod masks;
 mod multipart;
 mod part;
 pub(crate) mod path;
 mod removed;
-mod sent;
 mod stated;
 mod styled;
 mod version;
-mod wanted;
+mod view;
 pub(crate) mod whole;
 
 pub(crate) use arguments::parameter_attribute;
-pub(crate) use body::{
-    carries, element_body, is_further_read, is_json_object, is_merge_patch, kind, may_be_merged,
-    sent_unchanged,
-};
-pub(crate) use cleared::is_silent;
+pub(crate) use body::{element_body, is_further_read, is_json_object, is_merge_patch};
+pub(crate) use decision::{Decision, Effect};
 pub(crate) use encode::explicit_null;
+pub(crate) use masks::{Masks, unseen_secrets};
 pub(crate) use path::argument;
 pub(crate) use removed::with_nulls;
-pub(crate) use sent::Sending;
+pub(crate) use view::{View, address, carries, carries_nested, kind, may_be_merged};
 
 use super::keyed::Keyed;
 use crate::declaration::{Attribute, Gone, Method, Operation, Signing};
@@ -106,35 +107,43 @@ pub(crate) struct Content<'a> {
     pub plan: &'a Value,
     /// Null for a create.
     pub prior: &'a Value,
+    /// The addresses of the write-only values whose version does not change, each with that of the version.
+    pub unchanged: &'a [(&'static str, &'static str)],
 }
 
 impl<'a> Content<'a> {
-    /// The content of a request without a plan or a prior state, such as a search or an action.
-    pub(crate) fn of_arguments(arguments: &'a Value) -> Self {
+    pub(crate) fn update(config: &'a Value, plan: &'a Value, prior: &'a Value) -> Self {
         Self {
-            phase: Phase::Create,
-            config: arguments,
-            plan: arguments,
-            prior: &Value::Null,
+            phase: Phase::Update,
+            config,
+            plan,
+            prior,
+            unchanged: &[],
         }
     }
-}
 
-/// The wanted and the prior value of an object or attribute.
-#[derive(Clone, Copy, Debug)]
-struct Transition<'a> {
-    phase: Phase,
-    wanted: &'a Value,
-    prior: &'a Value,
-}
+    pub(crate) fn create(config: &'a Value, plan: &'a Value) -> Self {
+        Self {
+            phase: Phase::Create,
+            ..Self::update(config, plan, &Value::Null)
+        }
+    }
 
-impl<'a> Transition<'a> {
-    fn of(&self, name: &str) -> Transition<'a> {
-        const NULL: &Value = &Value::Null;
-        Transition {
-            phase: self.phase,
-            wanted: self.wanted.attribute(name).unwrap_or(NULL),
-            prior: self.prior.attribute(name).unwrap_or(NULL),
+    /// The content of a request without a plan or a prior state, such as a search or an action.
+    pub(crate) fn of_arguments(arguments: &'a Value) -> Self {
+        Self::create(arguments, arguments)
+    }
+
+    /// The content of a request that changes no attribute, such as a read or a delete.
+    pub(crate) fn unchanged(state: &'a Value) -> Self {
+        Self::update(state, state, state)
+    }
+
+    /// An update with the same configuration.
+    pub(crate) fn changing(self, plan: &'a Value, prior: &'a Value) -> Self {
+        Self {
+            unchanged: self.unchanged,
+            ..Self::update(self.config, plan, prior)
         }
     }
 }

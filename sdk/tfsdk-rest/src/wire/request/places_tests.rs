@@ -30,6 +30,7 @@ fn every_kind_of_body_has_the_place_of_requests() {
         config: plan,
         plan,
         prior,
+        unchanged: &[],
     };
     let current = r#"{"left":1,"stock":{"unit":"kg"},"owner":{"id":"ann"},"other":0}"#;
     let current = Json::parse(current).unwrap();

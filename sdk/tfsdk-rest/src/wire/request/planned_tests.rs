@@ -91,6 +91,7 @@ fn assert_sent(operation: &'static Operation, [config, plan]: [&str; 2], expecte
         config: &config,
         plan: &plan,
         prior: &prior,
+        unchanged: &[],
     };
     let request = Request::build(operation, source, Some(content)).unwrap();
     let body = Json::parse_bytes(&request.body.unwrap()).unwrap();

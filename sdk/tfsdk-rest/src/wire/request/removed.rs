@@ -1,21 +1,47 @@
-//! Adds a null for each key that was removed from a map or from free-form JSON, for servers that merge updates.
+//! What a body has for a removed attribute, variant or key.
 
+use super::decision::Transition;
+use super::view::View;
 use super::{Phase, encode};
-use crate::declaration::{Attribute, Equality, Kind};
-use crate::value::decode_quietly;
+use crate::declaration::{Attribute, Clear, Kind, Validator};
+use crate::value::{decode_quietly, member};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The planned value, with null for each key that it lacks and the prior and the server's value both have.
-pub(crate) fn with_nulls(attribute: &Attribute, values: [&Value; 3]) -> Value {
-    // After an import, the state of a subset also has keys that Terraform does not manage.
-    if attribute.sameness() == Equality::Subset {
-        return values[0].clone();
+/// The value that clears `attribute`; `None` if the body omits it.
+pub(super) fn value(attribute: &Attribute, view: View) -> Option<Json> {
+    let mut validators = attribute.validators.iter();
+    let needs_elements = validators.any(|one| matches!(one, Validator::SizeAtLeast(1..)));
+    match (attribute.clear, attribute.kind, view) {
+        (Clear::Omit, ..) | (Clear::ByBody, _, View::Whole) => None,
+        // Few documents allow a null array.
+        (Clear::ByBody, Kind::List(_) | Kind::Set(_), View::Top) if !needs_elements => {
+            Some(Json::Array(Vec::new()))
+        }
+        (Clear::Empty, Kind::List(_) | Kind::Set(_), _) => Some(Json::Array(Vec::new())),
+        (Clear::Empty, Kind::Map(_) | Kind::Object(_), _) => Some(Json::object()),
+        (Clear::Empty, Kind::String | Kind::Scalar(_), _) => Some(Json::from("")),
+        _ => Some(Json::Null),
     }
-    of_kind(&attribute.kind, values)
 }
 
-fn of_kind(kind: &Kind, values: [&Value; 3]) -> Value {
+/// The sendable members of the variants among `attributes` that the write drops.
+pub(super) fn of_former_variants<'a>(
+    attributes: impl IntoIterator<Item = &'a Attribute>,
+    step: Transition<'_>,
+) -> Vec<&'a Attribute> {
+    let former = attributes.into_iter().filter(|one| {
+        let is_object = one.is_form() && matches!(one.kind, Kind::Object(_));
+        is_object && step.of(one.name).is_removal(one)
+    });
+    let members = former.flat_map(|variant| variant.kind.members());
+    let sent = members.filter(|one| one.is_shown() && encode::is_sendable(one, step.phase));
+    sent.collect()
+}
+
+/// For a server that merges updates: the planned value, with null for each key of a map or a JSON document that it
+/// lacks, and that the prior and the server's value both have.
+pub(crate) fn with_nulls(kind: &Kind, values: [&Value; 3]) -> Value {
     match (kind, values) {
         (Kind::Object(attributes), [Value::Object(planned), ..]) => {
             let mut members = planned.clone();
@@ -23,10 +49,9 @@ fn of_kind(kind: &Kind, values: [&Value; 3]) -> Value {
                 .iter()
                 .filter(|one| encode::is_sendable(one, Phase::Update))
             {
-                if let Some(member) = members.get_mut(attribute.name) {
-                    let own =
-                        values.map(|value| value.attribute(attribute.name).unwrap_or(&Value::Null));
-                    *member = with_nulls(attribute, own);
+                if let Some(own) = members.get_mut(attribute.name) {
+                    let values = values.map(|value| member(value, attribute.name));
+                    *own = with_nulls(&attribute.kind, values);
                 }
             }
             Value::Object(members)
@@ -36,7 +61,7 @@ fn of_kind(kind: &Kind, values: [&Value; 3]) -> Value {
             for (key, prior) in prior {
                 if let Some(stored) = stored.get(key).filter(|stored| !stored.is_null()) {
                     let member = members.entry(key.clone()).or_default();
-                    *member = of_kind(element, [member, prior, stored]);
+                    *member = with_nulls(element, [member, prior, stored]);
                 }
             }
             Value::Map(members)

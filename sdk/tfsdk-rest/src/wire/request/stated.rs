@@ -1,66 +1,13 @@
-//! Builds the bodies that a declaration spells out: a list of attributes, or a JSON template with placeholders.
+//! Builds the bodies that a declaration spells out as a JSON template with placeholders.
 
-use super::{Transition, cleared, encode, part};
-use crate::declaration::{Attribute, Body, Kind, Method, Operation};
+use super::decision::Transition;
+use super::view::View;
+use super::{encode, part};
+use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::failure::Failure;
-use crate::value::{changed, configured};
 use crate::wire::keyed;
-use std::borrow::Cow;
-use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
-
-/// A body of exactly the attributes `names`.
-pub(super) fn only(
-    names: &[&str],
-    attributes: &[Attribute],
-    step: Transition<'_>,
-    method: Method,
-) -> Result<Json, Failure> {
-    let mut json = Json::object();
-    for attribute in attributes.iter().filter(|a| names.contains(&a.name)) {
-        let part = step.of(attribute.name);
-        match encode::member(attribute, known(part), step.phase)? {
-            Some(member) => encode::put(&mut json, attribute, member),
-            None => {
-                if let Some(cleared) = removed(attribute, part, method) {
-                    encode::put(&mut json, attribute, cleared);
-                }
-            }
-        }
-    }
-    Ok(json)
-}
-
-/// The clearing value of an attribute that had a value and now has none.
-fn removed(attribute: &Attribute, part: Transition<'_>, method: Method) -> Option<Json> {
-    if !changed(attribute, part.wanted, part.prior) {
-        return None;
-    }
-    match method {
-        Method::Patch => cleared::partial(attribute),
-        _ => cleared::full(attribute),
-    }
-}
-
-/// Adds the attributes `names` to a partial body that does not have them because they do not change.
-pub(super) fn complete(
-    json: &mut Json,
-    names: &[&str],
-    attributes: &[Attribute],
-    step: Transition<'_>,
-) -> Result<(), Failure> {
-    for attribute in attributes.iter().filter(|a| names.contains(&a.name)) {
-        let part = step.of(attribute.name);
-        let value = to_send(attribute, part);
-        if !changed(attribute, part.wanted, part.prior)
-            && let Some(member) = encode::member(attribute, &value, step.phase)?
-        {
-            encode::put(json, attribute, member);
-        }
-    }
-    Ok(())
-}
 
 /// The template around the usual body, if it has `"{*}"`.
 pub(super) fn frame(operation: &Operation) -> Option<&'static str> {
@@ -70,49 +17,28 @@ pub(super) fn frame(operation: &Operation) -> Option<&'static str> {
     }
 }
 
-/// The attributes that `"{*}"` stands for in the template `text`.
-pub(super) fn others(text: &str, attributes: &[Attribute]) -> Vec<Attribute> {
-    let is_named = |one: &Attribute| placeholder::in_template(text).any(|name| name == one.name);
-    attributes
-        .iter()
-        .filter(|one| !is_named(one))
-        .copied()
-        .collect()
-}
-
-/// The JSON in `text`, in which `"{name}"` stands for the value of an attribute and `"{*}"` for `others`. A member
-/// whose attribute has no value is left out, unless its removal has to be sent.
-pub(super) fn filled(
-    text: &str,
-    attributes: &[Attribute],
-    step: Transition<'_>,
-    method: Method,
-    others: Option<&Json>,
-) -> Result<Json, Failure> {
-    let json = Json::parse(text).map_err(|_| {
-        Failure::new(
-            "The operation's body template is not valid JSON. Report this to the provider's \
-             maintainer.",
-        )
-    })?;
-    let values = Values {
-        attributes,
-        step,
-        method,
-        others,
-    };
-    Ok(values.fill(json)?.unwrap_or(Json::Null))
-}
-
 /// The values that fill a template.
-struct Values<'a> {
-    attributes: &'a [Attribute],
-    step: Transition<'a>,
-    method: Method,
-    others: Option<&'a Json>,
+pub(super) struct Values<'a> {
+    pub attributes: &'a [Attribute],
+    pub step: Transition<'a>,
+    pub view: View,
+    /// What `"{*}"` stands for.
+    pub others: Option<&'a Json>,
 }
 
 impl Values<'_> {
+    /// The JSON in `text`, in which `"{name}"` stands for the value of an attribute. A member whose attribute has no
+    /// value is left out, unless its removal has to be sent.
+    pub(super) fn filled(&self, text: &str) -> Result<Json, Failure> {
+        let json = Json::parse(text).map_err(|_| {
+            Failure::new(
+                "The operation's body template is not valid JSON. Report this to the provider's \
+                 maintainer.",
+            )
+        })?;
+        Ok(self.fill(json)?.unwrap_or(Json::Null))
+    }
+
     fn fill(&self, json: Json) -> Result<Option<Json>, Failure> {
         Ok(Some(match json {
             Json::String(text) => return self.value(text),
@@ -154,47 +80,34 @@ impl Values<'_> {
     fn part(&self, text: &str) -> Option<Result<Option<Json>, Failure>> {
         let (address, steps) = part::split(self.attributes, placeholder::address(text)?)?;
         let (attribute, change) = named(address, self.attributes, self.step)?;
-        Some(part::select(attribute, known(change), steps))
+        Some(part::select(attribute, change.known().wanted, steps))
     }
 
     fn value(&self, text: String) -> Result<Option<Json>, Failure> {
         if let Some(selected) = self.part(&text) {
             return selected;
         }
-        let Self {
-            attributes, step, ..
-        } = *self;
+        let (attributes, step) = (self.attributes, self.step);
         if let Some((attribute, part)) =
             placeholder::address(&text).and_then(|one| named(one, attributes, step))
         {
-            let member = encode::member(attribute, &to_send(attribute, part), step.phase)?;
-            return Ok(member.or_else(|| removed(attribute, part, self.method)));
+            // A placeholder may be in an array, which no patch merges.
+            let view = if self.view == View::Merge {
+                View::Top
+            } else {
+                self.view
+            };
+            return encode::defaulted(attribute, part.known(), view);
         }
         Ok(match (edited(&text, attributes), self.others) {
             // The plan of such a request has only the element that it adds or removes.
-            (Some(set), _) => match encode::member(set, step.of(set.name).wanted, step.phase)? {
+            (Some(set), _) => match encode::member(set, step.of(set.name), View::Whole)? {
                 Some(Json::Array(mut elements)) => elements.pop(),
                 _ => None,
             },
             (None, Some(others)) if text == OTHERS => Some(others.clone()),
             (None, _) => Some(Json::String(text)),
         })
-    }
-}
-
-/// The value to send. A constant is in no plan, so it comes from the declaration.
-fn to_send<'a>(attribute: &Attribute, part: Transition<'a>) -> Cow<'a, Value> {
-    match attribute.is_shown() {
-        true => Cow::Borrowed(known(part)),
-        false => configured(attribute, part.wanted),
-    }
-}
-
-/// The value to send. One that the API will recompute is still the prior one.
-fn known<'a>(part: Transition<'a>) -> &'a Value {
-    match part.wanted.is_unknown() {
-        true => part.prior,
-        false => part.wanted,
     }
 }
 
@@ -209,14 +122,7 @@ fn named<'a>(
     let part = step.of(name);
     match (rest, attribute.kind) {
         ("", _) => Some((attribute, part)),
-        (_, Kind::Object(members)) => named(
-            rest,
-            members,
-            Transition {
-                wanted: known(part),
-                ..part
-            },
-        ),
+        (_, Kind::Object(members)) => named(rest, members, part.known()),
         _ => None,
     }
 }
@@ -228,13 +134,20 @@ fn edited<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> 
     set.filter(|_| matches!(edit, "added}" | "removed}"))
 }
 
-/// Whether the fixed body in `text` has the value of `attribute`, or of an attribute in it.
-pub(super) fn mentions(text: &str, attribute: &Attribute) -> bool {
-    placeholder::in_template(text).any(|address| match address.split_once('.') {
-        Some((outer, _)) => {
-            let is_part = || part::split(std::slice::from_ref(attribute), address).is_some();
-            outer == attribute.name && (matches!(attribute.kind, Kind::Object(_)) || is_part())
+/// For each placeholder of `text` that selects the last of `chain`, a part of it or something around it: how many
+/// attributes of `chain` it names.
+pub(super) fn depths(text: &str, chain: &[&Attribute]) -> impl Iterator<Item = usize> {
+    placeholder::in_template(text).filter_map(move |address| {
+        let mut steps = address.split('.');
+        for (depth, attribute) in chain.iter().enumerate() {
+            match steps.next() {
+                None => return Some(depth),
+                Some(step) if step != attribute.name => return None,
+                Some(_) if matches!(attribute.kind, Kind::Object(_)) => {}
+                Some(_) if matches!(steps.next(), Some("added" | "removed")) => return None,
+                Some(_) => return Some(depth + 1),
+            }
         }
-        None => address == attribute.name,
+        Some(chain.len())
     })
 }

@@ -69,6 +69,7 @@ fn created(operation: &'static Operation, config: &[(&str, Value)]) -> Option<Js
             config: &config,
             plan: &config,
             prior: &Value::Null,
+            unchanged: &[],
         },
     )
 }
@@ -102,6 +103,7 @@ fn updated(
             config: &config,
             plan: &plan,
             prior: &prior,
+            unchanged: &[],
         },
     )
 }
@@ -239,6 +241,7 @@ fn values_that_are_still_open_are_no_change() {
         config: &config,
         plan: &plan,
         prior: &prior,
+        unchanged: &[],
     };
     assert_eq!(body(&PATCH, content), json_of("{}"));
 }
@@ -265,6 +268,7 @@ fn arguments_go_where_they_belong() {
         config: &arguments,
         plan: &arguments,
         prior: &Value::Null,
+        unchanged: &[],
     };
     let request = build(&OPERATION, &arguments, content).unwrap();
     assert_eq!(request.path, "/stands/a%2Fb/drinks/7");
@@ -296,6 +300,7 @@ fn arguments_cannot_break_out() {
             config: &arguments,
             plan: &arguments,
             prior: &Value::Null,
+            unchanged: &[],
         };
         build(&OPERATION, &arguments, content)
             .unwrap_err()
@@ -315,6 +320,7 @@ fn text_that_is_not_json_is_named() {
         config: &config,
         plan: &config,
         prior: &Value::Null,
+        unchanged: &[],
     };
     assert!(
         build(&POST, &config, content)
@@ -333,21 +339,22 @@ mod round_trip {
     use proptest::prelude::*;
 
     proptest! {
-        #[test]
-        fn of_random_declarations((attributes, given) in random::attributes()
-            .prop_flat_map(|attributes| (Just(attributes), random::object(attributes))))
-        {
-            let source = Source { attributes, path_parameters: &[], arguments: &Value::Null };
-            let content = Content {
-                phase: Phase::Create, config: &given, plan: &given, prior: &Value::Null,
-            };
-            let request = Request::build(&POST, source, Some(content)).unwrap();
-            let json = Json::parse_bytes(&request.body.unwrap()).unwrap();
-            let decoded = decode(attributes, &json, "");
-            prop_assert_eq!(&decoded.misfits, &[]);
-            prop_assert_eq!(decoded.value, given);
+            #[test]
+            fn of_random_declarations((attributes, given) in random::attributes()
+                .prop_flat_map(|attributes| (Just(attributes), random::object(attributes))))
+            {
+                let source = Source { attributes, path_parameters: &[], arguments: &Value::Null };
+                let content = Content {
+                    phase: Phase::Create, config: &given, plan: &given, prior: &Value::Null,
+    unchanged: &[],
+                };
+                let request = Request::build(&POST, source, Some(content)).unwrap();
+                let json = Json::parse_bytes(&request.body.unwrap()).unwrap();
+                let decoded = decode(attributes, &json, "");
+                prop_assert_eq!(&decoded.misfits, &[]);
+                prop_assert_eq!(decoded.value, given);
+            }
         }
-    }
 }
 
 static FORM: Operation = post("/drinks")
@@ -369,6 +376,7 @@ fn sent(operation: &'static Operation) -> Result<(String, String), Failure> {
         config: &config,
         plan: &config,
         prior: &Value::Null,
+        unchanged: &[],
     };
     let request = build(operation, &config, content)?;
     let body = String::from_utf8(request.body.unwrap().to_vec()).unwrap();

@@ -95,6 +95,7 @@ mod tests {
             config: &plan,
             plan: &plan,
             prior: &prior,
+            unchanged: &[],
         };
         let current = Json::parse(r#"{"name": "Tea", "meta": {"mark": "new"}}"#).unwrap();
         let request = Request::build_onto(operation, source, Some(content), Some(&current));

@@ -1,0 +1,227 @@
+//! Checks that a request carries each change: in the plan, among the operations that an update has, and at the end of
+//! an apply, among the requests that were accepted. `settle` then confirms by a read what reads can show.
+
+use super::{FollowUp, is_unread};
+use crate::convergence::{self, expect_new_secrets};
+use crate::declaration::{Attribute, Kind, Method, Operation, Sent, When};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::resource::{RestResource, versions};
+use crate::value::secrets::may_be_secret;
+use crate::value::{at, member};
+use crate::wire::request::{Content, Phase, address};
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{AttributePath, Diagnostics};
+
+type Chain = Vec<&'static Attribute>;
+
+impl RestResource {
+    /// Plans the secrets that a follow-up request may renew as unknown, and warns of what the update cannot do.
+    pub(in crate::resource) fn check_planned_update(
+        &self,
+        request: &ModifyPlanRequest<'_>,
+        response: &mut ModifyPlanResponse,
+    ) {
+        let unchanged = versions::unchanged(self.declaration, &response.plan, request.prior);
+        let planned = Content {
+            unchanged: &unchanged,
+            ..Content::update(request.config, &response.plan, request.prior)
+        };
+        let [plan, prior] = self.decide(planned);
+        let content = Content {
+            unchanged: &unchanged,
+            ..Content::update(request.config, &plan, &prior)
+        };
+        for chain in self.uncarried(content, |chain| self.can_update(chain)) {
+            let detail = "No update of this object can send it, so the apply does not change it in the API. Restore \
+                          the value, or replace the object with `terraform apply -replace`.";
+            warn(
+                &chain,
+                "cannot be updated",
+                detail,
+                &mut response.diagnostics,
+            );
+        }
+        for secret in self.secrets_at_risk(content) {
+            let fix = match unchanged.iter().find(|(own, _)| *own == secret) {
+                Some((_, version)) if !at(request.config, &secret).is_null() => format!(
+                    "its version is unchanged, so the provider does not send it. Change `{version}` to send it"
+                ),
+                _ => "the import could not read it. Configure it to keep it".to_owned(),
+            };
+            response.diagnostics.warning(
+                "The update may erase a secret",
+                format!("The request replaces the object that has `{secret}`, and {fix}."),
+            );
+        }
+        let due = self.update_requests(content).follow_ups;
+        let may_be_due = |then: &Operation| {
+            let mut sent = self
+                .in_body(then)
+                .map(|one| member(request.config, one.name))
+                .peekable();
+            due.iter()
+                .any(|one: &FollowUp| std::ptr::eq(one.operation, then))
+                || sent.peek().is_none() && !request.config.is_wholly_known()
+                || sent.any(|value| !value.is_wholly_known())
+        };
+        // A request that merely sets a readable value issues no secret, and an unknown one updates all who use it.
+        let is_action = |then: &Operation| {
+            then.method == Method::Post || self.in_body(then).all(|one| !one.returned)
+        };
+        if (self.follow_ups(When::Update)).any(|then| is_action(then) && may_be_due(then)) {
+            expect_new_secrets(self.declaration, request.config, &mut response.plan);
+        }
+    }
+
+    /// The secrets that the requests of an update may erase, and that the object may have: those with a version that a
+    /// partial body lacks, and those that an import could not read and no update has left out since.
+    pub(in crate::resource) fn secrets_at_risk(&self, content: Content<'_>) -> Vec<String> {
+        let record = self.private.get().clone();
+        let is_imported = record.imported || record.memory.is_imported();
+        if !is_imported && content.unchanged.is_empty() {
+            return Vec::new();
+        }
+        let requests = self.update_requests(content);
+        let follow_ups = requests.follow_ups.iter().map(|one| one.operation);
+        let all = requests
+            .main
+            .into_iter()
+            .chain(follow_ups)
+            .flat_map(|operation| {
+                let decision = self.decision(content).seen_by(operation);
+                decision.omitted_secrets(operation, record.memory.blanks_omitted())
+            });
+        let mut all = Vec::from_iter(all.filter(|secret| {
+            let is_unread = is_imported && !record.left_out.contains(secret);
+            is_unread
+                || content
+                    .unchanged
+                    .iter()
+                    .any(|(own, _)| own == secret && !at(content.config, own).is_null())
+        }));
+        all.dedup();
+        all
+    }
+
+    /// Fails before any request if a value that reads show changes, and the resource has no update.
+    pub(in crate::resource) fn check_updatable_at_all(
+        &self,
+        content: Content<'_>,
+    ) -> Result<(), Failure> {
+        if self.declaration.binding.update.is_some() {
+            return Ok(());
+        }
+        let fixed = self.uncarried(content, |chain| is_unread(chain) || self.can_update(chain));
+        let names = Vec::from_iter(fixed.iter().map(|chain| address(chain))).join("` and `");
+        match fixed.is_empty() {
+            true => Ok(()),
+            false => Err(Failure::new(format!(
+                "The API cannot update objects of this resource type, so `{names}` cannot be changed in place. \
+                 Replace the object with `terraform apply -replace`."
+            ))),
+        }
+    }
+
+    /// Warns of each change that no accepted request has carried, and that no read can show.
+    pub(in crate::resource) fn warn_of_uncarried(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let is_read = self.declaration.binding.read.is_some();
+        let attributes = Kind::Object(self.declaration.attributes);
+        if is_read && !attributes.has(|one| one.is_argument() && is_unread(&[one])) {
+            return;
+        }
+        let is_done = |chain: &[&Attribute]| {
+            // A value such as the month of a key's rotation only triggers an action when it changes.
+            let is_trigger = content.phase == Phase::Create
+                && !may_be_secret(chain[0])
+                && self.follow_ups(When::Update).any(|then| {
+                    then.method == Method::Post && self.takes(then, chain, Phase::Update)
+                });
+            is_read && !is_unread(chain) || is_trigger || self.was_sent(exchange, chain)
+        };
+        for chain in self.uncarried(content, is_done) {
+            let detail = "The state has the planned value, but no request had it, and no read shows it. Set it outside \
+                          Terraform, or report this to the provider's maintainer.";
+            warn(&chain, "was not sent to the API", detail, diagnostics);
+        }
+    }
+
+    /// Whether an accepted request of this RPC had the last of `chain`.
+    pub(in crate::resource) fn was_sent(
+        &self,
+        exchange: &Exchange<'_>,
+        chain: &[&Attribute],
+    ) -> bool {
+        let writes = exchange.writes();
+        writes.accepted.iter().any(|(operation, phase, names)| {
+            let has = *phase == Phase::Create || names.contains(&chain[0].name);
+            has && self.takes(operation, chain, *phase) || self.is_parameter(operation, chain)
+        })
+    }
+
+    /// Whether any request of an update can send the last of `chain`.
+    pub(in crate::resource) fn can_update(&self, chain: &[&Attribute]) -> bool {
+        let update = self.declaration.binding.update.iter();
+        let mut all = update.chain(self.follow_ups(When::Update));
+        all.any(|operation| self.takes(operation, chain, Phase::Update))
+    }
+
+    /// The outermost changes for which `is_carried` fails, except those that need no request.
+    fn uncarried(
+        &self,
+        content: Content<'_>,
+        is_carried: impl Fn(&[&Attribute]) -> bool,
+    ) -> Vec<Chain> {
+        let mut found: Vec<Chain> = Vec::new();
+        self.decision(content).walk(&mut |attribute, chain, step| {
+            if !step.effect(attribute).is_change() {
+                return false;
+            }
+            if is_carried(chain) {
+                return true;
+            }
+            let is_stored_only = step.phase == Phase::Update && {
+                let record = self.private.get();
+                let is_imported = record.imported || record.memory.is_imported();
+                // The plan has found that a create-only value does not really change, and cannot see a write-only one.
+                chain.iter().any(|one| one.replaces || one.write_only)
+                    || !record.created && step.prior.is_null() && is_unread(chain)
+                    || is_imported && convergence::is_unread(attribute, step.prior, step.wanted)
+            };
+            let is_new = found.iter().all(|one| address(one) != address(chain));
+            if is_new && !is_stored_only && self.is_for_the_api(chain) {
+                found.push(chain.to_vec());
+            }
+            false
+        });
+        found
+    }
+
+    /// False for the identity, for sets with their own requests, and for arguments that only the provider uses: in
+    /// hooks, or to read or delete the object.
+    fn is_for_the_api(&self, chain: &[&Attribute]) -> bool {
+        let binding = self.declaration.binding;
+        let is_in = |one: &Operation| self.takes(one, chain, Phase::Update);
+        let mut others = binding.read.iter().chain(&binding.delete);
+        let mut writes = (binding.create.iter().chain(self.follow_ups(When::Create)))
+            .chain(self.follow_ups(When::Update));
+        let is_sent = chain.iter().all(|one| one.sent != Sent::Never) || writes.any(is_in);
+        (is_sent || !is_unread(chain))
+            && !others.any(|one| self.is_parameter(one, chain))
+            && !self.identity().contains(&address(chain).as_str())
+            && !self.has_members(chain[0])
+    }
+}
+
+fn warn(chain: &[&Attribute], problem: &str, detail: &str, diagnostics: &mut Diagnostics) {
+    diagnostics.attribute_warning(
+        AttributePath::root().attribute(chain[0].name),
+        format!("A value {problem}"),
+        format!("`{}` {problem}. {detail}", address(chain)),
+    );
+}

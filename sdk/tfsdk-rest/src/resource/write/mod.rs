@@ -1,0 +1,182 @@
+//! Turns a plan into the requests of one write: completes the plan with what the private state knows, and picks the
+//! operations that carry its changes. `check` reports the changes that none carries.
+
+mod check;
+
+use super::RestResource;
+use super::replacement::is_already_stored;
+use crate::convergence::{own_part_of_import, removal};
+use crate::declaration::{Attribute, Body, Kind, Operation, Plan, Sent, When};
+use crate::value::{at, configured, member, put};
+use crate::wire::request::{Content, Decision, Phase, carries, carries_nested, kind};
+use crate::wire::request::{parameter_attribute, path};
+use tfsdk::Value;
+
+/// A request that a write must send after its main one.
+pub(super) struct FollowUp {
+    pub operation: &'static Operation,
+    /// The top-level attributes that it changes.
+    pub names: Vec<&'static str>,
+}
+
+/// The requests of an update.
+pub(super) struct Requests {
+    pub main: Option<&'static Operation>,
+    pub follow_ups: Vec<FollowUp>,
+}
+
+impl RestResource {
+    /// The plan and the prior state from which all requests of an update are built. The plan has null for each removed
+    /// argument. The prior state lacks what an import has read of others, and has what the server is known to have.
+    pub(super) fn decide(&self, planned: Content<'_>) -> [Value; 2] {
+        let (attributes, memory) = (self.declaration.attributes, self.memory());
+        let mut prior = planned.prior.clone();
+        if memory.is_imported() {
+            own_part_of_import(attributes, planned.plan, &mut prior);
+        }
+        let (objects, mut plan) = ([planned.plan, planned.prior], self.with_removals(planned));
+        for one in attributes {
+            let [new, old] = objects.map(|object| member(object, one.name));
+            if one.replaces
+                && new != old
+                && is_already_stored(self.declaration, &memory, one.name, objects)
+            {
+                put(&mut prior, one.name, new.clone());
+            }
+            // A secret that a follow-up request may renew stays valid until then.
+            if one.sensitive
+                && one.plan == Plan::KeepsPriorValue
+                && member(&plan, one.name).is_unknown()
+                && member(planned.config, one.name).is_null()
+            {
+                put(&mut plan, one.name, old.clone());
+            }
+        }
+        [plan, prior]
+    }
+
+    /// The plan with null for every removed argument.
+    pub(super) fn with_removals(&self, content: Content<'_>) -> Value {
+        let (attributes, mut plan) = (self.declaration.attributes, content.plan.clone());
+        removal::mark(attributes, &self.memory(), content.prior, &mut plan);
+        plan
+    }
+
+    pub(super) fn decision<'a>(&self, content: Content<'a>) -> Decision<'a> {
+        Decision::of(self.declaration.attributes, content)
+    }
+
+    /// The operations that carry a change. A `then` without attributes in its body follows every main request.
+    pub(super) fn update_requests(&self, content: Content<'_>) -> Requests {
+        let changes = Vec::from_iter(self.decision(content).changes());
+        let names = |operation: &Operation| {
+            let taken = changes.iter().filter(|one| {
+                carries(operation, one, Phase::Update)
+                    || self.is_parameter(operation, &[one]) && !self.identity().contains(&one.name)
+            });
+            Vec::from_iter(taken.map(|one| one.name))
+        };
+        let update = self.declaration.binding.update.as_ref();
+        let main = update.filter(|update| !names(update).is_empty());
+        let all = self.follow_ups(When::Update);
+        let all = all.map(|operation| FollowUp {
+            operation,
+            names: names(operation),
+        });
+        let is_due = |one: &FollowUp| {
+            !one.names.is_empty() || main.is_some() && self.in_body(one.operation).next().is_none()
+        };
+        Requests {
+            main,
+            follow_ups: all.filter(is_due).collect(),
+        }
+    }
+
+    /// The requests that complete a new object: an update with the arguments that only it takes, and each `then`.
+    pub(super) fn create_follow_ups(&self, config: &Value) -> Vec<FollowUp> {
+        let binding = self.declaration.binding;
+        let is_set = |one: &&Attribute| one.is_shown() && !configured(one, config).is_null();
+        let follow_ups = self.follow_ups(When::Create).filter_map(|operation| {
+            let names = Vec::from_iter(self.in_body(operation).filter(is_set).map(|one| one.name));
+            let is_due = !names.is_empty() || self.in_body(operation).next().is_none();
+            is_due.then_some(FollowUp { operation, names })
+        });
+        let mut all = Vec::from_iter(follow_ups);
+        let is_update_only = |one: &Attribute| one.sent == Sent::OnUpdate && one.is_shown();
+        let mut names = Vec::new();
+        let path = binding.create.as_ref().map_or("", |create| create.path);
+        let attributes = self.declaration.attributes;
+        if Kind::Object(attributes).has(|one| one.sent == Sent::OnUpdate) {
+            self.decision(Content::of_arguments(config))
+                .walk(&mut |one, chain, step| {
+                    // A read shows any other nested value, which a repair then sends.
+                    let is_late = is_update_only(one)
+                    && (chain.len() == 1 || is_unread(chain))
+                    && (!step.wanted.is_null() || chain.len() == 1 && is_set(&one))
+                    // The create has set the name in its path, and an update would rename the object to it.
+                    && !path.contains(&format!("{{{}}}", one.name))
+                    && !self.has_members(one)
+                    && !all.iter().any(|then| carries_nested(then.operation, chain, Phase::Update));
+                    names.extend(is_late.then_some(chain[0].name));
+                    !is_late
+                });
+        }
+        names.dedup();
+        if let Some(operation) = binding.update.as_ref().filter(|_| !names.is_empty()) {
+            all.insert(0, FollowUp { operation, names });
+        }
+        all
+    }
+
+    /// Gives the attributes of `pending` requests their `prior` values in `state`, and so the versions of write-only
+    /// values. The next plan then shows what is still to be sent.
+    pub(super) fn undo(&self, pending: &[FollowUp], prior: &Value, state: &mut Value) {
+        for name in pending.iter().flat_map(|one| &one.names) {
+            let versions = self.declaration.binding.versions.iter();
+            let version =
+                versions.filter_map(|(secret, version)| (secret == name).then_some(version));
+            for name in version.chain([name]) {
+                if !prior.is_null() || !self.identity().contains(name) {
+                    put(state, name, at(prior, name).clone());
+                }
+            }
+        }
+    }
+
+    /// The attributes that the body of a follow-up request can have.
+    pub(super) fn in_body(&self, then: &Operation) -> impl Iterator<Item = &'static Attribute> {
+        let all = self.declaration.attributes.iter();
+        all.filter(|one| carries(then, one, Phase::Update))
+    }
+
+    /// Whether `operation` can send the last of `chain`, in its body or as a parameter.
+    pub(super) fn takes(&self, operation: &Operation, chain: &[&Attribute], phase: Phase) -> bool {
+        let is_content = operation
+            .content
+            .is_some_and(|one| one.attribute() == chain[0].name);
+        kind(operation) != Body::None && (is_content || carries_nested(operation, chain, phase))
+            || self.is_parameter(operation, chain)
+    }
+
+    /// Whether a parameter of `operation` has the last of `chain`, a part of it, or something around it.
+    fn is_parameter(&self, operation: &Operation, chain: &[&Attribute]) -> bool {
+        self.parameters(operation).any(|address| {
+            let mut steps = address.split('.').zip(chain);
+            steps.all(|(step, attribute)| step == attribute.name)
+        })
+    }
+
+    /// The addresses of the values in the path, query, headers and cookies of `operation`.
+    pub(super) fn parameters(&self, operation: &Operation) -> impl Iterator<Item = &'static str> {
+        let (attributes, binding) = (self.declaration.attributes, self.declaration.binding);
+        let in_path = path::parameters(operation.path)
+            .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
+        let others = [operation.query, operation.headers, operation.cookies].into_iter();
+        in_path.chain(others.flatten().filter_map(|(_, one)| one.source()))
+    }
+}
+
+/// Whether no read shows the last of `chain`.
+fn is_unread(chain: &[&Attribute]) -> bool {
+    chain.iter().any(|one| !one.returned || one.write_only)
+}

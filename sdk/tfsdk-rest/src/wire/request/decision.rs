@@ -1,0 +1,221 @@
+//! Decides once what a write does to each attribute. Every request is a [`View`](super::view::View) of this decision.
+
+use super::encode::{is_explicit_null, is_sendable};
+use super::{Content, Phase};
+use crate::declaration::{Attribute, Clear, Equality, Kind, Presence};
+use crate::value::changes::value_changed;
+use crate::value::{at, changed, configured, elements, member, pair, put};
+use std::borrow::Cow;
+use tfsdk::Value;
+
+/// What a write does to one attribute.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Effect {
+    /// It gets a new value. A write-only value is new unless its version says otherwise.
+    Set,
+    /// It had a value, and has none afterwards.
+    Remove,
+    /// It keeps a value that Terraform knows, so a request that replaces it must have that value.
+    Keep,
+    /// Terraform has no value: it belongs to the server or to others.
+    Leave,
+}
+
+/// What the object must hold after a write, and what it held before.
+pub(crate) struct Decision<'a> {
+    pub(super) attributes: &'static [Attribute],
+    pub(super) content: Content<'a>,
+    /// The plan, with the configuration's write-only values.
+    pub(super) wanted: Value,
+    /// The prior state, with the write-only values that do not change.
+    prior: Cow<'a, Value>,
+}
+
+impl<'a> Decision<'a> {
+    pub(crate) fn of(attributes: &'static [Attribute], content: Content<'a>) -> Self {
+        let mut prior = Cow::Borrowed(content.prior);
+        for (secret, version) in content.unchanged {
+            if !at(content.prior, version).is_null() {
+                put(prior.to_mut(), secret, at(content.config, secret).clone());
+            }
+        }
+        Self {
+            attributes,
+            content,
+            wanted: wanted(attributes, content.config, content.plan),
+            prior,
+        }
+    }
+
+    pub(super) fn root(&self) -> Transition<'_> {
+        Transition {
+            phase: self.content.phase,
+            wanted: &self.wanted,
+            prior: &self.prior,
+        }
+    }
+
+    /// The effect on a top-level attribute.
+    pub(crate) fn effect(&self, attribute: &Attribute) -> Effect {
+        self.root().of(attribute.name).effect(attribute)
+    }
+
+    /// The top-level attributes that are set or removed.
+    pub(crate) fn changes(&self) -> impl Iterator<Item = &'static Attribute> {
+        let all = self.attributes.iter();
+        all.filter(|one| self.effect(one).is_change())
+    }
+
+    /// Visits the attributes at every depth, parents first.
+    pub(crate) fn walk(&self, visitor: &mut Visitor<'_>) {
+        self.root().walk(self.attributes, &[], visitor);
+    }
+}
+
+impl Effect {
+    pub(crate) fn is_change(self) -> bool {
+        matches!(self, Self::Set | Self::Remove)
+    }
+}
+
+/// Gets an attribute, the attributes that lead to it including itself, and its values. Returns whether to descend.
+pub(crate) type Visitor<'v> =
+    dyn FnMut(&'static Attribute, &[&'static Attribute], Transition<'_>) -> bool + 'v;
+
+/// The wanted and the prior value of an object or attribute.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Transition<'a> {
+    pub phase: Phase,
+    pub wanted: &'a Value,
+    pub prior: &'a Value,
+}
+
+impl<'a> Transition<'a> {
+    /// That of a member of an object, or an entry of a map.
+    pub(super) fn of(self, name: &str) -> Self {
+        self.between(member(self.wanted, name), member(self.prior, name))
+    }
+
+    pub(super) fn between(self, wanted: &'a Value, prior: &'a Value) -> Self {
+        Self {
+            phase: self.phase,
+            wanted,
+            prior,
+        }
+    }
+
+    /// With the prior value in place of one that the API will recompute, for a request that must have a value.
+    pub(super) fn known(self) -> Self {
+        match self.wanted.is_unknown() {
+            true => self.between(self.prior, self.prior),
+            false => self,
+        }
+    }
+
+    pub(crate) fn effect(self, attribute: &Attribute) -> Effect {
+        if self.is_removal(attribute) {
+            Effect::Remove
+        } else if self.wanted.is_null()
+            || self.wanted.is_unknown()
+            || attribute.presence == Presence::Computed
+        {
+            Effect::Leave
+        } else if self.differs(&attribute.kind, attribute.sameness()) {
+            Effect::Set
+        } else {
+            Effect::Keep
+        }
+    }
+
+    pub(super) fn is_removal(self, attribute: &Attribute) -> bool {
+        self.wanted.is_null()
+            && attribute.clear != Clear::Omit
+            && changed(attribute, self.wanted, self.prior)
+    }
+
+    /// Whether the value changes, also if only a write-only value inside it does.
+    pub(super) fn differs(self, kind: &Kind, equality: Equality) -> bool {
+        let has_new_secret = |object: &Self| {
+            kind.members().iter().any(|one| {
+                is_sendable(one, self.phase) && object.of(one.name).effect(one) == Effect::Set
+            })
+        };
+        value_changed(kind, equality, self.wanted, self.prior)
+            || kind.has(|one| one.write_only) && self.objects(kind).iter().any(has_new_secret)
+    }
+
+    /// The wanted elements of a list or set of `element`s, each with the prior one that it continues.
+    pub(super) fn elements(self, element: &Kind) -> Vec<Self> {
+        let (wanted, prior) = (elements(self.wanted), elements(self.prior));
+        let partners = match element.members().is_empty() || prior.is_empty() {
+            true => vec![None; wanted.len()],
+            false if wanted == prior => (0..wanted.len()).map(Some).collect(),
+            false => pair(wanted, prior),
+        };
+        let both = wanted.iter().zip(partners);
+        both.map(|(one, at)| self.between(one, at.map_or(&Value::Null, |at| &prior[at])))
+            .collect()
+    }
+
+    /// The outermost wanted objects in a value of `kind`.
+    fn objects(self, kind: &Kind) -> Vec<Self> {
+        let parts = match (kind, self.wanted) {
+            (Kind::Object(_), Value::Object(_)) => return vec![self],
+            _ if kind.members().is_empty() => return Vec::new(),
+            (Kind::Map(_), Value::Map(all)) => all.keys().map(|key| self.of(key)).collect(),
+            _ => self.elements(kind),
+        };
+        let (parts, element) = (parts.into_iter(), kind.element().unwrap_or(kind));
+        parts.flat_map(|one| one.objects(element)).collect()
+    }
+
+    pub(super) fn walk(
+        self,
+        attributes: &'static [Attribute],
+        outer: &[&'static Attribute],
+        visitor: &mut Visitor<'_>,
+    ) {
+        for attribute in attributes {
+            let (part, chain) = (self.of(attribute.name), [outer, &[attribute]].concat());
+            if visitor(attribute, &chain, part) {
+                for object in part.objects(&attribute.kind) {
+                    object.walk(attribute.kind.members(), &chain, visitor);
+                }
+            }
+        }
+    }
+}
+
+/// The plan with the configuration's write-only values, which plans never have. Unknown values stay unknown.
+fn wanted(attributes: &[Attribute], config: &Value, plan: &Value) -> Value {
+    Value::object(attributes.iter().map(|attribute| {
+        let (planned, configured) = (member(plan, attribute.name), configured(attribute, config));
+        let value = if attribute.write_only || planned.is_unknown() && !configured.is_null() {
+            configured.into_owned()
+        } else if planned.is_null() && !is_explicit_null(planned) {
+            member(config, attribute.name).clone()
+        } else {
+            completed(&attribute.kind, &configured, planned)
+        };
+        (attribute.name, value)
+    }))
+}
+
+/// A planned value with the write-only ones inside. Sets cannot hold any, and others' elements end a list.
+fn completed(kind: &Kind, config: &Value, plan: &Value) -> Value {
+    match (kind, config, plan) {
+        _ if !kind.has(|one| one.write_only) => plan.clone(),
+        (Kind::Object(members), Value::Object(_), Value::Object(_)) => {
+            wanted(members, config, plan)
+        }
+        (Kind::List(element), Value::List(configs), Value::List(plans)) => {
+            let configs = configs.iter().chain(std::iter::repeat(&Value::Null));
+            let both = configs.zip(plans);
+            Value::list(both.map(|(config, plan)| completed(element, config, plan)))
+        }
+        (Kind::Map(element), _, Value::Map(plans)) => Value::map(
+            (plans.iter()).map(|(key, plan)| (key, completed(element, member(config, key), plan))),
+        ),
+        _ => plan.clone(),
+    }
+}

@@ -1,0 +1,165 @@
+//! Strips the masks and hashes from an object that was read, so that no write sends them back as values. Afterwards,
+//! finds which of these secrets the write has erased.
+
+use super::Content;
+use super::decision::Transition;
+use crate::declaration::Attribute;
+use crate::value::pointer;
+use crate::value::secrets::{mask, may_be_secret};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Masks {
+    attributes: &'static [Attribute],
+    /// Attributes of which Terraform knows a value, and whether the read hides it.
+    evidence: Vec<(&'static Attribute, bool)>,
+    /// Whether the values are in others' elements, where nothing that reads should not return is sent back.
+    pub is_foreign: bool,
+}
+
+impl Masks {
+    /// Learns from Terraform's own values which attributes the read `stored` shows as they are.
+    pub(crate) fn of(
+        attributes: &'static [Attribute],
+        content: Content<'_>,
+        stored: &Value,
+    ) -> Self {
+        let (phase, mut evidence) = (content.phase, Vec::new());
+        for (wanted, is_state) in [(content.prior, true), (content.config, false)] {
+            let both = Transition {
+                phase,
+                wanted,
+                prior: stored,
+            };
+            both.walk(attributes, &[], &mut |attribute, _, step| {
+                let is_hidden = match (step.wanted.as_str(), step.prior.as_str()) {
+                    // The API takes hashes here.
+                    (Some(own), _) if !is_state => mask::is_hash(own).then_some(false),
+                    // After an import, the state has the mask too.
+                    (Some(own), Some(shown)) if !mask::is_stand_in(own) => Some(own != shown),
+                    _ => None,
+                };
+                evidence.extend(is_hidden.map(|is_hidden| (attribute, is_hidden)));
+                true
+            });
+        }
+        Self {
+            attributes,
+            evidence,
+            is_foreign: false,
+        }
+    }
+
+    /// `json` without the properties that stand for a secret.
+    pub(crate) fn strip(&self, json: &Json) -> Json {
+        self.strip_inside(json, self.attributes, None)
+    }
+
+    /// Like `strip`, for the value of `attribute`.
+    pub(crate) fn strip_value(&self, json: &Json, attribute: &'static Attribute) -> Json {
+        self.strip_inside(json, attribute.kind.members(), Some(attribute))
+    }
+
+    /// A property that is none of `members` is a map key or undocumented, and so a part of `owner`.
+    fn strip_inside(
+        &self,
+        json: &Json,
+        members: &'static [Attribute],
+        owner: Option<&'static Attribute>,
+    ) -> Json {
+        let property = |(name, json): (&String, &Json)| {
+            let (members, owner) = match find(members, name) {
+                Some(own) => (own.kind.members(), Some(own)),
+                None => (members, owner.filter(|one| one.kind.members().is_empty())),
+            };
+            let strings = json.as_array().unwrap_or(std::slice::from_ref(json)).iter();
+            let is_hidden = (strings.filter_map(Json::as_str))
+                .any(|text| !text.is_empty() && self.hides(owner, name, text));
+            (!is_hidden).then(|| (name.clone(), self.strip_inside(json, members, owner)))
+        };
+        match json {
+            Json::Object(all) => all.iter().filter_map(property).collect(),
+            Json::Array(all) => {
+                (all.iter().map(|one| self.strip_inside(one, members, owner))).collect()
+            }
+            scalar => scalar.clone(),
+        }
+    }
+
+    fn hides(&self, owner: Option<&'static Attribute>, name: &str, text: &str) -> bool {
+        let Some(owner) = owner.filter(|one| may_be_secret(one) || !one.returned) else {
+            return mask::stands_in(name, text);
+        };
+        let known = self
+            .evidence
+            .iter()
+            .filter(|(one, _)| std::ptr::eq(*one, owner));
+        let is_unread = owner.write_only || !owner.returned;
+        let presumed = is_unread && (self.is_foreign || may_be_secret(owner));
+        let looks_hidden = || mask::is_stand_in(text) || mask::stands_in(name, text);
+        let is_hidden = known.map(|(_, is_hidden)| *is_hidden).min();
+        mask::covers(text, "") || is_hidden.unwrap_or_else(|| presumed || looks_hidden())
+    }
+
+    /// The names of the properties that `before` has only as a mask or hash, and that `after` has lost.
+    pub(crate) fn erased(&self, before: &Json, after: &Json) -> Vec<String> {
+        let mut names = Vec::new();
+        let stripped = [before, after].map(|json| self.strip(json));
+        collect_erased([before, &stripped[0], after, &stripped[1]], &mut names);
+        names
+    }
+}
+
+/// The secrets among `members` that no read returns, and that `json` does not even mask. Nothing can tell whether a
+/// write that replaces others' elements erases them.
+pub(crate) fn unseen_secrets(members: &'static [Attribute], json: &Json) -> Vec<String> {
+    fn has(json: &Json, secret: &'static Attribute) -> bool {
+        let mut properties = json.as_object().into_iter().flatten();
+        let is_secret = |name| find(std::slice::from_ref(secret), name).is_some();
+        properties.any(|(name, one)| is_secret(name) && !one.is_null() || has(one, secret))
+            || json
+                .as_array()
+                .unwrap_or_default()
+                .iter()
+                .any(|one| has(one, secret))
+    }
+    let unread = members
+        .iter()
+        .filter(|one| one.is_argument() && (one.write_only || !one.returned) && may_be_secret(one));
+    let unseen = unread.filter(|one| !has(json, one));
+    unseen.map(|one| one.name.to_owned()).collect()
+}
+
+/// The attribute of the property `name`, in the API's spelling or in Terraform's.
+fn find(members: &'static [Attribute], name: &str) -> Option<&'static Attribute> {
+    members.iter().find_map(|one| match one.inline {
+        true => find(one.kind.members(), name),
+        false => {
+            let place = pointer::of_attribute(one);
+            (one.name == name || place.rsplit('/').next() == Some(name)).then_some(one)
+        }
+    })
+}
+
+/// Each of the two objects comes with its stripped copy, by which the elements of arrays are matched.
+fn collect_erased([before, shown, after, left]: [&Json; 4], names: &mut Vec<String>) {
+    if let (Json::Array(all), Json::Array(later)) = (before, after) {
+        let [shown, left] = [shown, left].map(|one| one.as_array().unwrap_or_default());
+        for (one, shown) in all.iter().zip(shown).filter(|(one, shown)| one != shown) {
+            if let Some(at) = left.iter().position(|other| other == shown) {
+                collect_erased([one, shown, &later[at], &left[at]], names);
+            }
+        }
+    }
+    for (name, one) in before.as_object().into_iter().flatten() {
+        match [shown, after, left].map(|object| object.get(name)) {
+            [None, None | Some(Json::Null), _] => names.push(name.clone()),
+            [None, Some(now), _] if now.as_str() == Some("") => names.push(name.clone()),
+            [Some(shown), Some(after), Some(left)] if shown != one => {
+                collect_erased([one, shown, after, left], names)
+            }
+            _ => {}
+        }
+    }
+}
