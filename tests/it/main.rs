@@ -32,5 +32,6 @@ mod publishing;
 mod random;
 mod real_documents;
 mod real_servers;
+mod sweep;
 mod takeover;
 mod vocabulary;

@@ -1,0 +1,75 @@
+//! The only kinds of step that may warn. They follow from the draw, never from a message.
+
+use super::draw::{Draw, Field, Merge, Update};
+use super::keys::{Feature, Key};
+use super::steps::{Step, Transition};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Excuse {
+    /// No request removes a create-only value, and a replacement would destroy an object that releases have kept.
+    CreateOnlyRemoved,
+    /// An import cannot read the value and the configuration lacks it, so a write of its object may clear it.
+    UnreadAfterImport,
+    /// No update takes the value, and after an import nothing proves that it has changed.
+    UnprovenAfterImport,
+    /// A write-only value whose configured version is unchanged may be another one now, so a partial update omits it.
+    UnchangedVersion,
+    /// The elements of others are written back without the values that a read hides.
+    HiddenValuesOfOthers,
+}
+
+/// Whether the elements of others are written together with a hidden value of theirs.
+pub fn is_shared(draw: &Draw, field: &Field) -> bool {
+    field.is_hidden()
+        && (draw.update == Update::Element || field.is_nested && draw.has(Feature::HolderListed))
+}
+
+/// Each excuse, with the index of the field that may then differ from the configuration.
+pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
+    let Transition {
+        step,
+        before,
+        after,
+    } = transition;
+    let mut found = Vec::new();
+    for (index, field) in draw.fields.iter().enumerate() {
+        let is_set = after.is_set[index];
+        let was_set = after.generations[index] > 0 && !field.is_const();
+        let is_create_only = draw.is_create_only(field);
+        let is_written_along =
+            field.is_nested || draw.update.is_full() || draw.merge == Merge::Replace;
+        let changes_holder = before.label != after.label
+            || (draw.fields.iter().enumerate())
+                .any(|(other, one)| other != index && one.is_nested && transition.changes(other));
+        let all = [
+            (
+                Excuse::CreateOnlyRemoved,
+                is_create_only && was_set && !is_set && *step != Step::Create,
+            ),
+            (
+                Excuse::UnreadAfterImport,
+                after.is_imported && field.is_hidden() && !is_set && is_written_along,
+            ),
+            (
+                Excuse::UnprovenAfterImport,
+                after.is_imported
+                    && is_create_only
+                    && field.is_versioned()
+                    && transition.changes(index),
+            ),
+            (
+                Excuse::UnchangedVersion,
+                is_set
+                    && !transition.changes(index)
+                    && *step != Step::Create
+                    && field.has_configured_version()
+                    && !draw.update.is_full()
+                    && field.is_nested
+                    && (changes_holder || field.has(Key::Ephemeral)),
+            ),
+            (Excuse::HiddenValuesOfOthers, is_shared(draw, field)),
+        ];
+        found.extend(all.iter().filter(|one| one.1).map(|one| (one.0, index)));
+    }
+    found
+}

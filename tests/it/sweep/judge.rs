@@ -1,0 +1,246 @@
+//! Compares what the server stores after an apply with the configuration, and with what others had stored.
+
+use super::draw::{Draw, Field, Type};
+use super::keys::{Group, Key};
+use super::steps::{Step, Transition};
+use super::values::{FOREIGN, default, nested, slots, value, word};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    /// `gen` rejects the draw, or warns of a line.
+    Rejected,
+    Panic,
+    /// A plan, an apply or an import fails although no request was refused.
+    Error,
+    /// The provider breaks one of Terraform's rules.
+    Violation,
+    SecretShown,
+    WriteOnlyStored,
+    ForeignValueLost,
+    ForeignValueOverwritten,
+    Orphan,
+    NeedlessReplacement,
+    UnexcusedWarning,
+    ChangeNotStored,
+    UnchangedValueLost,
+    RemovedValueStays,
+    /// An unconfigured value that the plan keeps is gone, or another one has appeared.
+    UnconfiguredValueChanged,
+    StaleSecret,
+    NotAwaited,
+    PlanNotEmpty,
+}
+
+#[derive(Clone, Debug)]
+pub struct Fault {
+    pub kind: Kind,
+    pub detail: String,
+}
+
+pub fn require(holds: bool, kind: Kind, detail: impl FnOnce() -> String) -> Result<(), Fault> {
+    match holds {
+        true => Ok(()),
+        false => Err(Fault {
+            kind,
+            detail: detail(),
+        }),
+    }
+}
+
+/// Moves everything of others out of `json`, by a path in which elements have their names.
+fn take_foreign(json: &mut Json, path: &str, found: &mut BTreeMap<String, Json>) {
+    let mut keeps = |name: &str, value: &mut Json| {
+        let path = format!("{path}/{name}");
+        if name.starts_with(FOREIGN) {
+            found.insert(path, value.take());
+            return false;
+        }
+        take_foreign(value, &path, found);
+        true
+    };
+    match json {
+        Json::Object(members) => members.retain(|name, value| keeps(name, value)),
+        Json::Array(all) => all.retain_mut(|one| {
+            let name = one.as_str().or(one["name"].as_str()).unwrap_or_default();
+            let name = name.to_owned();
+            keeps(&name, one)
+        }),
+        _ => {}
+    }
+}
+
+fn split(json: &Json) -> (Json, BTreeMap<String, Json>) {
+    let (mut ours, mut theirs) = (json.clone(), BTreeMap::new());
+    take_foreign(&mut ours, "", &mut theirs);
+    (ours, theirs)
+}
+
+/// Null for an empty value, sorted if the order has no meaning, and without the run of an ephemeral value.
+fn canonical(field: &Field, json: &Json) -> Json {
+    let is_unordered =
+        field.ty == Type::Set || field.has_any(&[Key::OrderIgnore, Key::Type, Key::OwnListed]);
+    match json.clone() {
+        Json::String(text) => json!(text.split('~').next().filter(|text| !text.is_empty())),
+        Json::Array(all) if all.is_empty() => Json::Null,
+        Json::Object(all) if all.is_empty() => Json::Null,
+        Json::Array(mut all) if is_unordered => {
+            all.sort_by_key(Json::to_string);
+            json!(all)
+        }
+        other => other,
+    }
+}
+
+pub struct Judge<'a> {
+    pub draw: &'a Draw,
+    pub transition: &'a Transition,
+    /// Whether the step has created the widget.
+    pub is_new: bool,
+    pub state: &'a Json,
+}
+
+impl Judge<'_> {
+    /// `before` and `after` are all that the server stores.
+    pub fn others(&self, before: &Json, after: &Json) -> Result<(), Fault> {
+        let (before, after) = (split(before).1, split(after).1);
+        let settings = &self.transition.after;
+        for (path, old) in &before {
+            let is_in_removed = |(index, field): (usize, &Field)| {
+                let is_inside = path.contains(&format!("/{}/", field.sent_as()));
+                is_inside && field.has(Key::Subset) && !settings.is_set[index]
+            };
+            let is_in_widget = !path.starts_with("/widgets/foreign") && path != "/foreignTitle";
+            let went_with_its_owner = self.is_new && is_in_widget
+                || path.contains("/first/") && !settings.has_first
+                || self.draw.fields.iter().enumerate().any(is_in_removed);
+            let new = after.get(path);
+            let kind = new.map_or(Kind::ForeignValueLost, |_| Kind::ForeignValueOverwritten);
+            require(went_with_its_owner || new == Some(old), kind, || {
+                format!("{path} was {old}, and is {}", json!(new))
+            })?;
+        }
+        Ok(())
+    }
+
+    pub fn may_replace(&self) -> bool {
+        let Transition {
+            step,
+            before,
+            after,
+        } = self.transition;
+        let changes_others = (before.note, before.label, before.has_first)
+            != (after.note, after.label, after.has_first);
+        let replaces = |(index, field): (usize, &Field)| {
+            let is_fixed = self.draw.is_create_only(field) || field.has(Key::ReplaceWhenUnset);
+            let moves = field.is_nested && *step == Step::DropElement;
+            is_fixed && (self.transition.changes(index) || moves)
+        };
+        *step == Step::Create
+            || changes_others && !self.draw.update.exists()
+            || self.draw.fields.iter().enumerate().any(replaces)
+    }
+
+    /// `before` and `after` are the widget. The fields in `excused` may differ.
+    pub fn configuration(
+        &self,
+        before: &Json,
+        after: &Json,
+        excused: &[usize],
+    ) -> Result<(), Fault> {
+        let (draw, settings) = (self.draw, &self.transition.after);
+        let (before, after) = (split(before).0, split(after).0);
+        let mut plain = vec![
+            ("name", &after["name"], json!("mine")),
+            ("note", &after["note"], json!(word(settings.note))),
+        ];
+        for slot in slots(draw, true, settings) {
+            let label = &nested(draw, &after, slot)["label"];
+            plain.push(("label", label, json!(word(settings.label))));
+        }
+        for (name, stored, wanted) in plain {
+            require(*stored == wanted, Kind::ChangeNotStored, || {
+                format!("`{name}` is {stored}, not {wanted}")
+            })?;
+        }
+        let first = nested(draw, &after, "first");
+        require(
+            settings.has_first || first.is_null(),
+            Kind::RemovedValueStays,
+            || format!("the first element is {first}"),
+        )?;
+        for (index, field) in draw.fields.iter().enumerate() {
+            let slots = slots(draw, field.is_nested, settings).iter();
+            for slot in slots.filter(|_| !excused.contains(&index)) {
+                let at = |widget, name: String| match field.is_nested {
+                    true => canonical(field, &nested(draw, widget, slot)[name]),
+                    false => canonical(field, &widget[name]),
+                };
+                let (old, new) = (at(&before, field.sent_as()), at(&after, field.sent_as()));
+                let is_in_state = !at(self.state, field.attribute()).is_null();
+                let (kind, accepted) = self.accepted(index, slot, old, is_in_state);
+                require(accepted.contains(&new), kind, || {
+                    format!("`{}` {slot} is {new}, not {}", field.name, accepted[0])
+                })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The values that a field may have, and the fault if it has another.
+    fn accepted(
+        &self,
+        index: usize,
+        slot: &str,
+        old: Json,
+        is_in_state: bool,
+    ) -> (Kind, Vec<Json>) {
+        let (field, settings) = (&self.draw.fields[index], &self.transition.after);
+        let is_due = self.is_new || self.transition.changes(index);
+        let wanted = match settings.configured(index) {
+            _ if field.is_const() => Some(default(field)),
+            Some(generation) => Some(canonical(field, &value(field, slot, generation))),
+            None => None,
+        };
+        let removal = field.key_of(Group::Removal);
+        let cleared = match (removal, field.ty) {
+            (Some(Key::Default | Key::DocumentDefault), _) => vec![default(field)],
+            (_, Type::Boolean) => vec![Json::Null, json!(false)],
+            _ => vec![Json::Null],
+        };
+        let either = [cleared.clone(), vec![old.clone()]].concat();
+        match (wanted, removal) {
+            (Some(wanted), _) if is_due => (Kind::ChangeNotStored, vec![wanted]),
+            // The old value differs only after a warning.
+            (Some(wanted), _) => (Kind::UnchangedValueLost, vec![wanted, old]),
+            (None, _) if self.is_new && !is_in_state => (Kind::RemovedValueStays, cleared),
+            // No state has such a value, so nothing can keep or clear it.
+            (None, _) if field.is_write_only() && (is_due || !settings.is_imported) => {
+                (Kind::UnconfiguredValueChanged, either)
+            }
+            (None, _) if !is_due && field.is_hidden() && settings.is_imported && !old.is_null() => {
+                let default = cleared.into_iter().filter(|_| is_in_state);
+                let accepted = [old]
+                    .into_iter()
+                    .chain(default.filter(|one| !one.is_null()));
+                (Kind::UnconfiguredValueChanged, accepted.collect())
+            }
+            (None, _) if !is_due && (old.is_null() || self.draw.is_create_only(field)) => {
+                (Kind::UnconfiguredValueChanged, either)
+            }
+            (None, _) if !is_due => (Kind::UnconfiguredValueChanged, vec![old]),
+            (None, _) if field.has(Key::Members) => (Kind::UnconfiguredValueChanged, vec![old]),
+            (None, Some(Key::DefaultServer | Key::Computed)) if !self.is_new => {
+                (Kind::UnconfiguredValueChanged, vec![old])
+            }
+            // A secret stays if the plan shows no removal.
+            (None, None)
+                if field.is_secret() && is_in_state && !self.draw.is_create_only(field) =>
+            {
+                (Kind::UnconfiguredValueChanged, vec![old])
+            }
+            (None, _) => (Kind::RemovedValueStays, cleared),
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! Random providers against honest servers: an apply that succeeds has done what its plan showed.
+//!
+//! A seed gives a `draw` of `keys`, and its `steps`. The draw has a `document`, a `mapping`, `values` and a `server`,
+//! which shares no code with the runtime. `run` applies each step, and `judge` compares what the server then stores.
+//! Only the steps in `excuses` may warn, and `coverage` lists the mapping keys that are not drawn.
+//!
+//! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
+//! diagnostic; `FAILURES=all` prints a line for each draw that fails.
+
+mod coverage;
+mod document;
+mod draw;
+mod excuses;
+mod judge;
+mod keys;
+mod mapping;
+mod patch;
+mod report;
+mod run;
+mod server;
+mod steps;
+mod values;
+
+use judge::{Fault, Kind};
+use report::Row;
+use run::Outcome;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::atomic::{AtomicU64, Ordering};
+use steps::{Step, scenario};
+
+/// More than there are cores, because a draw pauses when a read lacks an update.
+const THREADS: u64 = 16;
+
+fn number(variable: &str, default: u64) -> u64 {
+    std::env::var(variable).map_or(default, |text| text.parse().expect(variable))
+}
+
+fn check(seed: u64, is_verbose: bool) -> Row {
+    let (draw, transitions) = scenario(seed);
+    let mut builder = tokio::runtime::Builder::new_current_thread();
+    let runtime = builder.enable_all().build().unwrap();
+    let work = || runtime.block_on(run::run(&draw, &transitions, is_verbose));
+    let outcome = catch_unwind(AssertUnwindSafe(work)).unwrap_or_else(|_| {
+        let (kind, detail) = (Kind::Panic, String::new());
+        Outcome {
+            fault: Some((Step::Create, Fault { kind, detail })),
+            ..Outcome::default()
+        }
+    });
+    Row {
+        seed,
+        draw,
+        outcome,
+    }
+}
+
+#[test]
+fn an_apply_does_what_its_plan_showed() {
+    let (first, count) = (number("SEED", 0), number("DRAWS", 300));
+    let next = AtomicU64::new(0);
+    let work = || {
+        let indexes = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+        let indexes = indexes.take_while(|index| *index < count);
+        Vec::from_iter(indexes.map(|index| check(first.wrapping_add(index), count == 1)))
+    };
+    let mut rows = std::thread::scope(|scope| {
+        let threads = Vec::from_iter((0..THREADS.min(count)).map(|_| scope.spawn(work)));
+        Vec::from_iter(threads.into_iter().flat_map(|one| one.join().unwrap()))
+    });
+    rows.sort_by_key(|row| row.seed);
+    let failures = Vec::from_iter(rows.iter().filter_map(Row::line));
+    if std::env::var("FAILURES").is_ok_and(|which| which == "all") {
+        println!("{}\n", failures.join("\n"));
+    }
+    let warned = rows.iter().filter(|row| !row.outcome.excuses.is_empty());
+    let (warned, failed) = (warned.count() as u64, failures.len());
+    let summary = format!("of {count} draws from SEED={first}, {failed} fail and {warned} warn");
+    println!("{}{summary}", report::table(&rows));
+    assert!(failed == 0, "{summary}; repeat one with DRAWS=1");
+    // A short run may have more by chance.
+    assert!(warned <= count.max(500) / 20, "{summary}");
+}

@@ -1,0 +1,275 @@
+//! Generates the provider of a draw, and takes it through the steps until the first fault.
+
+use super::document::document;
+use super::draw::{Draw, Update};
+use super::excuses::{Excuse, excuses};
+use super::judge::{Fault, Judge, Kind, require};
+use super::keys::Feature;
+use super::mapping::mapping;
+use super::server::Server;
+use super::steps::{Step, Transition};
+use super::values::{SECRET, WRITE_ONLY, config, word};
+use fake_api::FakeApi;
+use generator::diagnostic::{Severity, Sink};
+use generator::source::Sources;
+use generator::{Inputs, declared};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
+use std::path::Path;
+use tfsdk_rest::RestProvider;
+use tfsdk_testing::{Action, Core, Failure, Message, Plan};
+
+const WIDGET: &str = "acme_widget.w";
+
+#[derive(Default)]
+pub struct Outcome {
+    pub fault: Option<(Step, Fault)>,
+    /// The excuses of the steps that warned.
+    pub excuses: BTreeSet<Excuse>,
+}
+
+impl From<Failure> for Fault {
+    fn from(failure: Failure) -> Self {
+        let kind = match failure {
+            Failure::Violations(_) => Kind::Violation,
+            _ => Kind::Error,
+        };
+        let detail = failure.to_string();
+        Self { kind, detail }
+    }
+}
+
+async fn provider(draw: &Draw) -> Result<Core, Fault> {
+    let (sources, mut sink) = (Sources::default(), Sink::default());
+    let add = |name, json: Json| sources.add(Path::new(name), json.to_string()).unwrap();
+    let inputs = Inputs {
+        document: add("openapi.json", document(draw)),
+        mapping: Some(add("mapping.json", mapping(draw))),
+        ..Inputs::default()
+    };
+    let model = generator::understand(sources, &inputs, &mut sink).1;
+    let errors = sink.diagnostics().iter();
+    let errors = errors.filter(|one| one.severity == Severity::Error);
+    let model = model.map_err(|_| Fault {
+        kind: Kind::Rejected,
+        detail: String::from_iter(errors.map(|one| format!("{}; ", one.message))),
+    })?;
+    let provider = RestProvider::new(declared::provider(&model));
+    let service = tfsdk::serve::service(provider.extended(&declared::extensions(&model)));
+    Ok(Core::direct(service).await?)
+}
+
+struct Run<'a> {
+    draw: &'a Draw,
+    core: Core,
+    api: FakeApi<Server>,
+    is_verbose: bool,
+    /// The diagnostics since the last check.
+    messages: Vec<Message>,
+    /// The number of the secret that an import could not read.
+    unread_secret: usize,
+    excuses: BTreeSet<Excuse>,
+}
+
+impl Run<'_> {
+    /// Prints the requests so far, and then `text`.
+    fn trace(&self, text: impl FnOnce() -> String) {
+        let log = std::mem::take(&mut self.api.state().log);
+        if self.is_verbose {
+            log.iter().for_each(|line| println!("    {line}"));
+            println!("{}", text());
+        }
+    }
+
+    /// Each run of Terraform has a provider that remembers nothing.
+    async fn restart(&mut self) -> Result<(), Failure> {
+        let block = json!({"endpoint": self.api.url});
+        self.core.configure(block).await.map(drop)
+    }
+
+    async fn plan(&mut self, config: &Json) -> Result<Plan, Failure> {
+        self.restart().await?;
+        let refreshes = self.core.state(WIDGET).is_some();
+        let plan = self.core.plan(WIDGET, config.clone()).await?;
+        let of_read = self.core.read_warnings().iter().filter(|_| refreshes);
+        (self.messages).extend(of_read.chain(&plan.warnings).cloned());
+        self.trace(|| format!("  planned {:?}: {}", plan.action, plan.planned));
+        Ok(plan)
+    }
+
+    async fn apply(&mut self, config: &Json, step: Step) -> Result<(), Failure> {
+        let plan = self.plan(config).await?;
+        if let Step::Fail(refusal) = step {
+            let mut server = self.api.state();
+            (server.refusal, server.writes) = (Some(refusal), 0);
+        }
+        let result = self.core.apply_plan(&plan, config.clone()).await;
+        self.trace(|| {
+            let state = self.core.state(WIDGET).map(|one| &one.attributes[..]);
+            let stored = &self.api.state().stored;
+            format!("  state: {}\n  server: {stored}", state.unwrap_or("none"))
+        });
+        self.messages.extend(result?);
+        Ok(())
+    }
+
+    /// Checks and forgets the diagnostics, and returns them as text.
+    fn take_messages(&mut self) -> Result<String, Fault> {
+        let text = String::from_iter(self.messages.drain(..).map(|one| format!("  {one}\n")));
+        if self.is_verbose {
+            print!("{text}");
+        }
+        require(!text.contains(SECRET), Kind::SecretShown, || text.clone())?;
+        if let Some(instance) = self.core.state(WIDGET) {
+            let private = String::from_utf8_lossy(&instance.private);
+            let all = format!("{} {private}", instance.attributes);
+            require(!all.contains(WRITE_ONLY), Kind::WriteOnlyStored, || {
+                all.clone()
+            })?;
+        }
+        Ok(text)
+    }
+
+    /// Applies with a refused request. Returns whether the object is tainted or missing afterwards.
+    async fn fail(&mut self, config: &Json, step: Step) -> Result<bool, Fault> {
+        let result = self.apply(config, step).await;
+        let was_refused = self.api.state().refusal.take().is_none();
+        match result {
+            Err(Failure::Errors(errors)) if was_refused => self.messages.extend(errors),
+            other => other?,
+        }
+        // A warning of the refusal is no excuse for the next apply.
+        if was_refused {
+            self.take_messages()?;
+            self.api.state().busy = 0;
+        }
+        Ok(self.core.state(WIDGET).is_none_or(|one| one.tainted))
+    }
+
+    async fn import(&mut self) -> Result<(), Failure> {
+        let id = match self.draw.update {
+            Update::Element => "b1/mine".to_owned(),
+            _ => self.api.state().id(),
+        };
+        self.unread_secret = self.api.state().secrets;
+        self.core.set_state(WIDGET, None);
+        self.restart().await?;
+        self.core.import(WIDGET, &id).await?;
+        (self.messages).extend(self.core.read_warnings().iter().cloned());
+        Ok(())
+    }
+
+    async fn step(&mut self, transition: &Transition) -> Result<(), Fault> {
+        let (draw, step) = (self.draw, transition.step);
+        let config = config(draw, &transition.after);
+        self.trace(|| format!("\n{step:?}: {config}"));
+        let (stored, widget, created) = {
+            let server = self.api.state();
+            (server.stored.clone(), server.widget(), server.created)
+        };
+        let (mut is_lost, mut step_to_apply) = (false, step);
+        match step {
+            Step::Import => self.import().await?,
+            Step::Fail(_) => {
+                is_lost = self.fail(&config, step).await?;
+                step_to_apply = Step::ChangeNote;
+            }
+            _ => {}
+        }
+        let result = self.apply(&config, step_to_apply).await;
+        if let Err(Failure::Errors(errors)) = &result {
+            self.messages.extend(errors.iter().cloned());
+        }
+        let warnings = self.take_messages()?;
+        result?;
+        let excuses = excuses(draw, transition);
+        let state = (self.core.state(WIDGET)).map_or(Json::Null, |one| one.json());
+        let judge = Judge {
+            draw,
+            transition,
+            is_new: self.api.state().created != created,
+            state: &state,
+        };
+        judge.others(&stored, &self.api.state().stored)?;
+        require(!self.api.state().has_orphan, Kind::Orphan, String::new)?;
+        let is_needed = !judge.is_new || is_lost || judge.may_replace();
+        require(is_needed, Kind::NeedlessReplacement, String::new)?;
+        let has_warned = !warnings.is_empty();
+        self.excuse(&warnings, &excuses)?;
+        let excused = Vec::from_iter(excuses.iter().filter(|_| has_warned).map(|one| one.1));
+        judge.configuration(&widget, &self.api.state().widget(), &excused)?;
+        self.check_follow_ups(&judge)?;
+        self.api.state().intrude();
+        let plan = self.plan(&config).await?;
+        let warnings = self.take_messages()?;
+        require(
+            has_warned || plan.action == Action::NoOp,
+            Kind::PlanNotEmpty,
+            || format!("{:?} from {} to {}", plan.action, plan.prior, plan.planned),
+        )?;
+        self.excuse(&warnings, &excuses)
+    }
+
+    fn excuse(&mut self, warnings: &str, excuses: &[(Excuse, usize)]) -> Result<(), Fault> {
+        if warnings.is_empty() {
+            return Ok(());
+        }
+        self.excuses.extend(excuses.iter().map(|one| one.0));
+        require(!excuses.is_empty(), Kind::UnexcusedWarning, || {
+            warnings.to_owned()
+        })
+    }
+
+    fn check_follow_ups(&self, judge: &Judge) -> Result<(), Fault> {
+        let (server, Transition { before, after, .. }) = (self.api.state(), judge.transition);
+        require(server.busy == 0, Kind::NotAwaited, String::new)?;
+        if !self.draw.has(Feature::Rotation) {
+            return Ok(());
+        }
+        let is_due = before.rotation != after.rotation && !judge.is_new;
+        let is_rotated = server.rotation == word(after.rotation);
+        require(!is_due || is_rotated, Kind::ChangeNotStored, || {
+            format!("the last rotation is {}", server.rotation)
+        })?;
+        let secret = &judge.state["secret"];
+        let is_unread = self.unread_secret == server.secrets && secret.is_null();
+        require(
+            is_unread || *secret == server.secret(),
+            Kind::StaleSecret,
+            || format!("the state has {secret}, not {}", server.secret()),
+        )
+    }
+}
+
+pub async fn run(draw: &Draw, transitions: &[Transition], is_verbose: bool) -> Outcome {
+    if is_verbose {
+        let mapping = serde_yaml::to_string(&mapping(draw)).unwrap();
+        println!("{}\n\n{}\n\n{mapping}", draw.summary(), document(draw));
+    }
+    let mut outcome = Outcome::default();
+    let core = match provider(draw).await {
+        Ok(core) => core,
+        Err(fault) => {
+            outcome.fault = Some((Step::Create, fault));
+            return outcome;
+        }
+    };
+    let mut run = Run {
+        draw,
+        core,
+        api: FakeApi::start(Server::new(draw), Server::respond),
+        is_verbose,
+        messages: Vec::new(),
+        unread_secret: 0,
+        excuses: BTreeSet::new(),
+    };
+    for transition in transitions {
+        if let Err(fault) = run.step(transition).await {
+            run.trace(|| format!("\n{:?}: {}", fault.kind, fault.detail));
+            outcome.fault = Some((transition.step, fault));
+            break;
+        }
+    }
+    outcome.excuses = run.excuses;
+    outcome
+}

@@ -1,0 +1,186 @@
+//! The steps of a draw, each with the configuration that it applies.
+
+use super::draw::{Dice, Draw, Place};
+use super::excuses::excuses;
+use super::keys::{Feature, Key};
+
+/// How many draws in a thousand keep the steps that may warn.
+const MAY_WARN: u64 = 33;
+
+/// The request that fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    FirstWrite,
+    SecondWrite,
+    ReadAfterWrite,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    Create,
+    /// Changes or sets the field with this index.
+    Change(usize),
+    Remove,
+    ChangeNote,
+    ChangeLabel,
+    /// Removes the first element of the holder, so that the second moves.
+    DropElement,
+    Rotate,
+    Import,
+    /// Changes everything in an apply of which one request fails, and applies again.
+    Fail(Refusal),
+}
+
+/// A configuration, as the generation of each value.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Settings {
+    pub note: usize,
+    pub label: usize,
+    pub rotation: usize,
+    pub generations: [usize; 2],
+    pub is_set: [bool; 2],
+    pub has_first: bool,
+    pub is_imported: bool,
+    pub run: usize,
+}
+
+impl Settings {
+    pub fn configured(&self, index: usize) -> Option<usize> {
+        self.is_set[index].then_some(self.generations[index])
+    }
+
+    fn change(&mut self, draw: &Draw, index: usize) {
+        let field = &draw.fields[index];
+        self.generations[index] += 1;
+        self.is_set[index] = !field.is_const();
+        // Such a value makes no plan by itself.
+        self.note += usize::from(field.has(Key::WriteOnly));
+    }
+
+    fn after(mut self, draw: &Draw, step: Step) -> Self {
+        self.run += 1;
+        match step {
+            Step::Create => {}
+            Step::Change(index) => self.change(draw, index),
+            Step::Remove => self.is_set[0] = false,
+            Step::ChangeNote => self.note += 1,
+            Step::ChangeLabel => self.label += 1,
+            Step::DropElement => self.has_first = false,
+            Step::Rotate => self.rotation += 1,
+            Step::Import => self.is_imported = true,
+            Step::Fail(_) => {
+                if self.is_set[0] {
+                    self.change(draw, 0);
+                }
+                self.note += 1;
+                self.label += usize::from(draw.place != Place::Top);
+                self.rotation += usize::from(draw.has(Feature::Rotation));
+            }
+        }
+        self
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Transition {
+    pub step: Step,
+    pub before: Settings,
+    pub after: Settings,
+}
+
+impl Transition {
+    pub fn changes(&self, index: usize) -> bool {
+        self.before.configured(index) != self.after.configured(index)
+    }
+}
+
+fn steps(dice: &mut Dice, draw: &Draw) -> Vec<Step> {
+    let subject = &draw.fields[0];
+    let sibling = |dice: &mut Dice| match draw.place != Place::Top && dice.chance(60) {
+        true => Step::ChangeLabel,
+        false => Step::ChangeNote,
+    };
+    let has_several_writes = draw.has(Feature::Rotation)
+        || !draw.update.exists()
+        || draw.fields.iter().any(|field| draw.is_apart(field));
+    let refusal = match dice.below(4) {
+        0 => Refusal::ReadAfterWrite,
+        1 | 2 if has_several_writes => Refusal::SecondWrite,
+        _ => Refusal::FirstWrite,
+    };
+    let mut removal = vec![Step::Remove, sibling(dice), Step::Change(0)];
+    if dice.chance(60) {
+        removal.remove(1);
+    }
+    let mut import = vec![Step::Import, sibling(dice)];
+    if dice.chance(20) && !subject.has(Key::Required) {
+        import.insert(0, Step::Remove);
+    }
+    let can_be_removed = !subject.is_const() && !subject.has(Key::Required);
+    let groups = [
+        (vec![Step::Change(0)], !subject.is_const(), 70),
+        (vec![Step::Change(1)], draw.fields.len() > 1, 50),
+        (vec![Step::ChangeNote], true, 50),
+        (vec![Step::ChangeLabel], draw.place != Place::Top, 60),
+        (vec![Step::DropElement], draw.has_elements(), 35),
+        (vec![Step::Rotate], draw.has(Feature::Rotation), 90),
+        (removal, can_be_removed, 80),
+        (import, true, 45),
+        (vec![Step::Fail(refusal)], true, 45),
+    ];
+    let mut chosen = Vec::new();
+    for (group, is_possible, percent) in groups {
+        if is_possible && dice.chance(percent) {
+            chosen.insert(dice.below(chosen.len() as u64 + 1) as usize, group);
+        }
+    }
+    Vec::from_iter([Step::Create].into_iter().chain(chosen.concat()))
+}
+
+fn transitions(draw: &Draw, mut settings: Settings, steps: &[Step]) -> Vec<Transition> {
+    let next = |step: &Step| {
+        let (step, before) = (*step, settings);
+        settings = before.after(draw, step);
+        let after = settings;
+        Transition {
+            step,
+            before,
+            after,
+        }
+    };
+    Vec::from_iter(steps.iter().map(next))
+}
+
+/// Most draws lose the steps that may warn, because a warning ends most checks of its step.
+pub fn scenario(seed: u64) -> (Draw, Vec<Transition>) {
+    let dice = &mut Dice(seed);
+    let must_be_excused = dice.below(1000) < MAY_WARN;
+    loop {
+        let draw = Draw::new(dice);
+        let mut start = Settings {
+            has_first: true,
+            ..Settings::default()
+        };
+        for (index, field) in draw.fields.iter().enumerate() {
+            if field.has(Key::Required) || dice.chance(88) {
+                start.change(&draw, index);
+            }
+        }
+        let all = steps(dice, &draw);
+        let omissions: [&[Step]; 5] = [
+            &[],
+            &[Step::Remove],
+            &[Step::Import],
+            &[Step::Remove, Step::Import],
+            &[Step::Remove, Step::Import, Step::ChangeLabel],
+        ];
+        for omitted in &omissions[..if must_be_excused { 1 } else { 5 }] {
+            let steps = Vec::from_iter(all.iter().copied().filter(|one| !omitted.contains(one)));
+            let transitions = transitions(&draw, start, &steps);
+            let is_excused = (transitions.iter()).any(|one| !excuses(&draw, one).is_empty());
+            if is_excused == must_be_excused && steps.len() > 2 {
+                return (draw, transitions);
+            }
+        }
+    }
+}
