@@ -18,8 +18,19 @@ pub enum Excuse {
     HiddenValuesOfOthers,
 }
 
+impl Excuse {
+    /// Their shares of the draws that may warn.
+    pub const WEIGHTS: &[(Self, u64)] = &[
+        (Self::CreateOnlyRemoved, 6),
+        (Self::UnreadAfterImport, 4),
+        (Self::UnprovenAfterImport, 1),
+        (Self::UnchangedVersion, 3),
+        (Self::HiddenValuesOfOthers, 6),
+    ];
+}
+
 /// Whether the elements of others are written together with a hidden value of theirs.
-pub fn is_shared(draw: &Draw, field: &Field) -> bool {
+fn is_shared(draw: &Draw, field: &Field) -> bool {
     field.is_hidden()
         && (draw.update == Update::Element || field.is_nested && draw.has(Feature::HolderListed))
 }

@@ -18,6 +18,9 @@ pub enum Kind {
     Violation,
     SecretShown,
     WriteOnlyStored,
+    /// A property that the document lacks, or the mapping ignores.
+    UnmanagedPropertyLost,
+    /// An element or member under `own: listed`, `equal: subset` or `element`.
     ForeignValueLost,
     ForeignValueOverwritten,
     Orphan,
@@ -116,7 +119,11 @@ impl Judge<'_> {
                 || path.contains("/first/") && !settings.has_first
                 || self.draw.fields.iter().enumerate().any(is_in_removed);
             let new = after.get(path);
-            let kind = new.map_or(Kind::ForeignValueLost, |_| Kind::ForeignValueOverwritten);
+            let kind = match new {
+                Some(_) => Kind::ForeignValueOverwritten,
+                None if path.contains("/foreign_") => Kind::ForeignValueLost,
+                None => Kind::UnmanagedPropertyLost,
+            };
             require(went_with_its_owner || new == Some(old), kind, || {
                 format!("{path} was {old}, and is {}", json!(new))
             })?;
@@ -203,6 +210,12 @@ impl Judge<'_> {
             Some(generation) => Some(canonical(field, &value(field, slot, generation))),
             None => None,
         };
+        // A create-only value that an import could not read is stored without being sent.
+        let is_unread = settings.is_imported
+            && !self.is_new
+            && !self.transition.before.is_set[index]
+            && field.is_hidden()
+            && self.draw.is_create_only(field);
         let removal = field.key_of(Group::Removal);
         let cleared = match (removal, field.ty) {
             (Some(Key::Default | Key::DocumentDefault), _) => vec![default(field)],
@@ -211,7 +224,7 @@ impl Judge<'_> {
         };
         let either = [cleared.clone(), vec![old.clone()]].concat();
         match (wanted, removal) {
-            (Some(wanted), _) if is_due => (Kind::ChangeNotStored, vec![wanted]),
+            (Some(wanted), _) if is_due && !is_unread => (Kind::ChangeNotStored, vec![wanted]),
             // The old value differs only after a warning.
             (Some(wanted), _) => (Kind::UnchangedValueLost, vec![wanted, old]),
             (None, _) if self.is_new && !is_in_state => (Kind::RemovedValueStays, cleared),
@@ -230,10 +243,13 @@ impl Judge<'_> {
                 (Kind::UnconfiguredValueChanged, either)
             }
             (None, _) if !is_due => (Kind::UnconfiguredValueChanged, vec![old]),
-            (None, _) if field.has(Key::Members) => (Kind::UnconfiguredValueChanged, vec![old]),
+            (None, _) if field.has(Key::Members) && !field.has(Key::OwnListed) => {
+                (Kind::UnconfiguredValueChanged, vec![old])
+            }
             (None, Some(Key::DefaultServer | Key::Computed)) if !self.is_new => {
                 (Kind::UnconfiguredValueChanged, vec![old])
             }
+            (None, Some(Key::Omit)) if is_in_state => (Kind::UnconfiguredValueChanged, either),
             // A secret stays if the plan shows no removal.
             (None, None)
                 if field.is_secret() && is_in_state && !self.draw.is_create_only(field) =>

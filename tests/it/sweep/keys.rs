@@ -59,7 +59,6 @@ pub enum Group {
 }
 
 impl Key {
-    /// Versions are rare, because their digests are slow by design.
     pub const WEIGHTS: &[(Self, u64)] = &[
         (Self::Password, 12),
         (Self::Sensitive, 6),

@@ -1,6 +1,6 @@
 //! Random providers against honest servers: an apply that succeeds has done what its plan showed.
 //!
-//! A seed gives a `draw` of `keys`, and its `steps`. The draw has a `document`, a `mapping`, `values` and a `server`,
+//! A seed gives a `draw` of `keys` within the rules of `validity`, and its `steps`. The draw has a `document`, a `mapping`, `values` and a `server`,
 //! which shares no code with the runtime. `run` applies each step, and `judge` compares what the server then stores.
 //! Only the steps in `excuses` may warn, and `coverage` lists the mapping keys that are not drawn.
 //!
@@ -19,6 +19,7 @@ mod report;
 mod run;
 mod server;
 mod steps;
+mod validity;
 mod values;
 
 use judge::{Fault, Kind};

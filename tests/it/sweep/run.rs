@@ -88,7 +88,6 @@ impl Run<'_> {
     }
 
     async fn plan(&mut self, config: &Json) -> Result<Plan, Failure> {
-        self.restart().await?;
         let refreshes = self.core.state(WIDGET).is_some();
         let plan = self.core.plan(WIDGET, config.clone()).await?;
         let of_read = self.core.read_warnings().iter().filter(|_| refreshes);
@@ -98,6 +97,7 @@ impl Run<'_> {
     }
 
     async fn apply(&mut self, config: &Json, step: Step) -> Result<(), Failure> {
+        self.restart().await?;
         let plan = self.plan(config).await?;
         if let Step::Fail(refusal) = step {
             let mut server = self.api.state();
@@ -133,7 +133,8 @@ impl Run<'_> {
     /// Applies with a refused request. Returns whether the object is tainted or missing afterwards.
     async fn fail(&mut self, config: &Json, step: Step) -> Result<bool, Fault> {
         let result = self.apply(config, step).await;
-        let was_refused = self.api.state().refusal.take().is_none();
+        self.api.state().refusal = None;
+        let was_refused = self.api.state().refused.take().is_some();
         match result {
             Err(Failure::Errors(errors)) if was_refused => self.messages.extend(errors),
             other => other?,
@@ -153,7 +154,6 @@ impl Run<'_> {
         };
         self.unread_secret = self.api.state().secrets;
         self.core.set_state(WIDGET, None);
-        self.restart().await?;
         self.core.import(WIDGET, &id).await?;
         (self.messages).extend(self.core.read_warnings().iter().cloned());
         Ok(())

@@ -22,6 +22,8 @@ pub struct Server {
     /// Whether a create came while the widget existed.
     pub has_orphan: bool,
     pub refusal: Option<Refusal>,
+    /// The operation that fails for the rest of the apply. To accept a smaller body would blame what that lacks.
+    pub refused: Option<String>,
     pub writes: usize,
     revision: usize,
     pub log: Vec<String>,
@@ -121,6 +123,9 @@ fn settle(draw: &Draw, old: &Json, new: &mut Json) {
         if let (Some(digits), true) = (value.as_str(), field.has(Key::AsString)) {
             *value = digits.parse::<u64>().map_or(Json::Null, Json::from);
         }
+        if let (Some(all), true) = (value.as_array_mut(), field.has(Key::OrderIgnore)) {
+            all.sort_by_key(Json::to_string);
+        }
         if value.is_null() && field.has(Key::DocumentDefault) {
             *value = default(field);
         }
@@ -173,6 +178,7 @@ impl Server {
             busy: 0,
             has_orphan: false,
             refusal: None,
+            refused: None,
             writes: 0,
             revision: 0,
             log: Vec::new(),
@@ -243,9 +249,17 @@ impl Server {
             None => false,
         };
         self.writes += usize::from(is_write);
-        let response = if is_refused {
-            self.refusal = None;
-            error(403, &format!("not allowed at present: {}", request.body))
+        let operation = format!("{} {}", request.method(), request.path());
+        if is_refused {
+            (self.refusal, self.refused) = (None, Some(operation.clone()));
+        }
+        let response = if self.refused == Some(operation) {
+            let status = if is_write && self.revision % 2 == 0 {
+                422
+            } else {
+                403
+            };
+            error(status, &format!("not allowed at present: {}", request.body))
         } else if self.draw.update == Update::Element {
             self.board(request)
         } else {

@@ -1,7 +1,7 @@
 //! The steps of a draw, each with the configuration that it applies.
 
 use super::draw::{Dice, Draw, Place};
-use super::excuses::excuses;
+use super::excuses::{Excuse, excuses};
 use super::keys::{Feature, Key};
 
 /// How many draws in a thousand keep the steps that may warn.
@@ -154,7 +154,7 @@ fn transitions(draw: &Draw, mut settings: Settings, steps: &[Step]) -> Vec<Trans
 /// Most draws lose the steps that may warn, because a warning ends most checks of its step.
 pub fn scenario(seed: u64) -> (Draw, Vec<Transition>) {
     let dice = &mut Dice(seed);
-    let must_be_excused = dice.below(1000) < MAY_WARN;
+    let wanted = (dice.below(1000) < MAY_WARN).then(|| dice.weighted(Excuse::WEIGHTS));
     loop {
         let draw = Draw::new(dice);
         let mut start = Settings {
@@ -174,11 +174,15 @@ pub fn scenario(seed: u64) -> (Draw, Vec<Transition>) {
             &[Step::Remove, Step::Import],
             &[Step::Remove, Step::Import, Step::ChangeLabel],
         ];
-        for omitted in &omissions[..if must_be_excused { 1 } else { 5 }] {
+        for omitted in &omissions[..if wanted.is_some() { 1 } else { 5 }] {
             let steps = Vec::from_iter(all.iter().copied().filter(|one| !omitted.contains(one)));
             let transitions = transitions(&draw, start, &steps);
-            let is_excused = (transitions.iter()).any(|one| !excuses(&draw, one).is_empty());
-            if is_excused == must_be_excused && steps.len() > 2 {
+            let mut found = transitions.iter().flat_map(|one| excuses(&draw, one));
+            let is_wanted = match wanted {
+                Some(wanted) => found.any(|one| one.0 == wanted),
+                None => found.next().is_none(),
+            };
+            if is_wanted && steps.len() > 2 {
                 return (draw, transitions);
             }
         }
