@@ -3,7 +3,7 @@
 use super::observe::{HttpRequest, described};
 use crate::declaration::{Attribute, Kind, Operation, Resource};
 use crate::value::{decode_quietly, untyped, with_defaults};
-use crate::wire::request::{Content, Request, Source};
+use crate::wire::request::{Content, Others, Request, Source};
 use crate::wire::response::decode;
 use tfsdk::value::json::Json;
 use tfsdk::{Step, Value};
@@ -119,8 +119,16 @@ impl Codec {
             path_parameters: self.0.binding.path_parameters,
             arguments,
         };
-        let request = Request::build_onto(operation, source, Some(content), current)
-            .map_err(|failure| failure.to_string())?;
+        let request = Request::build_onto(
+            operation,
+            source,
+            Some(content),
+            Others {
+                current,
+                ..Others::default()
+            },
+        )
+        .map_err(|failure| failure.to_string())?;
         let mut seen = described(&request, Some(&request.path));
         let media_type = request.media_type.to_str().unwrap_or_default();
         seen.headers

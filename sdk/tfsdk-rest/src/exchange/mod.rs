@@ -31,7 +31,7 @@ use crate::hooks::{self, Known, Owner};
 use crate::private_state::Private;
 use crate::value::Misfit;
 use crate::value::secrets::{Secrets, Shown, is_sensitive, may_be_secret};
-use crate::wire::request::{Content, Request, Source, whole};
+use crate::wire::request::{Content, Others, Request, Source, whole};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::explain_failed_precondition;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -242,8 +242,13 @@ impl<'a> Exchange<'a> {
         current: Option<&Json>,
     ) -> Result<Reply, Failure> {
         let source = self.source(arguments);
-        let mut request = Request::build_onto(operation, source, content, current)?;
-        self.keep_members(operation, &mut request);
+        let (kept, blanks_omitted) = self.kept_by(operation);
+        let others = Others {
+            current,
+            kept: &kept,
+            blanks_omitted,
+        };
+        let mut request = Request::build_onto(operation, source, content, others)?;
         self.run_hooks(operation, arguments, content, &mut request)?;
         match operation.method {
             Method::Get => self.send_conditional(operation, request).await,

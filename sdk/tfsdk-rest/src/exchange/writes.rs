@@ -16,7 +16,7 @@ use tfsdk_conventions::fold;
 
 #[derive(Debug, Default)]
 pub(crate) struct Writes {
-    /// The unmanaged properties that the create or the main update sends back, so that they are not erased.
+    /// The unmanaged properties that a write sends back, so that they are not erased.
     pub kept: Vec<Kept>,
     /// The unmanaged properties that are not sent back: the provider cannot send them, or the server rejects them.
     pub withheld: Vec<Kept>,
@@ -24,8 +24,10 @@ pub(crate) struct Writes {
     pub rejected: BTreeSet<String>,
     /// Whether a write with `kept` properties has failed with 500.
     pub has_failed: bool,
-    /// Whether the body has only changes, and so replaces only the objects in it.
-    pub is_partial: bool,
+    /// Whether `kept` and `withheld` come from a read.
+    pub has_read: bool,
+    /// Whether the server erases what a partial body lacks.
+    pub blanks_omitted: bool,
     /// Whether a partial update also sends the unchanged arguments.
     pub sends_all: bool,
     /// The accepted writes, each with the top-level attributes in its body; for a create, these are not listed.
@@ -49,6 +51,10 @@ pub(crate) struct Writes {
 }
 
 impl Writes {
+    pub(crate) fn has_accepted(&self, operation: &Operation) -> bool {
+        (self.accepted.iter()).any(|(one, ..)| std::ptr::eq(*one, operation))
+    }
+
     /// Whether the last error response mentions a property.
     pub(crate) fn is_named(&self, property: &str) -> bool {
         self.rejection.contains(&fold(property))
@@ -114,12 +120,14 @@ impl Exchange<'_> {
             .collect();
     }
 
-    /// Adds the `kept` properties to the body of a create or update.
-    pub(super) fn keep_members(&self, operation: &Operation, request: &mut Request) {
-        let writes = self.writes();
-        if !writes.kept.is_empty() && self.is_main(operation) {
-            request.keep(operation, &writes.kept, writes.is_partial);
-        }
+    /// The `kept` properties for the body of `operation`. A follow-up request replaces only the objects in it.
+    pub(super) fn kept_by(&self, operation: &Operation) -> (Vec<Kept>, bool) {
+        let (writes, is_main) = (self.writes(), self.is_main(operation));
+        let all = writes
+            .kept
+            .iter()
+            .filter(|one| is_main || one.pointer[1..].contains('/'));
+        (all.cloned().collect(), is_main && writes.blanks_omitted)
     }
 
     /// Sends a request. A write that gets a 404 has changed nothing, and is repeated as long as `patience` says.

@@ -11,7 +11,7 @@ use crate::declaration::{Attribute, OnDestroy, Operation, Presence, Resource, Wh
 use crate::exchange::further_reads;
 use crate::value::sample::{self, Version};
 use crate::value::{elements, member, put};
-use crate::wire::request::{Content, Request, Source};
+use crate::wire::request::{Content, Others, Request, Source};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -229,7 +229,7 @@ fn build(
     source: Source<'_>,
     content: Option<Content<'_>>,
 ) -> Result<HttpRequest, String> {
-    let request = Request::build_onto(operation, source, content, Some(&Json::object()));
+    let request = Request::build_onto(operation, source, content, Others::echoing(&Json::object()));
     let request = request.map_err(|failure| failure.to_string())?;
     let mut shown = described(&request, Some(&request.path));
     for (name, value) in &mut shown.headers {

@@ -255,7 +255,7 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         let recalled = self.refreshed(expected, current.clone());
         let mut current = current.clone();
-        self.take_foreign(expected, &mut current);
+        self.take_foreign(&[expected], &mut current);
         let current = compare(attributes, expected, &current, Against::State).value;
         let differs = |one: &&Attribute| {
             // `expected` may have a value as configured, or as the server filled it in.

@@ -2,19 +2,18 @@
 //! them first and sends them back. Warns of those that were lost anyway.
 
 use super::RestResource;
-use crate::declaration::{Attribute, Equality, Kind, Operation};
+use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
 use crate::value::{decode_quietly, is_zero, pointer};
-use crate::wire::request::kept::{self, Kept};
-use crate::wire::request::{Content, Effect, Masks, View, carries, is_json_object};
+use crate::wire::request::kept::{self, Kept, Reason};
+use crate::wire::request::{Content, Effect, Masks, Phase, View, carries, is_json_object, kind};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
-    /// If `write` could erase unmanaged properties, reads and returns the object. Records in `exchange.writes()` which
-    /// properties to send back (`kept`) and which cannot be sent (`withheld`).
+    /// If `write` could erase unmanaged properties, reads and returns the object, and records what to send back.
     pub(super) async fn read_before_write(
         &self,
         exchange: &Exchange<'_>,
@@ -22,35 +21,53 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<Option<Value>, Failure> {
-        let attributes = self.declaration.attributes;
-        let is_partial = View::of(write) != View::Whole && !self.memory().blanks_omitted();
+        let blanks_omitted = self.memory().blanks_omitted() && exchange.is_main(write);
         // Others may have members in an object, or in a document of which Terraform has a subset.
         let is_shared = |one: &&Attribute| {
-            !one.kind.members().is_empty()
-                || one.sameness() == Equality::Subset && View::of(write) != View::Merge
+            !one.kind.members().is_empty() || kept::is_subset(one) && View::of(write) != View::Merge
         };
-        let replaces_any = match is_partial {
-            true => self
+        let replaces_any = match kind(write) == Body::Full || blanks_omitted {
+            true => {
+                (self.declaration.attributes.iter()).any(|one| carries(write, one, content.phase))
+            }
+            false => self
                 .decision(content)
                 .replaced_by(write)
                 .iter()
                 .any(is_shared),
-            false => attributes
-                .iter()
-                .any(|one| carries(write, one, content.phase)),
         };
-        if !replaces_any || !is_json_object(write) || self.declaration.binding.element.is_some() {
+        // These read the object with each attempt.
+        let is_read = self.declaration.binding.element.is_some()
+            || content.phase == Phase::Update && !self.shared_in(write, content).is_empty();
+        exchange.writes().blanks_omitted |= blanks_omitted;
+        if !replaces_any || !is_json_object(write) || is_read {
             return Ok(None);
         }
-        let current = self.read_whole(exchange, arguments).await.map_err(unread)?;
-        let Some((current, json)) = current else {
-            return Ok(None);
-        };
-        let all = kept::of(attributes, content, &json).into_iter();
-        let (kept, withheld) = all.partition(|one| one.can_be_sent(attributes, content));
-        let mut writes = exchange.writes();
-        (writes.kept, writes.withheld, writes.is_partial) = (kept, withheld, is_partial);
-        Ok(Some(current))
+        let found = self.read_whole(exchange, arguments).await.map_err(unread)?;
+        Ok(found.map(|(current, json)| {
+            self.keep_unmanaged(exchange, content, &json);
+            current
+        }))
+    }
+
+    /// Records which unmanaged properties of the object `json` to send back (`kept`), and which cannot be (`withheld`).
+    pub(super) fn keep_unmanaged(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        json: &Json,
+    ) {
+        let (attributes, mut writes) = (self.declaration.attributes, exchange.writes());
+        writes.kept.retain(|one| one.reason == Reason::Demanded);
+        for one in kept::of(attributes, content, json) {
+            if !writes.withheld.contains(&one) {
+                match one.can_be_sent(attributes, content) {
+                    true => writes.kept.push(one),
+                    false => writes.withheld.push(one),
+                }
+            }
+        }
+        writes.has_read = true;
     }
 
     /// The object without further reads, and its JSON.

@@ -10,8 +10,7 @@ use crate::failure::Failure;
 use crate::value::{
     at, collection, declared, elements, identifying, is_empty, put, put_into, untyped,
 };
-use crate::wire::request::kept::{self, Kept, Reason};
-use crate::wire::request::{Content, Masks, View, is_json_object, unseen_secrets};
+use crate::wire::request::{Content, Masks, Phase, View, is_json_object, unseen_secrets};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -41,14 +40,31 @@ impl RestResource {
         }
     }
 
-    /// Removes the foreign elements from `found`, an object that was read.
-    pub(super) fn take_foreign(&self, expected: &Value, found: &mut Value) {
+    /// Removes the foreign elements from `found`, an object that was read: those that none of `own` has.
+    pub(super) fn take_foreign(&self, own: &[&Value], found: &mut Value) {
         for (name, attribute) in self.shared_collections() {
-            let managed = self
-                .split((name, attribute), &[at(expected, name)], at(found, name))
-                .0;
+            let own = Vec::from_iter(own.iter().map(|object| at(object, name)));
+            let (managed, _) = self.split((name, attribute), &own, at(found, name));
             put(found, name, managed);
         }
+    }
+
+    /// The shared collections that `update` replaces. A nested one is sent whenever its top-level attribute is.
+    pub(super) fn shared_in(
+        &self,
+        update: &Operation,
+        content: Content<'_>,
+    ) -> Vec<(&'static str, &'static Attribute)> {
+        let mut all = Vec::from_iter(self.shared_collections());
+        if !all.is_empty() {
+            let replaced = self.decision(content).replaced_by(update);
+            all.retain(|(name, _)| {
+                replaced
+                    .iter()
+                    .any(|one| name.split('.').next() == Some(one.name))
+            });
+        }
+        all
     }
 
     /// The plan and the prior state with the foreign elements, as they are read now; `None` if the request has no shared
@@ -60,17 +76,7 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<Option<[Value; 2]>, Failure> {
-        let attributes = self.declaration.attributes;
-        let mut due = Vec::from_iter(self.shared_collections());
-        if !due.is_empty() {
-            // A nested collection is sent whenever its top-level attribute is.
-            let replaced = self.decision(content).replaced_by(update);
-            due.retain(|(name, _)| {
-                replaced
-                    .iter()
-                    .any(|one| name.split('.').next() == Some(one.name))
-            });
-        }
+        let (attributes, due) = (self.declaration.attributes, self.shared_in(update, content));
         if due.is_empty() {
             return Ok(None);
         }
@@ -106,19 +112,12 @@ impl RestResource {
             }
         }
         self.unmasked(exchange, &masks, &json);
-        if exchange.is_main(update) && is_json_object(update) {
+        if content.phase == Phase::Update
+            && is_json_object(update)
+            && !exchange.writes().has_accepted(update)
+        {
             // The foreign elements have undocumented members too, and they move those of a set.
-            let all = kept::of(attributes, content.changing(&new, &old), &json).into_iter();
-            let mut writes = exchange.writes();
-            writes
-                .kept
-                .retain(|one| one.reason == Reason::Demanded || !one.pointer[1..].contains('/'));
-            let is_new =
-                |one: &Kept| one.pointer[1..].contains('/') && !writes.withheld.contains(one);
-            let nested = Vec::from_iter(
-                all.filter(|one| is_new(one) && one.can_be_sent(attributes, content)),
-            );
-            writes.kept.extend(nested);
+            self.keep_unmanaged(exchange, content.changing(&new, &old), &json);
         }
         Ok(Some([new, old]))
     }

@@ -71,7 +71,7 @@ impl RestResource {
     /// `stored` with the secrets that were returned only once, and without the elements that are not Terraform's.
     pub(super) fn managed_part(&self, prior: &Value, mut stored: Value) -> Value {
         keep_secrets(self.declaration.attributes, prior, &mut stored);
-        self.take_foreign(prior, &mut stored);
+        self.take_foreign(&[prior], &mut stored);
         stored
     }
 
@@ -235,7 +235,8 @@ impl RestResource {
         }
         keep_secrets(attributes, written.known, &mut stored);
         keep_secrets(attributes, prior, &mut stored);
-        self.take_foreign(plan, &mut stored);
+        // A removed element that the server has kept is not one of others.
+        self.take_foreign(&[plan, prior], &mut stored);
         let values = [config, plan, prior, &stored];
         let compared = compare_write(
             attributes,

@@ -43,6 +43,10 @@ impl RestResource {
                 Phase::Create => (Step::Create, self.before_follow_up(&due[done], &complete)),
             };
             let own = content.changing(content.plan, &prior);
+            if content.phase == Phase::Update && !exchange.writes().has_read {
+                self.read_before_write(exchange, operation, arguments, own)
+                    .await?;
+            }
             let reply = self
                 .send_planned(exchange, operation, arguments, own)
                 .await?;

@@ -126,7 +126,9 @@ impl Comparison<'_> {
         }
         let resemblance = match self.judge_write(node, keys) {
             Resemblance::Different => return None,
-            Resemblance::Similar if is_mask_of_expected(node) => return None,
+            Resemblance::Similar | Resemblance::Rearranged if is_mask_of_expected(node) => {
+                return None;
+            }
             Resemblance::Equal if !self.is_new_addition(node, keys) => {
                 return Some(Verdict::Normalised(node.config.clone()));
             }

@@ -173,7 +173,7 @@ impl RestResource {
             return Ok(Adoption::NotFound);
         };
         check_types(exchange, &decoded)?;
-        self.take_foreign(request.plan, &mut decoded.value);
+        self.take_foreign(&[request.plan], &mut decoded.value);
         let mut prior = self.known(request.plan, &decoded);
         let memory = hide_unconfigured(self.declaration.attributes, request.plan, &mut prior);
         self.private.get().memory = memory.into();

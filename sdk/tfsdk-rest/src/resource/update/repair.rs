@@ -4,12 +4,13 @@
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::{Against, compare, restore_blanked, restore_filled};
-use crate::declaration::{Attribute, Body, Equality, Kind, Operation, Presence, Step};
+use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
 use crate::value::{changed, elements, is_zero, member, put};
+use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
     Content, Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls,
 };
@@ -108,7 +109,6 @@ impl RestResource {
         {
             let name = attribute.name;
             // A refresh hides the members of a subset that the plan lacks. After an import, they are others'.
-            let is_subset = |one: &Attribute| one.sameness() == Equality::Subset;
             let stored = match (is_subset(attribute) || attribute.kind.has(is_subset))
                 && !memory.is_imported()
             {
@@ -235,15 +235,15 @@ impl RestResource {
     /// Whether `update` with all values differs from the requests that were sent. A follow-up request may be an action,
     /// so it only puts back what a main one with a whole body has reset.
     fn can_send_more(&self, written: Written<'_>, update: &Operation) -> bool {
-        let accepted = &written.exchange.writes().accepted;
-        let first = accepted.first().map_or(update, |(operation, ..)| operation);
+        let writes = written.exchange.writes();
+        let first = writes.accepted.first().map_or(update, |(one, ..)| one);
         match (written.content.phase, written.exchange.is_main(update)) {
             (Phase::Create, true) => (first.method, first.path) != (update.method, update.path),
             (Phase::Update, true) => kind(update) == Body::Changed,
-            (phase, false) => {
-                let is_sent = accepted.iter().any(|(one, ..)| std::ptr::eq(*one, update));
-                phase == Phase::Update && !is_sent && View::of(first) == View::Whole
+            (Phase::Update, false) => {
+                !writes.has_accepted(update) && View::of(first) == View::Whole
             }
+            (Phase::Create, false) => false,
         }
     }
 

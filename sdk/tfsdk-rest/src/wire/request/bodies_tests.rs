@@ -50,7 +50,16 @@ fn sent(operation: &'static Operation, current: Option<&str>) -> (String, String
         unchanged: &[],
     };
     let current = current.map(|text| Json::parse(text).unwrap());
-    let request = Request::build_onto(operation, source, Some(content), current.as_ref()).unwrap();
+    let request = Request::build_onto(
+        operation,
+        source,
+        Some(content),
+        current
+            .as_ref()
+            .map(super::Others::echoing)
+            .unwrap_or_default(),
+    )
+    .unwrap();
     let query = request
         .query
         .iter()

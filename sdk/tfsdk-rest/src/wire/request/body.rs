@@ -3,7 +3,7 @@
 use super::decision::Decision;
 use super::json_patch::commands;
 use super::view::{View, kind};
-use super::{Content, echo, encode, form, mask, multipart, stated, version, whole};
+use super::{Content, Others, echo, encode, form, mask, multipart, stated, version, whole};
 use crate::declaration::{Attribute, Body, Method, Operation};
 use crate::failure::Failure;
 use crate::value::{member, pointer};
@@ -26,17 +26,13 @@ pub(crate) fn is_merge_patch(operation: &Operation) -> bool {
     Encoding::of(operation) == Encoding::MergePatch
 }
 
-/// Whether the body has the object or its changes as JSON, and is no form, echo, single value or plain template.
+/// Whether the body is JSON that may replace objects, and is no form, echo or single value.
 pub(crate) fn is_json_object(operation: &Operation) -> bool {
     let is_form = matches!(
         Encoding::of(operation),
         Encoding::UrlEncoded | Encoding::Multipart
     );
-    matches!(
-        kind(operation),
-        Body::Full | Body::Changed | Body::JsonPatch
-    ) && !is_form
-        && operation.content.is_none()
+    kind(operation) != Body::Echo && !is_form && operation.content.is_none()
 }
 
 /// The encoding of a body.
@@ -62,13 +58,13 @@ impl Encoding {
     }
 }
 
-/// The body and its media type. `current` is the object that an echo starts from.
+/// The body and its media type.
 pub(super) fn build(
     operation: &Operation,
     attributes: &'static [Attribute],
     content: Option<Content<'_>>,
     arguments: &Value,
-    current: Option<&Json>,
+    others: Others<'_>,
 ) -> Result<Option<(Bytes, String)>, Failure> {
     let is_read = content.is_none();
     let is_stated = matches!(operation.body, Body::Only(_) | Body::Fixed(_));
@@ -84,16 +80,16 @@ pub(super) fn build(
     }
     if (kind(operation), form) == (Body::Changed, Encoding::JsonPatch) {
         let around = pointer::of(operation.wraps);
-        let mut commands = commands(&decision, &around)?;
+        let mut commands = commands(&decision, others, &around)?;
         version::put(&mut commands, operation, attributes, content, &around)?;
         let body = commands.to_string().into();
         return Ok(Some((body, operation.media_type.to_owned())));
     }
-    let mut json = unwrapped(operation, &decision, current)?;
+    let mut json = unwrapped(operation, &decision, others)?;
     version::put(&mut json, operation, attributes, content, "")?;
     keyed::name_members(&mut json, keyed::of_requests(attributes), &known)?;
     let mut body = match stated::frame(operation) {
-        Some(text) => template(operation, &decision, Some(&json)).filled(text)?,
+        Some(text) => template(operation, &decision, others, Some(&json)).filled(text)?,
         // The `wraps` of a further read is the place of its response.
         None if is_read && is_further_read(operation) => json,
         None => {
@@ -123,17 +119,17 @@ pub(super) fn build(
 fn unwrapped(
     operation: &Operation,
     decision: &Decision<'_>,
-    current: Option<&Json>,
+    mut others: Others<'_>,
 ) -> Result<Json, Failure> {
     let (all, step, view) = (
         decision.attributes.iter(),
         decision.root(),
         View::of(operation),
     );
-    match (kind(operation), current) {
-        (Body::Echo, Some(current)) => echo::of(decision, current),
-        (Body::Fixed(text), _) => template(operation, decision, None).filled(text),
-        (Body::JsonPatch, _) => commands(decision, ""),
+    let mut json = match (kind(operation), others.current) {
+        (Body::Echo, Some(current)) => return echo::of(decision, current),
+        (Body::Fixed(text), _) => return template(operation, decision, others, None).filled(text),
+        (Body::JsonPatch, _) => return commands(decision, others, ""),
         (Body::Only(names), _) => {
             let mut json = Json::object();
             for attribute in all.filter(|one| names.contains(&one.name)) {
@@ -142,27 +138,32 @@ fn unwrapped(
                     encode::put(&mut json, attribute, own);
                 }
             }
-            Ok(json)
+            json
         }
         _ => {
             let frame = stated::frame(operation).unwrap_or_default();
-            let others =
+            let rest =
                 all.filter(|one| !placeholder::in_template(frame).any(|name| name == one.name));
-            encode::object(others, step, view, &decision.repeated_by(operation))
+            others.blanks_omitted |= view == View::Whole;
+            encode::object(rest, step, view, &decision.repeated_by(operation))?
         }
-    }
+    };
+    others.add_to(&mut json, "");
+    Ok(json)
 }
 
 fn template<'a>(
     operation: &Operation,
     decision: &'a Decision<'_>,
-    others: Option<&'a Json>,
+    others: Others<'a>,
+    rest: Option<&'a Json>,
 ) -> stated::Values<'a> {
     stated::Values {
         attributes: decision.attributes,
         step: decision.root(),
         view: View::of(operation),
         others,
+        rest,
     }
 }
 

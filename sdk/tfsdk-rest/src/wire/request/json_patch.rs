@@ -1,8 +1,8 @@
 //! Updates as JSON Patch (RFC 6902).
 
 use super::decision::{Decision, Transition};
-use super::encode;
 use super::view::View;
+use super::{Others, encode};
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
 use crate::value::{pointer, projection};
@@ -10,27 +10,36 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 /// The JSON Patch that turns the prior object into the wanted one. `add` replaces what is there.
-pub(super) fn commands(decision: &Decision<'_>, around: &str) -> Result<Json, Failure> {
+pub(super) fn commands(
+    decision: &Decision<'_>,
+    others: Others<'_>,
+    around: &str,
+) -> Result<Json, Failure> {
     let (step, mut commands) = (decision.root(), Vec::new());
     for inlined in decision.attributes.iter().filter(|one| one.inline) {
         remove_inlined(inlined, step.of(inlined.name), around, &mut commands);
     }
     let changes = decision.changes();
     for attribute in changes.filter(|one| encode::is_sendable(one, step.phase)) {
-        match encode::member(attribute, step.of(attribute.name), View::Whole)? {
+        let value = encode::member(attribute, step.of(attribute.name), View::Whole)?;
+        let values = match value {
             // The members of a variant are properties of the object itself.
-            Some(Json::Object(members)) if attribute.inline => {
-                for (name, member) in members {
-                    let path = format!("{around}{}", pointer::of(&name));
-                    commands.push(command(path, Some(member)));
-                }
-            }
-            _ if attribute.inline => {}
-            value => {
-                let path = format!("{around}{}", pointer::in_request(attribute));
-                let value = value.map(|one| projection::written(attribute, one));
-                commands.push(command(path, value));
-            }
+            Some(Json::Object(members)) if attribute.inline => Vec::from_iter(
+                members
+                    .into_iter()
+                    .map(|(name, one)| (pointer::of(&name), Some(one))),
+            ),
+            _ if attribute.inline => Vec::new(),
+            value => vec![(
+                pointer::in_request(attribute),
+                value.map(|one| projection::written(attribute, one)),
+            )],
+        };
+        for (place, mut value) in values {
+            value
+                .iter_mut()
+                .for_each(|json| others.add_to(json, &place));
+            commands.push(command(format!("{around}{place}"), value));
         }
     }
     Ok(Json::Array(commands))

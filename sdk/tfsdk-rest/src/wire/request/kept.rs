@@ -1,8 +1,8 @@
 //! Finds the properties of an object that a write would erase although Terraform never set them, and adds them to the
 //! body: undocumented ones, those that the provider cannot read, and arguments that only the server has a value for.
 
-use super::{Content, Phase, Request, encode};
-use crate::declaration::{Attribute, Equality, Kind, Operation, Presence, Validator};
+use super::{Content, Phase, encode};
+use crate::declaration::{Attribute, Equality, Kind, Presence, Validator};
 use crate::value::followers::{Changes, Tie};
 use crate::value::secrets::mask;
 use crate::value::undocumented::{Claim, claim};
@@ -124,7 +124,16 @@ pub(crate) fn of(
     let stored = decode_quietly(&Kind::Object(attributes), current);
     finder.unconfigured(attributes, "", [content.prior, &stored], &mut plan);
     finder.object(attributes, current, &[], "", [&plan, content.prior]);
+    finder.subsets(
+        &Kind::Object(attributes),
+        "",
+        [content.plan, content.prior, &stored],
+    );
     finder.found
+}
+
+pub(crate) fn is_subset(attribute: &Attribute) -> bool {
+    attribute.sameness() == Equality::Subset
 }
 
 struct Finder {
@@ -206,9 +215,6 @@ impl Finder {
                     let values = values.map(|object| member(object, own.name));
                     match is_unreadable(own, json, values) {
                         true => self.add_unreadable(at, json),
-                        false if own.sameness() == Equality::Subset => {
-                            self.subset(own, json, &at, values)
-                        }
                         false => self.inside(&own.kind, json, &at, values),
                     }
                 }
@@ -256,16 +262,44 @@ impl Finder {
         }
     }
 
-    /// Finds the members of a document that neither the plan nor the prior state has. Removing an argument that is not
-    /// computed removes those too.
-    fn subset(&mut self, attribute: &Attribute, json: &Json, at: &str, values: [&Value; 2]) {
-        let [plan, prior] = values.map(|one| encode::json(&attribute.kind, one, self.phase));
-        if !values[0].is_null() || attribute.presence == Presence::OptionalComputed {
-            self.unstated(
-                json,
-                at,
-                [&plan.unwrap_or_default(), &prior.unwrap_or_default()],
-            );
+    /// Finds the members of subsets that neither the plan nor the prior state has. `values` is those two, and the read.
+    fn subsets(&mut self, kind: &Kind, at: &str, values: [&Value; 3]) {
+        match (kind, values) {
+            (Kind::Object(members), [Value::Object(_), ..]) => {
+                for one in members
+                    .iter()
+                    .filter(|one| is_subset(one) || one.kind.has(is_subset))
+                {
+                    let at = format!("{at}{}", pointer::in_request(one));
+                    let values = values.map(|object| member(object, one.name));
+                    // Removing an argument that is not computed removes the whole document.
+                    if !values[0].is_null() || one.presence == Presence::OptionalComputed {
+                        self.subsets(&one.kind, &at, values);
+                    }
+                }
+            }
+            (Kind::Map(element), [Value::Map(planned), ..]) => {
+                for key in planned.keys() {
+                    let at = format!("{at}/{}", pointer::escape(key));
+                    self.subsets(element, &at, values.map(|map| member(map, key)));
+                }
+            }
+            (Kind::List(element) | Kind::Set(element), _) => {
+                let [planned, prior, stored] = values.map(elements);
+                let partners = pair(planned, prior).into_iter().zip(pair(planned, stored));
+                for (index, partners) in partners.enumerate() {
+                    if let (Some(old), Some(read)) = partners {
+                        let values = [&planned[index], &prior[old], &stored[read]];
+                        self.subsets(element, &format!("{at}/{index}"), values);
+                    }
+                }
+            }
+            (Kind::Json | Kind::Dynamic, _) => {
+                let [plan, prior, stored] =
+                    values.map(|one| encode::json(kind, one, self.phase).unwrap_or_default());
+                self.unstated(&stored, at, [&plan, &prior]);
+            }
+            _ => {}
         }
     }
 
@@ -372,40 +406,4 @@ fn may_be_another(members: &[Attribute], [plan, stored]: [&Value; 2]) -> bool {
     let best = naming.clone().map(rank).max();
     let mut identifying = naming.filter(|one| Some(rank(one)) == best);
     identifying.any(|one| changed(one, values(one)[0], values(one)[1]))
-}
-
-impl Request {
-    /// Adds the members that the JSON body lacks, or the values of its JSON Patch.
-    pub(crate) fn keep(&mut self, operation: &Operation, members: &[Kept], is_partial: bool) {
-        let Some(Ok(mut body)) = self.body.as_deref().map(Json::parse_bytes) else {
-            return;
-        };
-        // A JSON Patch is either inside the envelope, or has it in its paths.
-        let wraps = pointer::of(operation.wraps);
-        let (place, around) = match body.as_array() {
-            Some(_) if body.pointer("/0/op").is_some() => ("", &*wraps),
-            _ => (&*wraps, ""),
-        };
-        match body.pointer_mut(place) {
-            Some(Json::Array(commands)) => {
-                for command in commands {
-                    let path = command
-                        .get("path")
-                        .and_then(Json::as_str)
-                        .unwrap_or_default();
-                    let base = path.strip_prefix(around).unwrap_or(path).to_owned();
-                    if let Some(value) = command.pointer_mut("/value") {
-                        members
-                            .iter()
-                            .for_each(|one| one.add_to(value, &base, true));
-                    }
-                }
-            }
-            Some(object) => members
-                .iter()
-                .for_each(|one| one.add_to(object, "", is_partial)),
-            None => return,
-        }
-        self.body = Some(body.to_string().into());
-    }
 }

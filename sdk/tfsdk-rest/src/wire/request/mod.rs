@@ -92,6 +92,32 @@ pub(crate) struct Source<'a> {
     pub arguments: &'a Value,
 }
 
+/// What a body must send back, because the object has it and Terraform does not manage it.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Others<'a> {
+    /// The object that an echo starts from.
+    pub current: Option<&'a Json>,
+    pub kept: &'a [kept::Kept],
+    /// Whether the server erases what a partial body lacks.
+    pub blanks_omitted: bool,
+}
+
+impl<'a> Others<'a> {
+    pub(crate) fn echoing(current: &'a Json) -> Self {
+        Self {
+            current: Some(current),
+            ..Self::default()
+        }
+    }
+
+    /// Adds the kept members to `json`, the value at the pointer `base` of the object.
+    fn add_to(self, json: &mut Json, base: &str) {
+        self.kept
+            .iter()
+            .for_each(|one| one.add_to(json, base, !self.blanks_omitted || !base.is_empty()));
+    }
+}
+
 /// Whether the request creates or updates an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
@@ -155,15 +181,15 @@ impl Request {
         source: Source<'_>,
         content: Option<Content<'_>>,
     ) -> Result<Self, Failure> {
-        Self::build_onto(operation, source, content, None)
+        Self::build_onto(operation, source, content, Others::default())
     }
 
-    /// Like `build`, with a body on top of `current`, the object as the API returns it.
+    /// Like `build`, with what a read has shown of others.
     pub(crate) fn build_onto(
         operation: &'static Operation,
         source: Source<'_>,
         content: Option<Content<'_>>,
-        current: Option<&Json>,
+        others: Others<'_>,
     ) -> Result<Self, Failure> {
         let (path, fixed_query) = path::expand(operation.path, |parameter| {
             arguments::path_value(parameter, source)
@@ -173,7 +199,7 @@ impl Request {
             source.attributes,
             content,
             source.arguments,
-            current,
+            others,
         )?;
         let (body, media_type) = match body {
             Some((body, media_type)) => (Some(body), media_type),

@@ -58,7 +58,7 @@ fn every_kind_of_body_has_the_place_of_requests() {
             ATTRIBUTES,
             Some(content),
             content.plan,
-            Some(&current),
+            super::Others::echoing(&current),
         );
         assert_eq!(built.unwrap().unwrap().0, expected);
     }

@@ -2,9 +2,10 @@
 
 use super::decision::Transition;
 use super::view::View;
-use super::{encode, part};
+use super::{Others, encode, part};
 use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::failure::Failure;
+use crate::value::pointer;
 use crate::wire::keyed;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
@@ -22,8 +23,9 @@ pub(super) struct Values<'a> {
     pub attributes: &'a [Attribute],
     pub step: Transition<'a>,
     pub view: View,
+    pub others: Others<'a>,
     /// What `"{*}"` stands for.
-    pub others: Option<&'a Json>,
+    pub rest: Option<&'a Json>,
 }
 
 impl Values<'_> {
@@ -79,7 +81,7 @@ impl Values<'_> {
     /// The value of `text`, if it is a placeholder for a part of a collection.
     fn part(&self, text: &str) -> Option<Result<Option<Json>, Failure>> {
         let (address, steps) = part::split(self.attributes, placeholder::address(text)?)?;
-        let (attribute, change) = named(address, self.attributes, self.step)?;
+        let (attribute, change, _) = named(address, self.attributes, self.step)?;
         Some(part::select(attribute, change.known().wanted, steps))
     }
 
@@ -88,7 +90,7 @@ impl Values<'_> {
             return selected;
         }
         let (attributes, step) = (self.attributes, self.step);
-        if let Some((attribute, part)) =
+        if let Some((attribute, part, place)) =
             placeholder::address(&text).and_then(|one| named(one, attributes, step))
         {
             // A placeholder may be in an array, which no patch merges.
@@ -97,32 +99,38 @@ impl Values<'_> {
             } else {
                 self.view
             };
-            return encode::defaulted(attribute, part.known(), view);
+            let mut json = encode::defaulted(attribute, part.known(), view)?;
+            json.iter_mut()
+                .for_each(|json| self.others.add_to(json, &place));
+            return Ok(json);
         }
-        Ok(match (edited(&text, attributes), self.others) {
+        Ok(match (edited(&text, attributes), self.rest) {
             // The plan of such a request has only the element that it adds or removes.
             (Some(set), _) => match encode::member(set, step.of(set.name), View::Whole)? {
                 Some(Json::Array(mut elements)) => elements.pop(),
                 _ => None,
             },
-            (None, Some(others)) if text == OTHERS => Some(others.clone()),
+            (None, Some(rest)) if text == OTHERS => Some(rest.clone()),
             (None, _) => Some(Json::String(text)),
         })
     }
 }
 
-/// The attribute at a dotted address, and its change.
-fn named<'a>(
+/// The attribute at a dotted address, its change, and its pointer in a request.
+pub(super) fn named<'a>(
     address: &str,
     attributes: &'a [Attribute],
     step: Transition<'a>,
-) -> Option<(&'a Attribute, Transition<'a>)> {
+) -> Option<(&'a Attribute, Transition<'a>, String)> {
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
     let attribute = attributes.iter().find(|one| one.name == name)?;
-    let part = step.of(name);
+    let (part, place) = (step.of(name), pointer::in_request(attribute));
     match (rest, attribute.kind) {
-        ("", _) => Some((attribute, part)),
-        (_, Kind::Object(members)) => named(rest, members, part.known()),
+        ("", _) => Some((attribute, part, place)),
+        (_, Kind::Object(members)) => {
+            let (attribute, part, inner) = named(rest, members, part.known())?;
+            Some((attribute, part, place + &inner))
+        }
         _ => None,
     }
 }

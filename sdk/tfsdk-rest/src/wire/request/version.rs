@@ -1,9 +1,9 @@
 //! Puts the version that was last read into the body of an update, so that the API rejects a concurrent change.
 
-use super::{Content, Phase, encode};
-use crate::declaration::{Attribute, IfMatch, Kind, Operation};
+use super::decision::Transition;
+use super::{Content, Phase, encode, stated};
+use crate::declaration::{Attribute, IfMatch, Operation};
 use crate::failure::Failure;
-use crate::value::{look_up, pointer};
 use tfsdk::value::json::Json;
 
 /// Puts the prior version into the body of an update, if the state has one. A JSON Patch, whose paths start with
@@ -18,13 +18,16 @@ pub(super) fn put(
     let (Some(IfMatch::Field(name)), Phase::Update) = (operation.if_match, content.phase) else {
         return Ok(());
     };
-    let Some((attribute, place)) = placed(attributes, name) else {
+    let step = Transition {
+        phase: content.phase,
+        wanted: content.prior,
+        prior: content.prior,
+    };
+    let found = stated::named(name, attributes, step).filter(|(_, part, _)| !part.prior.is_null());
+    let Some((attribute, part, place)) = found else {
         return Ok(());
     };
-    let Some(version) = look_up(content.prior, name).filter(|version| !version.is_null()) else {
-        return Ok(());
-    };
-    let version = encode::json(&attribute.kind, version, content.phase).map_err(Failure::new)?;
+    let version = encode::json(&attribute.kind, part.prior, content.phase).map_err(Failure::new)?;
     match json {
         Json::Array(commands) => {
             let test = [
@@ -39,26 +42,6 @@ pub(super) fn put(
         }
     }
     Ok(())
-}
-
-/// The attribute at the dotted address `name`, and its pointer in the request.
-fn placed<'a>(attributes: &'a [Attribute], name: &str) -> Option<(&'a Attribute, String)> {
-    let (first, rest) = match name.split_once('.') {
-        Some((first, rest)) => (first, Some(rest)),
-        None => (name, None),
-    };
-    let found = attributes
-        .iter()
-        .find(|attribute| attribute.name == first)?;
-    let place = pointer::in_request(found);
-    match (rest, &found.kind) {
-        (None, _) => Some((found, place)),
-        (Some(rest), Kind::Object(members)) => {
-            let (found, inner) = placed(members, rest)?;
-            Some((found, place + &inner))
-        }
-        (Some(_), _) => None,
-    }
 }
 
 #[cfg(test)]
@@ -98,7 +81,12 @@ mod tests {
             unchanged: &[],
         };
         let current = Json::parse(r#"{"name": "Tea", "meta": {"mark": "new"}}"#).unwrap();
-        let request = Request::build_onto(operation, source, Some(content), Some(&current));
+        let request = Request::build_onto(
+            operation,
+            source,
+            Some(content),
+            crate::wire::request::Others::echoing(&current),
+        );
         let body = request.unwrap().body.unwrap_or_default();
         String::from_utf8(body.to_vec()).unwrap()
     }

@@ -129,8 +129,12 @@ impl Decision<'_> {
             let is_replaced = (replaces_all
                 || replaced.iter().any(|one| one.name == chain[0].name))
                 && carries_nested(operation, chain, step.phase);
-            let is_kept = View::of(operation) == View::Merge
-                && chain[..chain.len() - 1].iter().all(is_merged);
+            let outer = &chain[..chain.len() - 1];
+            let is_kept = match View::of(operation) {
+                View::Whole => false,
+                View::Top => outer.iter().all(|one| one.inline) && !replaces_all,
+                View::Merge => outer.iter().all(is_merged),
+            };
             let is_unread = is_empty(step.wanted) && is_empty(step.prior)
                 || attribute.write_only && step.wanted.is_null()
                 || step.wanted == step.prior && step.prior.as_str().is_some_and(mask::is_stand_in);

@@ -277,6 +277,6 @@ async fn what_is_no_longer_stated_of_a_part_is_a_change() -> Result<(), Failure>
     core.apply(address, json!({"subset": r#"{"a":1}"#}))
         .await?
         .expect(Action::Update);
-    assert_eq!(api.first()["subset"], json!({"a": 1}));
+    assert_eq!(api.first()["subset"], json!({"a": 1, "server": true}));
     core.shut_down().await
 }
