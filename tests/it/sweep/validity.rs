@@ -117,9 +117,13 @@ impl Draw {
                     && !(key == Key::DocumentDefault && field.has(Key::Undocumented))
                     && (!field.is_const() || is_plain && field.key_of(Group::Route).is_none())
             }
+            // One keeps the configured elements, and the other removes them.
+            Key::DefaultServer | Key::Computed if field.has(Key::OwnListed) => false,
             Key::DefaultServer | Key::Computed | Key::Optional => !field.is_write_only(),
             Key::Required => true,
 
+            // A value that is required, computed or has a default is never unset.
+            Key::ReplaceWhenUnset if field.key_of(Group::Removal).is_some() => false,
             Key::Replace | Key::ReplaceWhenUnset => is_main && !field.is_write_only(),
             // A JSON Patch has no schema that could lack the property.
             Key::CreateOnly if self.update == Update::JsonPatch => false,
