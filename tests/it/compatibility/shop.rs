@@ -66,20 +66,21 @@ fn the_fixed_mapping_and_its_overlay_need_no_further_fix() {
 
 #[test]
 fn a_replay_of_the_log_writes_the_mapping_of_its_run() {
-    let folder = tempfile::tempdir().expect("a folder");
-    for (from, to) in [
-        ("openapi.yaml", "openapi.yaml"),
-        ("fourth/log.json", "log.json"),
-    ] {
-        std::fs::copy(frozen("shop").join(from), folder.path().join(to)).expect(from);
+    for (release, format) in [("fourth", 1), ("fifth", 2)] {
+        let log = format!("shop/{release}/log.json");
+        assert_eq!(read_json(&log)["format"], format);
+        let folder = tempfile::tempdir().expect("a folder");
+        for (from, to) in [("shop/openapi.yaml", "openapi.yaml"), (&log, "log.json")] {
+            std::fs::copy(frozen(from), folder.path().join(to)).expect(from);
+        }
+        succeed(
+            folder.path(),
+            "test --spec openapi.yaml --fix --replay log.json",
+        );
+        let written = std::fs::read_to_string(folder.path().join("mapping.yaml"));
+        assert_eq!(
+            written.expect("a mapping"),
+            read(&format!("shop/{release}/mapping.yaml"))
+        );
     }
-    succeed(
-        folder.path(),
-        "test --spec openapi.yaml --fix --replay log.json",
-    );
-    let written = std::fs::read_to_string(folder.path().join("mapping.yaml"));
-    assert_eq!(
-        written.expect("a mapping"),
-        read("shop/fourth/mapping.yaml")
-    );
 }

@@ -1,0 +1,8 @@
+terraform {
+  required_providers {
+    dairy = {
+      source  = "example.com/test/dairy"
+      version = "0.0.1295872"
+    }
+  }
+}
