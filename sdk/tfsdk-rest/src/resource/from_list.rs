@@ -4,12 +4,12 @@
 //! The list is never trusted to show a change or an absence. In those cases the object is read as usual.
 
 use super::RestResource;
+use super::in_list::in_path;
 use crate::convergence::compare_read;
 use crate::declaration::{Attribute, Method, Operation};
 use crate::exchange::shared_list::SharedList;
 use crate::exchange::{Exchange, etag};
 use crate::value::{at, untyped};
-use crate::wire::request::{parameter_attribute, path};
 use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -77,10 +77,7 @@ impl RestResource {
 
     /// Returns the attributes that select the list, and those that identify the object among its elements.
     fn key_attributes(&self, list: &Operation) -> (Vec<&'static str>, Vec<&'static str>) {
-        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
-        let in_path = path::parameters(list.path)
-            .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
-        let mut of_list = Vec::from_iter(in_path);
+        let (binding, mut of_list) = (self.declaration.binding, in_path(self.declaration, list));
         let scope = Vec::from_iter(self.scope());
         let is_filter = |name: &str| {
             let mut query = list.query.iter();

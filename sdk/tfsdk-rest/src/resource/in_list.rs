@@ -4,7 +4,7 @@
 use super::RestResource;
 use super::evidence::Likeness;
 use crate::convergence::is_respelled;
-use crate::declaration::Operation;
+use crate::declaration::{Operation, Resource};
 use crate::exchange::Exchange;
 use crate::exchange::elements::{Elements, Found};
 use crate::value::{at, fill, put};
@@ -31,6 +31,13 @@ pub(super) enum Seen {
     AllElements,
 }
 
+/// The attributes that fill the path of `operation`.
+pub(super) fn in_path(resource: &Resource, operation: &Operation) -> Vec<&'static str> {
+    let declared = resource.binding.path_parameters;
+    let attribute = |name| parameter_attribute(name, resource.attributes, declared);
+    Vec::from_iter(path::parameters(operation.path).filter_map(attribute))
+}
+
 impl RestResource {
     pub(super) fn collection(&self) -> Option<&'static Operation> {
         let binding = self.declaration.binding;
@@ -40,10 +47,7 @@ impl RestResource {
     /// `known` without the values that would only filter `list`. Those that locate the object, such as a
     /// project, stay.
     pub(super) fn without_filters(&self, list: &Operation, known: &Value) -> Value {
-        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
-        let in_path = path::parameters(list.path)
-            .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
-        let scope: Vec<_> = self.scope().chain(in_path).collect();
+        let scope = Vec::from_iter(self.scope().chain(in_path(self.declaration, list)));
         let mut arguments = known.clone();
         let filters = list
             .query

@@ -3,6 +3,7 @@
 use super::RestResource;
 use super::default_values::Split;
 use super::evidence::Source;
+use super::in_list::in_path;
 use super::layout::Translator;
 use crate::client::{Client, parameters};
 use crate::convergence::{Against, compare};
@@ -14,7 +15,7 @@ use crate::hooks::Known;
 use crate::schema::{self, Sets, timeouts};
 use crate::value::{fill, look_up, nothing};
 use crate::wire::identity;
-use crate::wire::request::{argument, parameter_attribute, path};
+use crate::wire::request::{argument, path};
 use crate::wire::response::decode;
 use async_trait::async_trait;
 use std::borrow::Cow;
@@ -37,10 +38,7 @@ impl RestListResourceType {
     /// `None` if the resource has no list operation or no identity.
     pub fn new(declaration: &'static declaration::Resource) -> Option<Self> {
         let list = declaration.binding.list.as_ref()?;
-        let path_parameters = declaration.binding.path_parameters;
-        let mut parents = path::parameters(list.path).filter_map(|parameter| {
-            parameter_attribute(parameter, declaration.attributes, path_parameters)
-        });
+        let mut parents = in_path(declaration, list).into_iter();
         // A `list` block has no nested arguments.
         if parents.any(|name| name.contains('.')) {
             return None;
@@ -61,10 +59,7 @@ impl ListResourceType<Client> for RestListResourceType {
     /// The arguments of the `list` block: the path parameters and the query filters of the list operation.
     fn schema(&self) -> Schema {
         let declaration = self.declaration;
-        let parents = path::parameters(self.list.path).filter_map(|parameter| {
-            let path_parameters = declaration.binding.path_parameters;
-            parameter_attribute(parameter, declaration.attributes, path_parameters)
-        });
+        let parents = in_path(declaration, self.list).into_iter();
         let filters = self
             .list
             .query

@@ -1,11 +1,11 @@
 //! Checks whether an id is in use. A successful read is not enough: some APIs return a placeholder for any id.
 
 use super::RestResource;
+use super::in_list::in_path;
 use crate::declaration::Validator;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::value::{declared, look_up, put};
-use crate::wire::request::path;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 
@@ -34,16 +34,8 @@ impl RestResource {
 
     /// Whether the path of the create has the whole identity.
     pub(super) fn is_created_in_place(&self) -> bool {
-        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
-        let parameters = binding
-            .create
-            .iter()
-            .flat_map(|create| path::parameters(create.path));
-        let named: Vec<_> = parameters
-            .filter_map(|one| {
-                crate::wire::request::parameter_attribute(one, attributes, binding.path_parameters)
-            })
-            .collect();
+        let create = self.declaration.binding.create.as_ref();
+        let named = create.map_or_else(Vec::new, |create| in_path(self.declaration, create));
         self.identity().iter().all(|name| named.contains(name))
     }
 
