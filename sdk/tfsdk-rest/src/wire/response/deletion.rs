@@ -1,6 +1,8 @@
 //! Recognises the progress of a deletion in an object that can still be read, by properties such as `status: deleting`.
 
 use super::gone::{deletion_mark, is_unset};
+use crate::value::time::loose_moment;
+use std::time::{Duration, SystemTime};
 use tfsdk::value::json::Json;
 use tfsdk_conventions::fold;
 use tfsdk_conventions::status::{State, of_object};
@@ -40,23 +42,24 @@ fn is_flag(folded: &str) -> bool {
     matches!(word, "deleting" | "terminating" | "deletiontimestamp") || RUNNING.contains(&word)
 }
 
-/// Such as `purge_at` or `scheduledDeletionDate`.
-fn is_end_of_grace(folded: &str) -> bool {
-    let is_time = ["at", "after", "date", "time", "until"]
-        .iter()
-        .any(|end| folded.ends_with(end));
-    let is_scheduled = folded.contains("scheduled") && folded.contains("delet");
-    is_time
-        && (is_scheduled
-            || ["purge", "recoverable", "restorable"]
-                .iter()
-                .any(|word| folded.contains(word)))
+/// Such as `purge_at` or `scheduledDeletionDate`, unless it is past: that is the time of a backup or an earlier purge.
+fn is_end_of_grace(folded: &str, value: &Json) -> bool {
+    let has = |word: &str| folded.contains(word);
+    let is_time = ["at", "after", "date", "time", "until"].map(|end| folded.ends_with(end));
+    let is_end = ["purge", "recoverable", "restorable"]
+        .map(has)
+        .contains(&true);
+    let text = value.as_str().map_or(value.to_string(), str::to_owned);
+    let time = loose_moment(&text).or_else(|| loose_moment(&format!("{text}T00:00")));
+    // The server's clock may be ahead.
+    let is_past = time.is_some_and(|time| time < SystemTime::now() + Duration::from_secs(60));
+    is_time.contains(&true) && (is_end || has("scheduled") && has("delet")) && !is_past
 }
 
 impl Deletion {
     pub(crate) fn of(object: &Json) -> Self {
         let members = || object.as_object().into_iter().flatten();
-        if members().any(|(name, value)| is_end_of_grace(&fold(name)) && !is_unset(value)) {
+        if members().any(|(name, value)| !is_unset(value) && is_end_of_grace(&fold(name), value)) {
             return Self::Recorded;
         }
         // Any other nested object may be a reference, with a status of its own.
@@ -116,6 +119,15 @@ mod tests {
                 r#"{"state": "deleting", "purge_at": "2999-01-01"}"#,
                 Deletion::Recorded,
             ),
+            (
+                r#"{"state": "deleting", "latest_restorable_time": "2020-01-01T00:00:00Z"}"#,
+                running("deleting"),
+            ),
+            (
+                r#"{"state": "deleting", "purged_at": 1577836800, "purge_date": "2020-01-01"}"#,
+                running("deleting"),
+            ),
+            (r#"{"last_purged_at": "2020-01-01"}"#, Deletion::Unmarked),
             (
                 r#"{"is_deleting": false, "status": "error"}"#,
                 Deletion::Unmarked,
