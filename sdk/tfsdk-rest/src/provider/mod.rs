@@ -315,7 +315,7 @@ impl Provider for RestProvider {
             let connections = settings.connections.as_ref().err().cloned();
             let credentials = &settings.authenticator;
             let credentials =
-                (credentials.fault()).or_else(|| credentials.unsent(self.declaration));
+                (credentials.fault()).or_else(|| credentials.unsent(self.declaration, diagnostics));
             let failures = endpoint.into_iter().chain(credentials);
             for failure in failures.chain(connections) {
                 failure.report(INVALID_CONFIG, diagnostics);

@@ -9,7 +9,7 @@ use crate::declaration::{Authentication, Extensions, Placement, Provider, Signin
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use std::sync::Arc;
-use tfsdk::Value;
+use tfsdk::{Diagnostics, Value};
 
 /// The provider's security schemes with their configured credentials.
 #[derive(Clone, Debug, Default)]
@@ -149,32 +149,33 @@ impl Authenticator {
         }
     }
 
-    /// The error for credentials that no request would send, unless usable ones are set too.
-    pub(crate) fn unsent(&self, declaration: &Provider) -> Option<Failure> {
-        let given = self
-            .schemes
-            .iter()
-            .filter(|one| !matches!(one.status, Status::Missing));
-        let first = given.clone().next()?.parameters.first()?.source.0;
-        let mut names = given.map(|one| one.declared.name());
-        (!names.any(|name| unsent::is_ever_sent(declaration, name))).then(|| {
-            let mut usable = self.signing.clone();
-            usable.retain(|names| {
-                names
-                    .iter()
-                    .all(|name| unsent::is_ever_sent(declaration, name))
-            });
-            let advice = match self.describe_alternatives(&usable).as_str() {
-                "" => "Remove it; if the API needs it, report this to the provider's maintainer"
-                    .to_owned(),
-                options => format!("Set {options} instead"),
-            };
-            let message = format!(
-                "`{first}` is set, but no request of this provider sends it, so the API would get \
-                 no credentials. {advice}."
-            );
-            Failure::of_attribute(first, message)
-        })
+    /// Reports credentials that no request would send, unless usable ones are set too. In the environment, they may
+    /// be meant for another tool, so that is only a warning.
+    pub(crate) fn unsent(
+        &self,
+        provider: &Provider,
+        warnings: &mut Diagnostics,
+    ) -> Option<Failure> {
+        let is_sent = |name: &&str| unsent::is_ever_sent(provider, name);
+        let all = self.schemes.iter();
+        let mut given = all.filter(|one| !matches!(one.status, Status::Missing));
+        let first = given.clone().min_by_key(|one| one.place)?;
+        if given.any(|one| is_sent(&one.declared.name())) {
+            return None;
+        }
+        let mut usable = self.signing.clone();
+        usable.retain(|names| names.iter().all(is_sent));
+        let advice = match self.describe_alternatives(&usable).as_str() {
+            "" => "Remove it; if the API needs it, report this to the provider's maintainer".into(),
+            options => format!("Set {options} instead"),
+        };
+        let text = "no request of this provider sends it, so the API would get no credentials";
+        let (name, variable) = first.parameters.first()?.source;
+        let message = |name| format!("`{name}` is set, but {text}. {advice}.");
+        if first.place == Place::Environment {
+            warnings.warning("A credential is not used", message(variable));
+        }
+        (first.place == Place::Block).then(|| Failure::of_attribute(name, message(name)))
     }
 
     /// Describes the arguments that can be set to authenticate; empty if the API needs none.

@@ -246,3 +246,21 @@ fn secrets_reach_another_host_only_when_that_is_said() {
     let wrong = fault(&[("token_url", "https://u:p@login.example")]);
     assert!(wrong.contains("username or password"), "{wrong}");
 }
+
+#[test]
+fn an_unsent_credential_is_only_a_warning_in_the_environment() {
+    use crate::declaration::{DataSource, get};
+    static OPEN: DataSource = DataSource::one("acme_status", &[], &[], get("/status").anonymous());
+    static SOURCES: &[&DataSource] = &[&OPEN];
+    let provider = Box::leak(Box::new(declared(SCHEMES, &[]).data_sources(SOURCES)));
+    let token = |name: &str| (name == "ACME_TOKEN").then(|| "t0ken".to_owned());
+    for (given, is_error) in [(&[][..], false), (&[("token", "t0ken")][..], true)] {
+        let mut warnings = tfsdk::Diagnostics::new();
+        let credentials = Authenticator::new(provider, &Default::default(), &config(given), &token);
+        let failure = credentials.unsent(provider, &mut warnings);
+        assert_eq!(
+            (failure.is_some(), warnings.is_empty()),
+            (is_error, is_error)
+        );
+    }
+}
