@@ -1,6 +1,8 @@
 //! The mapping language is regular: one grammar for paths and one for requests, wire forms, and no line without effect.
 
+mod children;
 mod constants;
+mod containers;
 mod further_keys;
 mod lines;
 mod mistyped_lists;
@@ -8,8 +10,10 @@ mod outranking;
 mod paths;
 mod placeholders;
 mod references;
+mod repeated_writes;
 mod requests;
 mod schemas;
+mod secrets;
 mod wire_forms;
 
 use crate::convergence::api::{Api, Response, api};

@@ -65,12 +65,16 @@ facts! {
     ComputedMembers = "collection.computed_members",
     /// A set by its name or description, without `uniqueItems`.
     Unordered = "collection.unordered",
+    /// It is sensitive only because a secret inside it has no attribute of its own.
+    HoldsSecret = "sensitive.inside",
     /// The mapping sets `equal: exact`, which the default equality is not.
     StrictlyEqual = "equality.exact",
     /// The mapping sets `equal: similar`.
     AcceptsSimilar = "equality.similar",
     /// The mapping sets `volatile: false` for a computed string, which may be an id.
     SurvivesRenames = "plan.survives_renames",
+    /// The elements of the collection are also resources of their own.
+    ManagedByChildren = "presence.children",
     /// The document does not say whether responses have it.
     MaybeReturned = "returned.maybe",
     MappedEntry = "mapping.attribute",

@@ -12,6 +12,7 @@
 mod addressing;
 mod association;
 mod binding;
+mod children;
 mod delete_arguments;
 mod element;
 mod link;
@@ -129,13 +130,15 @@ fn from_crud<'a>(
     let completed = root.settings.completed(&resource.attributes);
     let subject = subject.with_entry(completed.as_ref().or(subject.entry));
     apply_overrides(subject, &root.settings, &mut resource, sink);
-    secrets::mark_copies(subject, &mut resource);
+    secrets::mark_copies(subject, &mut resource.attributes);
+    secrets::mark_reshaped(subject, create, &root.settings, &mut resource);
     let mut entry = subject.entry.cloned();
     entry
         .iter_mut()
         .for_each(|entry| attribute_paths::resolve(entry, &resource.attributes));
     let subject = subject.with_entry(entry.as_ref());
     lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
+    children::leave_alone(subject, crud, &mut resource);
     binder.addressing().complete(&mut resource);
     stated_keys::settle_envelopes(&mut resource);
     lint::requests::report(subject, crud, &resource, sink);
