@@ -80,8 +80,13 @@ async fn what_others_have_in_a_nested_map_survives_adoption_and_updates() -> Res
             let config = json!({"name": "a", "about": {"note": note, "labels": labels}});
             bench.apply(BED, &config).await?;
             bench.settled(BED, &config).await?;
-            let sent = bench.bodies("PATCH /beds/7").pop().expect("an update");
-            assert_eq!(sent["about"], json!({"note": note, "labels": all}));
+            let expected = json!({"note": note, "labels": all});
+            let sent = bench.bodies("PATCH /beds/7");
+            assert!(sent.iter().any(|one| one["about"] == expected), "{sent:?}");
+            assert_eq!(
+                bench.api.object("/beds/7").expect("the bed")["about"],
+                expected
+            );
         }
         bench.core.shut_down().await?;
     }

@@ -151,6 +151,30 @@ impl Api {
         );
     }
 
+    /// After the write of `config` has warned: applies a plan that shows added elements, which warns once more, and then
+    /// a rename. Returns the first action and the warning that the plans repeat, if any.
+    pub async fn settle(&mut self, config: &Json) -> (Action, String) {
+        let action = self.plan(config).await.action;
+        if action == Action::Update {
+            assert!(
+                self.apply(config).await.contains("cannot prove"),
+                "{config}"
+            );
+        }
+        let plan = self.plan(config).await;
+        let warning = text_of(&plan.expect(Action::NoOp).warnings);
+        let mut renamed = config.clone();
+        renamed["name"] = json!("b");
+        assert_eq!(self.apply(&renamed).await, "", "{config}");
+        let plan = self.plan(&renamed).await;
+        assert_eq!(
+            text_of(&plan.expect(Action::NoOp).warnings),
+            warning,
+            "{config}"
+        );
+        (action, warning)
+    }
+
     pub async fn import(&mut self, id: &str) {
         self.core.set_state(WIDGET, None);
         self.core.import(WIDGET, id).await.unwrap();

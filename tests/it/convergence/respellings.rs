@@ -1,4 +1,4 @@
-//! What settles after a create settles after one apply, also after an import and when only the spelling changes.
+//! What settles after a create settles after one apply, also after an import. A similar change that is ignored does not.
 
 use super::api::{Api, api, document};
 use super::mismatches::text;
@@ -27,7 +27,7 @@ fn objects() -> Json {
     list_of(json!({"type": "object", "required": ["mode"], "properties": {"mode": text()}}))
 }
 
-/// Schemas, each with a sent and a stored value, and whether the stored one is only another spelling of the sent one.
+/// Schemas, each with a sent and a stored value, and whether they differ in a scalar.
 fn cases() -> Vec<(Json, [Json; 2], bool)> {
     let mut set = list_of(text());
     set["uniqueItems"] = json!(true);
@@ -51,7 +51,7 @@ fn cases() -> Vec<(Json, [Json; 2], bool)> {
             false,
         ),
         (objects(), [json!([b, a]), json!([a, b])], false),
-        (list_of(text()), [json!(["a", "a"]), json!(["a"])], true),
+        (list_of(text()), [json!(["a", "a"]), json!(["a"])], false),
         (list_of(text()), [json!(["a"]), json!(["a", "own"])], false),
         (set, [json!(["a"]), json!(["a", "own"])], false),
         (objects(), [json!([a]), json!([a, b])], false),
@@ -94,10 +94,7 @@ async fn settles_with_a_warning(api: &mut Api, config: &Json) {
     let warning = api.apply(config).await;
     assert!(warning.contains("`it"), "{config}: {warning}");
     assert!(!warning.contains("replace"), "{config}: {warning}");
-    assert_eq!(api.plan(config).await.action, Action::NoOp, "{config}");
-    let mut renamed = config.clone();
-    renamed["name"] = json!("b");
-    api.converges(&renamed).await;
+    assert_eq!(api.settle(config).await.0, Action::NoOp, "{config}");
     assert_eq!(api.ids(), ["w1"]);
 }
 
@@ -107,29 +104,62 @@ async fn a_similar_value_settles_after_an_import() {
         let config = with(&pair[0]);
         let mut api = storing(["put", "patch"][index % 2], schema, pair).await;
         api.apply(&config).await;
-        api.plan(&config).await.expect_empty();
+        api.settle(&config).await;
+        api.set("name", json!("a"));
         api.import("w1").await;
         settles_with_a_warning(&mut api, &config).await;
     }
 }
 
 #[tokio::test]
-async fn a_new_spelling_of_the_stored_value_settles() {
-    let respelled = cases().into_iter().filter(|(.., is_form)| *is_form);
+async fn an_update_that_returns_the_old_value_stays_a_diff() {
+    let respelled = cases().into_iter().filter(|(.., is_scalar)| *is_scalar);
     for (index, (schema, pair, _)) in respelled.enumerate() {
         let [sent, stored] = pair.each_ref().map(with);
         let mut api = storing(["patch", "put"][index % 2], schema, pair).await;
         api.converges(&stored).await;
-        settles_with_a_warning(&mut api, &sent).await;
+        for _ in 0..2 {
+            assert!(api.apply(&sent).await.contains("`it"), "{sent}");
+            assert_eq!(api.plan(&sent).await.action, Action::Update, "{sent}");
+        }
     }
 }
 
 #[tokio::test]
-async fn the_warning_says_that_the_change_may_have_been_ignored() {
-    let mut api = storing("put", text(), ["read", "read-write"].map(Json::from)).await;
-    api.converges(&with(&json!("read-write"))).await;
-    let warning = api.apply(&with(&json!("read"))).await;
-    assert!(warning.contains("may have ignored the change"), "{warning}");
+async fn an_old_value_settles_if_the_mapping_accepts_it() {
+    let mapping = "rules: [{match: '*:it', equal: similar}]";
+    let pair = ["main", "refs/heads/main"].map(Json::from);
+    let mut api = super::verdicts::storing("put", text(), mapping, pair.clone()).await;
+    api.converges(&with(&pair[1])).await;
+    api.converges(&with(&pair[0])).await;
+}
+
+#[tokio::test]
+async fn the_spelling_of_the_server_ends_the_warnings() {
+    let pair = ["admin", "admin-readonly"].map(Json::from);
+    for is_configured in [true, false] {
+        let mut api = storing("put", text(), pair.clone()).await;
+        api.apply(&with(&pair[0])).await;
+        assert_eq!(api.plan(&with(&pair[0])).await.warnings.len(), 1);
+        if !is_configured {
+            api.set("it", pair[0].clone());
+        }
+        let config = with(&pair[usize::from(is_configured)]);
+        assert_eq!(api.plan(&config).await.warnings, []);
+        api.converges(&config).await;
+    }
+}
+
+#[tokio::test]
+async fn letter_case_matters_in_a_regular_expression() {
+    let regex = json!({"type": "string", "format": "regex"});
+    for (schema, sent) in [(regex, "^Admin$"), (text(), "[A-Z]+"), (text(), r"\D+")] {
+        let pair = [sent.to_owned(), sent.to_lowercase()].map(Json::from);
+        let config = with(&pair[0]);
+        let mut api = storing("put", schema, pair).await;
+        assert_ne!(api.apply(&config).await, "", "{sent}");
+        assert_eq!(api.plan(&config).await.action, Action::Update, "{sent}");
+    }
 }
 
 #[tokio::test]

@@ -4,6 +4,7 @@ use super::api::{api, document};
 use super::mismatches::text;
 use super::verdicts::{Place, map_of, storing, with};
 use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
 
 fn list_of(schema: Json) -> Json {
     json!({"type": "array", "items": schema})
@@ -13,23 +14,36 @@ fn objects(key: &str) -> Json {
     list_of(json!({"type": "object", "required": [key], "properties": {key: text()}}))
 }
 
-/// One warning with both values in the create, and in an update that sets the value, but none after that.
-async fn warns_once(schema: &Json, pair: [Json; 2], sent: &Json, shown: &str) {
+/// What plans do after the write has warned.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Then {
+    Silent,
+    /// They repeat the warning for a scalar.
+    Warn,
+    /// They show added elements, until an apply has failed to remove them.
+    Diff,
+}
+
+/// One warning with both values in the create, and in an update that sets the value.
+async fn warns(schema: &Json, pair: [Json; 2], sent: &Json, (shown, then): (&str, Then)) {
     for (update, is_created) in [("put", true), ("put", false), ("patch", false)] {
         let mut api = storing(update, schema.clone(), "", pair.clone()).await;
         if !is_created {
             api.converges(&json!({"name": "a"})).await;
         }
-        let mut config = with(sent);
+        let config = with(sent);
         let warning = api.apply(&config).await;
         let is_right = warning.matches("cannot prove").count() == 1
             && warning.matches("was planned as").count() == 1
             && !warning.contains("may have existed")
             && warning.contains(shown);
         assert!(is_right, "{pair:?} by {update}: {warning}");
-        api.plan(&config).await.expect_empty();
-        config["name"] = json!("b");
-        api.converges(&config).await;
+        let (action, repeated) = api.settle(&config).await;
+        assert_eq!(
+            (action == Action::Update, !repeated.is_empty()),
+            (then == Then::Diff, then == Then::Warn),
+            "{pair:?} by {update}: {repeated}"
+        );
     }
 }
 
@@ -40,34 +54,54 @@ async fn only_the_same_document_is_proven_equal() {
         (
             json!({"do": ["deny", "allow"]}),
             json!({"do": ["allow", "deny"]}),
-            "deny",
+            ("deny", Then::Silent),
         ),
-        (json!({"a": 1}), json!({"a": 1, "admin": true}), "admin"),
+        (
+            json!({"a": 1}),
+            json!({"a": 1, "admin": true}),
+            ("admin", Then::Silent),
+        ),
         (
             json!({"a": [{"b": 1}]}),
             json!({"a": [{"b": 1, "open": false}]}),
-            "open",
+            ("open", Then::Silent),
         ),
-        (json!({"a": 1, "open": false}), json!({"a": 1}), "open"),
-        (json!({"role": "Admin"}), json!({"role": "admin"}), "Admin"),
+        (
+            json!({"a": 1, "open": false}),
+            json!({"a": 1}),
+            ("open", Then::Silent),
+        ),
+        (
+            json!({"role": "Admin"}),
+            json!({"role": "admin"}),
+            ("Admin", Then::Warn),
+        ),
         (
             json!({"roles": ["Admin"]}),
             json!({"roles": ["admin"]}),
-            "Admin",
+            ("Admin", Then::Warn),
         ),
-        (json!({"glue": " and "}), json!({"glue": "and"}), " and "),
-        (json!({"do": ["a", "a"]}), json!({"do": ["a"]}), "do"),
+        (
+            json!({"glue": " and "}),
+            json!({"glue": "and"}),
+            (" and ", Then::Warn),
+        ),
+        (
+            json!({"do": ["a", "a"]}),
+            json!({"do": ["a"]}),
+            ("do", Then::Silent),
+        ),
         (
             json!({"do": ["read"]}),
             json!({"do": ["read", "admin"]}),
-            "admin",
+            ("admin", Then::Diff),
         ),
     ] {
         let texts = [&sent, &stored].map(|one| json!(one.to_string()));
-        warns_once(&text(), texts.clone(), &texts[0], shown).await;
+        warns(&text(), texts.clone(), &texts[0], shown).await;
         let lists = [&sent, &stored].map(|one| json!([one]));
-        warns_once(&list_of(free.clone()), lists, &json!([texts[0]]), shown).await;
-        warns_once(&free, [sent, stored], &texts[0], shown).await;
+        warns(&list_of(free.clone()), lists, &json!([texts[0]]), shown).await;
+        warns(&free, [sent, stored], &texts[0], shown).await;
     }
     let sent = json!(r#"{ "b": 0.333333333333333333333333, "a": [1.0, 2] }"#);
     let stored = json!({"a": [1, 2], "b": 1.0 / 3.0});
@@ -82,66 +116,86 @@ async fn only_the_same_document_is_proven_equal() {
 }
 
 #[tokio::test]
-async fn a_masked_completed_or_rearranged_value_warns_once() {
+async fn a_masked_completed_or_rearranged_value_warns() {
     let (texts, numbers) = (list_of(text()), list_of(json!({"type": "integer"})));
     let each = |key: &str, all: &[&str]| all.iter().map(|one| json!({key: one})).collect();
     for (schema, sent, stored, shown) in [
-        (text(), json!("plain"), json!("****"), "****"),
-        (text(), json!("Café Noir!"), json!("cafe-noir"), "cafe-noir"),
+        (text(), json!("plain"), json!("****"), ("****", Then::Warn)),
+        (
+            text(),
+            json!("Café Noir!"),
+            json!("cafe-noir"),
+            ("cafe-noir", Then::Warn),
+        ),
         (
             texts.clone(),
             json!(["https://a.example/X"]),
             json!(["https://a.example/x"]),
-            "/X",
+            ("/X", Then::Warn),
         ),
-        (texts.clone(), json!(["a", "a"]), json!(["a"]), "\"a\""),
-        (texts.clone(), json!(["A", "a"]), json!(["a"]), "\"A\""),
+        (
+            texts.clone(),
+            json!(["a", "a"]),
+            json!(["a"]),
+            ("\"a\"", Then::Silent),
+        ),
+        (
+            texts.clone(),
+            json!(["A", "a"]),
+            json!(["a"]),
+            ("\"A\"", Then::Silent),
+        ),
         (
             texts.clone(),
             json!(["deny", "allow"]),
             json!(["allow", "deny"]),
-            "deny",
+            ("deny", Then::Silent),
         ),
         (
             texts.clone(),
             json!(["read"]),
             json!(["read", "admin"]),
-            "admin",
+            ("admin", Then::Diff),
         ),
-        (texts.clone(), json!([]), json!(["admin"]), "admin"),
-        (numbers, json!([2, 1]), json!([1, 2]), "2"),
+        (
+            texts.clone(),
+            json!([]),
+            json!(["admin"]),
+            ("admin", Then::Diff),
+        ),
+        (numbers, json!([2, 1]), json!([1, 2]), ("2", Then::Silent)),
         (
             map_of(texts),
             json!({"a": ["y", "x"]}),
             json!({"a": ["x", "y"]}),
-            "\"y\"",
+            ("\"y\"", Then::Silent),
         ),
         (
             list_of(map_of(text())),
             json!([{"a": "1"}]),
             json!([{"a": "1", "admin": "yes"}]),
-            "admin",
+            ("admin", Then::Silent),
         ),
         (
             objects("mode"),
             each("mode", &["deny", "allow"]),
             each("mode", &["allow", "deny"]),
-            "deny",
+            ("deny", Then::Silent),
         ),
         (
             objects("name"),
             each("name", &["deny", "allow"]),
             each("name", &["allow", "deny"]),
-            "deny",
+            ("deny", Then::Silent),
         ),
         (
             objects("mode"),
             each("mode", &["read"]),
             each("mode", &["read", "admin"]),
-            "admin",
+            ("admin", Then::Diff),
         ),
     ] {
-        warns_once(&schema, [sent.clone(), stored], &sent, shown).await;
+        warns(&schema, [sent.clone(), stored], &sent, shown).await;
     }
 }
 

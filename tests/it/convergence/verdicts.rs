@@ -55,7 +55,7 @@ fn places() -> [Place; 5] {
 }
 
 #[tokio::test]
-async fn a_similar_value_warns_once_wherever_it_is() {
+async fn a_similar_value_warns_in_every_plan_wherever_it_is() {
     for (schema, place) in places() {
         for update in ["put", "patch"] {
             let mut api = storing(
@@ -73,9 +73,12 @@ async fn a_similar_value_warns_once_wherever_it_is() {
             for part in ["\"read\"", "\"read-write\"", "cannot prove"] {
                 assert!(warning.contains(part), "{schema}: {warning}");
             }
-            api.plan(&config).await.expect_empty();
+            let (action, repeated) = api.settle(&config).await;
+            assert!(
+                action == Action::NoOp && repeated.contains("\"read-write\""),
+                "{schema}: {repeated}"
+            );
             config["name"] = json!("b");
-            api.converges(&config).await;
             api.set("it", place("read-admin"));
             assert_eq!(api.plan(&config).await.action, Action::Update, "{schema}");
         }

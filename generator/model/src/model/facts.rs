@@ -67,7 +67,7 @@ facts! {
     Unordered = "collection.unordered",
     /// It is sensitive only because a secret inside it has no attribute of its own.
     HoldsSecret = "sensitive.inside",
-    /// The mapping sets `equal: exact`, which the default equality is not.
+    /// The mapping sets `equal: exact`, which the default equality is not, or the string is a regular expression.
     StrictlyEqual = "equality.exact",
     /// The mapping sets `equal: similar`.
     AcceptsSimilar = "equality.similar",
@@ -75,6 +75,8 @@ facts! {
     SurvivesRenames = "plan.survives_renames",
     /// The elements of the collection are also resources of their own.
     ManagedByChildren = "presence.children",
+    /// Removing it resets it, because a follow-up request can.
+    ResetByFollowUp = "removal.follow_up",
     /// The document does not say whether responses have it.
     MaybeReturned = "returned.maybe",
     MappedEntry = "mapping.attribute",

@@ -30,7 +30,7 @@ use crate::failure::{Failure, REPORT, RETRY};
 use crate::hooks::{self, Known, Owner};
 use crate::private_state::Private;
 use crate::value::Misfit;
-use crate::value::secrets::{Secrets, Shown, is_sensitive, may_be_secret};
+use crate::value::secrets::{Learned, Secrets, Shown, is_sensitive, may_be_secret};
 use crate::wire::request::{Content, Others, Request, Source, whole};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::explain_failed_precondition;
@@ -48,6 +48,8 @@ pub(crate) struct Exchange<'a> {
     pub attributes: &'static [Attribute],
     pub path_parameters: &'static [(&'static str, &'static str)],
     secrets: Secrets,
+    /// The secrets of others that a write sends back.
+    foreign: Learned,
     /// The resource or data source whose hooks run, and the values that they can see.
     hooks_of: Option<(Owner, Known<'a>)>,
     /// The pause that the last response asked for, in milliseconds; 0 for none.
@@ -86,7 +88,10 @@ impl<'a> Exchange<'a> {
         for value in known {
             secrets.add_inside(&Kind::Object(attributes), value, is_secret);
         }
+        let foreign = Learned::default();
+        secrets.learn(&foreign);
         Self {
+            foreign,
             client,
             context,
             attributes,

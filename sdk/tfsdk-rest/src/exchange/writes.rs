@@ -2,8 +2,9 @@
 //! retries a write that gets a 404 because its object is too new.
 
 use super::{Exchange, Reply, Retries};
-use crate::declaration::{Method, Operation};
+use crate::declaration::{Kind, Method, Operation};
 use crate::failure::Failure;
+use crate::value::secrets::{Secrets, may_be_secret};
 use crate::wire::request::kept::Kept;
 use crate::wire::request::{Masks, Phase, Request};
 use crate::wire::response::Response;
@@ -96,6 +97,13 @@ impl Exchange<'_> {
         if let Some(wanted) = &mut self.writes().object {
             wanted.clone_from(object);
         }
+    }
+
+    /// Masks the secrets in `object`, which a write is about to send back, in all further messages and logs.
+    pub(crate) fn mask_secrets_of(&self, object: &Value) {
+        let mut secrets = Secrets::default();
+        secrets.add_inside(&Kind::Object(self.attributes), object, may_be_secret);
+        secrets.teach(&self.foreign);
     }
 
     /// The JSON of the last object that was decoded after a write.

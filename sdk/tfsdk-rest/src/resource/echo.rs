@@ -65,6 +65,7 @@ impl RestResource {
             )));
         };
         let stored = response::decode(attributes, current, "").value;
+        exchange.mask_secrets_of(&stored);
         let current = self.unmasked(exchange, &Masks::of(attributes, content, &stored), current);
         let reply = exchange
             .call_onto(update, arguments, Some(content), Some(&current))

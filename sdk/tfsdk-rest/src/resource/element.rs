@@ -71,7 +71,8 @@ impl RestResource {
                     accepted.call
                 )));
             };
-            let masks = self.masks_of_parent(&shown, (read, element), arguments, intent)?;
+            let masks =
+                self.masks_of_parent(exchange, &shown, (read, element), arguments, intent)?;
             let mut parent = masks.strip(&shown);
             let place = (read, element, &accepted);
             let before = is_merge_patch(write).then(|| parent.clone());
@@ -118,9 +119,10 @@ impl RestResource {
         }
     }
 
-    /// What the read `parent` masks, judged by this resource's own element.
+    /// What the read `parent` masks, judged by this resource's own element. Hides the secrets that it shows.
     fn masks_of_parent(
         &self,
+        exchange: &Exchange<'_>,
         parent: &Json,
         (read, element): (&'static Operation, &Element),
         arguments: &Value,
@@ -130,10 +132,16 @@ impl RestResource {
         let wanted = find::criteria(attributes, read, arguments)?;
         let all = parent
             .pointer(&pointer::of(element.at))
-            .and_then(Json::as_array);
-        let own = (all.unwrap_or_default().iter())
-            .find(|one| wanted.iter().all(|wanted| wanted.is_in(one)));
-        let stored = decode_quietly(&Kind::Object(attributes), own.unwrap_or(&Json::Null));
+            .unwrap_or(&Json::Null);
+        let entries = all.as_object().into_iter().flatten().map(|(_, one)| one);
+        let mut stored = Value::Null;
+        for one in entries.chain(all.as_array().unwrap_or_default()) {
+            let decoded = decode_quietly(&Kind::Object(attributes), one);
+            exchange.mask_secrets_of(&decoded);
+            if wanted.iter().all(|wanted| wanted.is_in(one)) {
+                stored = decoded;
+            }
+        }
         let content = match intent {
             Intent::Put(content) => content,
             Intent::Remove => Content::unchanged(arguments),

@@ -86,6 +86,7 @@ impl RestResource {
         let Some(current) = found else {
             return Ok(None);
         };
+        exchange.mask_secrets_of(&current.value);
         let mut masks = Masks::of(attributes, content, &current.value);
         masks.is_foreign = true;
         let [mut new, mut old] = [content.plan.clone(), content.prior.clone()];

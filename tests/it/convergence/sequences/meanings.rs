@@ -2,6 +2,7 @@
 
 use super::server::{Behaviour, Object};
 use serde_json::{Value as Json, json};
+use tfsdk_testing::Message;
 
 /// The property that has them.
 pub const GRADE: &str = "grade";
@@ -13,6 +14,18 @@ pub struct Rewrite {
     pub sent: &'static str,
     pub stored: &'static str,
     pub keeps_meaning: bool,
+}
+
+impl Rewrite {
+    pub fn is_shown_by(self, warning: &Message) -> bool {
+        let mut both = [self.sent, self.stored].into_iter();
+        both.all(|value| warning.detail.contains(&format!("{value:?}")))
+    }
+
+    /// Whether it is a document that still has all the values that were sent.
+    pub fn is_rearranged(self) -> bool {
+        [r#"["deny","allow"]"#, r#"{"a":1}"#].contains(&self.sent)
+    }
 }
 
 const fn rewrite(sent: &'static str, stored: &'static str, keeps_meaning: bool) -> Rewrite {

@@ -115,7 +115,8 @@ impl Run<'_> {
     pub async fn plan(&mut self) -> Plan {
         self.refresh_siblings().await;
         let reads = self.server().reads;
-        let plan = self.core.plan(WIDGET, self.config.clone()).await.unwrap();
+        let mut plan = self.core.plan(WIDGET, self.config.clone()).await.unwrap();
+        self.take_repeated_warning(&mut plan);
         let is_unread = plan.action != Action::Create && self.server().reads == reads;
         self.saved += usize::from(is_unread);
         if plan.action == Action::NoOp && plan.warnings.is_empty() {
@@ -139,6 +140,23 @@ impl Run<'_> {
             }
         }
         plan
+    }
+
+    /// Each plan without a diff must repeat the warning for a value of another meaning, unless that is a document with
+    /// another order or a further member.
+    fn take_repeated_warning(&self, plan: &mut Plan) {
+        let reported =
+            rewrite_of(&self.config[GRADE]).filter(|one| Some(one.sent) == self.reported);
+        let count = plan.warnings.len();
+        plan.warnings
+            .retain(|warning| !reported.is_some_and(|one| one.is_shown_by(warning)));
+        if let Some(one) = reported.filter(|_| plan.action == Action::NoOp) {
+            assert_eq!(
+                count - plan.warnings.len(),
+                usize::from(!one.is_rearranged()),
+                "{one:?}"
+            );
+        }
     }
 
     /// An update changes no value in another way than its plan has shown.
@@ -168,12 +186,7 @@ impl Run<'_> {
         let Some(one) = changed.filter(|_| self.reported.is_none()) else {
             return;
         };
-        let has_both = |warning: &Message| {
-            [one.sent, one.stored]
-                .iter()
-                .all(|value| warning.detail.contains(&format!("{value:?}")))
-        };
-        if let Some(at) = warnings.iter().position(has_both) {
+        if let Some(at) = warnings.iter().position(|warning| one.is_shown_by(warning)) {
             warnings.remove(at);
             self.reported = Some(one.sent);
         }

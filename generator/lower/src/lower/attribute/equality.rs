@@ -132,6 +132,13 @@ pub fn equality(
     }
 }
 
+/// The reason for which a regular expression must come back as it was sent.
+pub fn of_regex(schema: &Schema, kind: &Kind) -> Option<Reason> {
+    let because = "it is a regular expression, in which letter case and spaces matter";
+    (schema.format == "regex" && *kind == Kind::String)
+        .then(|| Fact::StrictlyEqual.because(because))
+}
+
 /// Applies the mapping's `equal`.
 pub fn set(attribute: &mut Attribute, equality: &Equality) {
     attribute.equality = equality.clone();
@@ -143,6 +150,7 @@ pub fn set(attribute: &mut Attribute, equality: &Equality) {
 
 /// Applies `equal: similar`. It leaves the equality that a `format` implies unchanged.
 pub fn accept_similar(attribute: &mut Attribute) {
+    attribute.reasons.retain(|one| !one.is(Fact::StrictlyEqual));
     let because = "a similar value that a write returns counts as the same";
     attribute
         .reasons

@@ -211,7 +211,12 @@ impl TypedField<'_> {
         let why_json = self
             .why_json
             .map(|because| Fact::Json.because(because.text()));
-        let reasons = why_json.into_iter().chain(why_equal).collect();
+        let why_strict = equality::of_regex(&inner, single).filter(|_| configured);
+        let reasons = why_json
+            .into_iter()
+            .chain(why_equal)
+            .chain(why_strict)
+            .collect();
         let mut attribute = Attribute {
             equality,
             validators,

@@ -20,7 +20,7 @@ use crate::lower::reference::stated_path;
 use crate::mapping::version::Rule;
 use crate::mapping::{ResourceMapping, ThenMapping};
 use crate::model::{
-    Attribute, AttributeMap, Body, Fact, Operations, PlanRule, Presence, Sent, Then, When,
+    Attribute, AttributeMap, Body, Fact, Operations, PlanRule, Presence, Reset, Sent, Then, When,
     mentioned,
 };
 use crate::naming;
@@ -278,7 +278,14 @@ impl<'a> FollowUps<'a> {
             };
             match taken {
                 Some(_) if self.keys.is_compared(name) => keys.push(name),
-                Some(attribute) => set(attribute),
+                Some(attribute) => {
+                    set(attribute);
+                    if let Some(updated) =
+                        accepted.get(name).filter(|_| entry.when.is_after_update())
+                    {
+                        take_removal(attribute, updated);
+                    }
+                }
                 None => {
                     let known = attributes.keys().chain(accepted.keys()).cloned().collect();
                     let message = format!("there is no attribute `{name}`");
@@ -374,6 +381,27 @@ fn make_configurable<'a>(
         attribute.sent = Sent::Never;
     }
     Some(attribute)
+}
+
+/// A value that only the create takes is kept when it is removed. One that a follow-up updates is reset like `updated`,
+/// the same attribute in that request.
+fn take_removal(attribute: &mut Attribute, updated: &Attribute) {
+    let is_kept = attribute.presence == Presence::OptionalComputed && attribute.reset.is_none();
+    if is_kept && updated.reset.is_some() && attribute.default.is_none() {
+        attribute.reset = Some(Reset::Server);
+        let because = "a follow-up request updates it, so removing it lets the server choose again";
+        attribute
+            .reasons
+            .push(Fact::ResetByFollowUp.because(because));
+    }
+    if let Some((members, others)) = attribute.kind.object_mut().zip(updated.kind.object()) {
+        for (name, member) in members.iter_mut() {
+            others
+                .get(name)
+                .into_iter()
+                .for_each(|other| take_removal(member, other));
+        }
+    }
 }
 
 /// Removes an attribute that a follow-up sends from the main request.

@@ -15,14 +15,12 @@ impl Comparison<'_> {
     /// to `LeftToServer` and, except for an object or a derived link, clears `node.keys`.
     pub(super) fn learn_argument(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
         let attribute = node.attribute;
+        self.learn_configured(node);
         let Some(keys) = node.keys.take() else {
             return;
         };
         self.learn_default(parent, node, &keys);
         let is_computed = attribute.presence == Presence::OptionalComputed;
-        if is_computed && attribute.is_reset() && !node.config.is_null() {
-            self.result.learned.mark(&keys.new, Fact::Configured);
-        }
         let is_hidden =
             || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();
         let is_left_to_server = node.config.is_null()
@@ -40,6 +38,14 @@ impl Comparison<'_> {
         // Learn the defaults of the members now, for when the object is configured later.
         if node.expected.is_null() && matches!(node.stored, Value::Object(_)) {
             self.parts(&node.expecting_anything());
+        }
+    }
+
+    /// Records that an optional and computed argument is configured, so that a plan notices its removal.
+    pub(super) fn learn_configured(&mut self, node: &Node<'_>) {
+        let is_computed = node.attribute.presence == Presence::OptionalComputed;
+        if is_computed && node.attribute.is_reset() && !node.config.is_null() {
+            self.learn(node, Fact::Configured);
         }
     }
 

@@ -128,6 +128,8 @@ impl Comparison<'_> {
                 child.within.omitted = self.omits(&child);
                 if attribute.returned && !attribute.write_only {
                     self.learn_argument(node, &mut child);
+                } else {
+                    self.learn_configured(&child);
                 }
             } else {
                 child.keys.take_if(|keys| !self.memory.covers(&keys.old));

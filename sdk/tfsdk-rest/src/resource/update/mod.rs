@@ -218,6 +218,12 @@ impl RestResource {
         check_types(exchange, &stored)?;
         warn_of_misfits(exchange, &stored, &mut response.diagnostics);
         let mut plan = self.with_known_unreturned(planned.plan, before);
+        for removed in attributes
+            .iter()
+            .filter(|one| !one.returned && member(decided.plan, one.name).is_null())
+        {
+            put(&mut plan, removed.name, Value::Null);
+        }
         // Only the state can keep a secret that no read shows, also against the plan.
         let names = attributes
             .iter()

@@ -33,7 +33,7 @@ impl RestResource {
             ..Content::update(request.config, &plan, &prior)
         };
         for chain in self.uncarried(content, |chain| self.can_update(chain)) {
-            let detail = "No update of this object can send it, so the apply does not change it in the API. Restore \
+            let detail = "No update of this object can send it, so its new value only changes the state. Restore \
                           the value, or replace the object with `terraform apply -replace`.";
             warn(
                 &chain,

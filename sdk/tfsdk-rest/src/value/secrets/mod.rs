@@ -120,6 +120,11 @@ impl Secrets {
         }
     }
 
+    /// Adds the secrets of this set to `learned`.
+    pub(crate) fn teach(&self, learned: &Learned) {
+        self.texts.iter().for_each(|text| learned.add(text));
+    }
+
     fn add_all(&mut self, value: &Value) {
         value.walk(&mut |_, value| {
             match value {

@@ -168,12 +168,14 @@ impl Finder {
             } else {
                 !is_zero(stored)
             };
+            // Other resources may change a collection that the plan leaves open, even during this apply.
+            let is_open =
+                planned.is_unknown() && (prior.is_null() || attribute.kind.element().is_some());
             if let (Kind::Object(members), Value::Object(_), true) =
                 (attribute.kind, &planned, is_create)
             {
                 self.unconfigured(members, &at, [prior, stored], &mut planned);
-            } else if (planned.is_null() || planned.is_unknown())
-                && prior.is_null()
+            } else if (prior.is_null() && planned.is_null() || is_open)
                 && has_value
                 && let Ok(json) = encode::json(&attribute.kind, stored, phase)
             {

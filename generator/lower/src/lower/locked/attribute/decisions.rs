@@ -270,6 +270,9 @@ impl Pair<'_> {
                 (merged.presence, merged.plan, merged.clear) =
                     (locked.presence, locked.plan, locked.clear);
                 (merged.default, merged.reset) = (locked.default.clone(), locked.reset.clone());
+                if inferred.is(Fact::ResetByFollowUp) && locked.presence == inferred.presence {
+                    merged.reset = merged.reset.take().or(inferred.reset.clone());
+                }
                 if self.is_newly_read(merged) && merged.default.is_none() && !merged.is_form() {
                     leave_to_server(merged);
                 }
