@@ -26,6 +26,7 @@ mod siblings;
 mod structures;
 mod unreadable;
 mod verdicts;
+mod writes;
 
 use generator::source::Sources;
 use generator::{Inputs, declared};

@@ -24,3 +24,9 @@ impl Learned {
         Arc::ptr_eq(&self.0, &other.0)
     }
 }
+
+impl std::fmt::Debug for Learned {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str("Learned")
+    }
+}
