@@ -45,6 +45,8 @@ pub(crate) struct Failure {
     is_missing: bool,
     /// Whether the API says that other objects depend on this one.
     is_in_use: bool,
+    /// Whether a search found several objects where it needs one.
+    pub is_ambiguous: bool,
     /// Overrides the summary of the diagnostic.
     summary: Option<&'static str>,
 }

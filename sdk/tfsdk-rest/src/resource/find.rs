@@ -170,12 +170,14 @@ impl RestResource {
         if count > found.len() {
             named.push(format!("{} more", count - found.len()));
         }
-        Failure::new(format!(
+        let mut failure = Failure::new(format!(
             "{call} lists {count} objects with {}, but the resource must match exactly one: {}. \
              Rename or delete the duplicates in the API.",
             describe_criteria(exchange, criteria),
             named.join("; ")
-        ))
+        ));
+        failure.is_ambiguous = true;
+        failure
     }
 
     /// Describes an element for messages, by its ids if it has any.

@@ -13,6 +13,8 @@ use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{CreateRequest, CreateResponse, UpdateRequest, UpdateResponse};
 
+const NOT_CREATED: &str = "Nothing was created, because a new object could not be told from these.";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Adoption {
     /// No object exists, so it must be created.
@@ -63,14 +65,16 @@ impl RestResource {
             }
             OnConflict::Refuse => self.existing(exchange, plan).await?,
             OnConflict::AsAnswered if !self.missing_identity(plan).is_empty() => {
-                let namesake = self.existing(exchange, plan).await.ok().flatten();
-                return Ok(namesake.map_or(Before::Unknown, |one| {
-                    Before::Namesake(self.known(plan, &one))
-                }));
+                return match self.existing(exchange, plan).await {
+                    Ok(Some(namesake)) => Ok(Before::Namesake(self.known(plan, &namesake))),
+                    Err(failure) if failure.is_ambiguous => Err(failure.and(NOT_CREATED)),
+                    _ => Ok(Before::Unknown),
+                };
             }
             OnConflict::AsAnswered if !self.needs_free_id() => return Ok(Before::Unknown),
             OnConflict::AsAnswered => match self.occupant(exchange, plan).await {
                 Ok(occupant) => occupant,
+                Err(failure) if failure.is_ambiguous => return Err(failure.and(NOT_CREATED)),
                 Err(failure)
                     if failure.is_transient()
                         && self.is_created_in_place()

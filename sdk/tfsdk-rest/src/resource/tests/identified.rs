@@ -70,6 +70,7 @@ async fn a_create_that_tells_nothing_is_followed_by_a_search() {
 async fn two_that_fit_are_named() {
     let mock = api(|call| match call.line.starts_with("POST") {
         true => answer(201, ""),
+        false if call.before == 0 => answer(200, r#"{"items": []}"#),
         false => answer(
             200,
             r#"{"items": [{"id": 6, "name": "Tea"}, {"id": 7, "name": "Tea"}]}"#,
