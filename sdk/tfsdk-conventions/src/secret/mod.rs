@@ -1,5 +1,5 @@
-//! Names of secrets. [`is_certain`] is a subset of [`is_likely`], which is a subset of [`is_masked`].
-//! Schemas depend on the named lists, except `CREDENTIALS`.
+//! Names of secrets. Each of [`is_certain`], [`is_likely`], [`is_suspected`] and [`is_masked`] is a subset of the next.
+//! Schemas depend on the named lists, except `SUSPECTED` and `CREDENTIALS`.
 
 mod description;
 
@@ -17,6 +17,9 @@ const LIKELY: &str = "access_key account_key apikey auth_key auth_string authori
     encryption_key integration_key kubeconfig license_key master_key otp pass passcode passwords \
     pin recovery_codes recovery_key routing_key seed secrets signing_key shared_key tokens \
     webhook_url";
+
+/// Like `LIKELY`, for notes and masks only.
+const SUSPECTED: &str = "authentication_key hmac_key wep_key wifi_key wpa_key wpa2_key wpa3_key";
 
 /// Parts of folded names.
 const CREDENTIALS: &str = "apikey accesskey authorization cookie credential passphrase passwd \
@@ -43,6 +46,33 @@ pub fn is_likely(name: &str) -> bool {
     is_certain(name) || ends_with(name, LIKELY)
 }
 
+/// Whether `gen` asks about an attribute of this snake-case name: it is [likely](is_likely) a secret however its words
+/// are divided (`preshared_key`, `wpapsk`), in the plural, or before a word for its encoding (`psk_hex`).
+pub fn is_suspected(name: &str) -> bool {
+    let (whole, name) = (name, stem(name));
+    let bare = match name.rsplit_once('_') {
+        Some((start, "hex" | "key" | "plain" | "plaintext" | "raw" | "string" | "text")) => start,
+        _ => name,
+    };
+    let spells = |name: &str, lists: &[&str]| {
+        let folded = fold(name);
+        let mut words = lists.iter().flat_map(|list| list.split(' '));
+        words.any(|word| {
+            let mut backwards = folded.bytes().rev();
+            // A short word also ends unrelated ones, as in `bypass` and `spin`.
+            let may_be_glued = word.len() > 5 || word == "psk";
+            let is_whole = || endings(name).any(|end| letters(end).eq(letters(word)));
+            letters(word).rev().all(|one| backwards.next() == Some(one))
+                && (may_be_glued || is_whole())
+        })
+    };
+    let singular = name.strip_suffix('s').unwrap_or(name);
+    is_likely(whole)
+        || spells(name, &[CERTAIN, LIKELY, SUSPECTED])
+        || singular != name && spells(singular, &[CERTAIN])
+        || bare != name && spells(bare, &[CERTAIN])
+}
+
 /// Whether a resource or object of this snake-case name represents a secret.
 pub fn is_owner(name: &str) -> bool {
     ends_with(name, OWNERS)
@@ -56,10 +86,7 @@ pub fn is_content(name: &str) -> bool {
 /// Whether a property, header or query parameter of this name, in any spelling, is masked in logs and reports.
 pub fn is_masked(name: &str) -> bool {
     let name = snake_case(name);
-    // Without separators, because `signingkey` and `TOKENs` divide into other words.
-    let words = || CERTAIN.split(' ').chain(LIKELY.split(' '));
-    let is_secret = |end: &str| words().any(|word| letters(word).eq(letters(end)));
-    mentions_credential(&name) || endings(stem(&name)).any(is_secret)
+    mentions_credential(&name) || is_suspected(&name)
 }
 
 /// Whether the value of an attribute is masked although it is not sensitive. This includes every likely secret that
@@ -122,7 +149,7 @@ fn endings(name: &str) -> impl Iterator<Item = &str> {
     std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1))
 }
 
-fn letters(name: &str) -> impl Iterator<Item = u8> {
+fn letters(name: &str) -> impl DoubleEndedIterator<Item = u8> {
     name.bytes().filter(|byte| *byte != b'_')
 }
 
@@ -163,6 +190,19 @@ mod tests {
                 .any(is_likely)
         );
         assert!(is_owner("secret_version") && !is_owner("secret_policy"));
+    }
+
+    #[test]
+    fn a_secret_is_suspected_however_its_words_are_divided() {
+        let names = "preshared_key presharedkey preshared_keys ipsec_presharedkey2 wpapsk psk_key psk_hex \
+            psks pass_phrase wpa_passphrase sharedsecret wep_key";
+        for name in names.split(' ') {
+            assert!(is_suspected(name) && is_masked(name), "{name}");
+        }
+        for name in "bypass spin key public_key psk_id psk_mode pins keys".split(' ') {
+            assert!(!is_suspected(name), "{name}");
+        }
+        assert!(!is_likely("presharedkey"));
     }
 
     #[test]

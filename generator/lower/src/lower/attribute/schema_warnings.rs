@@ -37,7 +37,7 @@ pub fn collect(scope: &Scope, inspected: &Inspected) {
     let Inspected { schema, kind, .. } = *inspected;
     let address = format!("{}{}", scope.address, inspected.name);
     if !inspected.decided.sensitive
-        && secrets::is_likely(inspected.name, schema, kind)
+        && secrets::is_suspected(inspected.name, schema, kind)
         && !is_verdict(inspected)
     {
         let mut likely = scope.likely_secrets.borrow_mut();

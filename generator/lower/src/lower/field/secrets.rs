@@ -13,7 +13,12 @@ pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
 
 /// Whether the name or the description suggests a secret.
 pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
-    schema.values.is_empty() && is_suggested(name, &schema.description, kind)
+    schema.values.is_empty() && is_suggested(name, &schema.description, kind, secret::is_likely)
+}
+
+/// Like [`is_likely`], with more names. No schema may depend on it.
+pub fn is_suspected(name: &str, schema: &Schema, kind: &Kind) -> bool {
+    schema.values.is_empty() && is_suggested(name, &schema.description, kind, secret::is_suspected)
 }
 
 /// Whether an attribute's Terraform or API name suggests a secret that is neither hidden nor decided by the mapping.
@@ -21,22 +26,26 @@ pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
     let is_enum = |one: &Validator| matches!(one, Validator::OneOf(_));
     let wire = attribute.wire.rsplit('/').next().unwrap_or_default();
     let original = crate::naming::property(wire).unwrap_or_default();
-    let is_suspect = |name| is_suggested(name, &attribute.description, &attribute.kind);
+    let is_suspect = |name| {
+        is_suggested(
+            name,
+            &attribute.description,
+            &attribute.kind,
+            secret::is_suspected,
+        )
+    };
     (is_suspect(name) || is_suspect(&original))
         && !(attribute.sensitive || attribute.write_only || attribute.is_sensitivity_mapped())
         && !attribute.is(Fact::PathParameter)
         && !attribute.validators.iter().any(is_enum)
 }
 
-fn is_suggested(name: &str, description: &str, kind: &Kind) -> bool {
+fn is_suggested(name: &str, description: &str, kind: &Kind, is_named: fn(&str) -> bool) -> bool {
     match kind {
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
-            **element == Kind::String && secret::is_likely(name)
+            **element == Kind::String && is_named(name)
         }
-        _ => {
-            may_be_text(kind)
-                && (secret::is_likely(name) || secret::is_described(name, description))
-        }
+        _ => may_be_text(kind) && (is_named(name) || secret::is_described(name, description)),
     }
 }
 
