@@ -176,3 +176,16 @@ fn a_misspelled_member_in_a_create_is_no_new_argument() {
     let template = model.resources["acme_widget"].operations.create.template();
     assert!(template.unwrap().contains("{limits.max_cpu}"));
 }
+
+#[test]
+fn a_word_in_braces_that_resembles_no_attribute_is_a_constant() {
+    for (version, place) in [(3, "body"), (4, "body"), (4, "query"), (4, "headers")] {
+        for text in ["{Hostname}", "{Host.Name}", "{HOST_NAME}"] {
+            let entry = format!("delete: {{{place}: {{x: '{text}'}}}}");
+            let (model, messages) = lowered(&options(), &mapping(version, &entry));
+            let is_note = |one: &Diagnostic| one.severity == generator::diagnostic::Severity::Note;
+            assert!(messages.iter().all(is_note), "{messages:?}");
+            assert!(to_yaml(&model.unwrap()).unwrap().contains(text));
+        }
+    }
+}

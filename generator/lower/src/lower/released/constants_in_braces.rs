@@ -18,8 +18,9 @@ pub fn report(mapping: &Mapping, provider: &Provider, sink: &mut Sink) {
     };
     for entry in mapping.calls() {
         for (key, text) in constants(entry) {
-            let diagnostic = if is_misspelled(&text) {
+            let diagnostic = if is_path_in_braces(&text) {
                 let severity = match mapping.follows(Rule::StatedRequests) {
+                    _ if !resembles_attribute(&text, entry, provider) => Diagnostic::note,
                     true => Diagnostic::error,
                     false => Diagnostic::warning,
                 };
@@ -61,7 +62,7 @@ fn constants(entry: &OperationMapping) -> Vec<(&'static str, String)> {
 }
 
 /// Whether `text` is just a path in braces, and not a GUID (hyphens in the first step), JSON or GraphQL.
-fn is_misspelled(text: &str) -> bool {
+fn is_path_in_braces(text: &str) -> bool {
     let Some(path) = text
         .strip_prefix('{')
         .and_then(|rest| rest.strip_suffix('}'))
@@ -78,6 +79,37 @@ fn is_misspelled(text: &str) -> bool {
         && path
             .chars()
             .all(|one| one.is_alphanumeric() || "_-.*/~[]".contains(one))
+}
+
+/// Whether the path in braces begins with an attribute of the type that `entry` belongs to, in any spelling. Otherwise
+/// it is probably for the server to fill in, as `{Hostname}` is.
+fn resembles_attribute(text: &str, entry: &OperationMapping, provider: &Provider) -> bool {
+    let first = text
+        .trim_start_matches(['{', '/'])
+        .split(['.', '/', '[', '}'])
+        .next();
+    let first = naming::fold(first.unwrap_or_default());
+    let owner = entry.position.pointer.segments().nth(1).unwrap_or_default();
+    let resources = provider
+        .resources
+        .iter()
+        .map(|(name, one)| (name, &*one.attributes));
+    let sources = provider
+        .data_sources
+        .iter()
+        .map(|(name, one)| (name, &one.arguments));
+    let actions = provider
+        .actions
+        .iter()
+        .map(|(name, one)| (name, &*one.arguments));
+    let ephemeral = provider
+        .ephemeral
+        .iter()
+        .map(|(name, one)| (name, &*one.attributes));
+    let all = resources.chain(sources).chain(actions).chain(ephemeral);
+    all.filter(|(type_name, _)| provider.entry_of(type_name) == owner)
+        .flat_map(|(_, attributes)| attributes.iter())
+        .any(|(name, one)| naming::fold(name) == first || naming::fold(&one.wire) == first)
 }
 
 fn misspelling_help(text: &str) -> String {
