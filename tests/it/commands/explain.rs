@@ -150,3 +150,23 @@ fn a_code_needs_no_document() {
     assert_eq!(explain("G999").status.code(), Some(1));
     assert_eq!(explain("widget").status.code(), Some(2));
 }
+
+#[test]
+fn removing_a_create_only_value_replaces_the_object_or_keeps_the_value() {
+    let document = crate::inference::conventions::document(
+        "post /beds name,engraving,covered?,soil@Soil Bed=id,name,engraving,covered?,soil@Soil
+        get /beds/{id} - Bed=id,name,engraving,covered?,soil@Soil
+        patch /beds/{id} name -
+        get /soil - Soil=wet?",
+    );
+    let project = Project::new(&document.to_string());
+    for (name, effect) in [
+        ("covered", "removing it replaces the object"),
+        ("engraving", "the value stays"),
+        ("soil.wet", "the value stays"),
+    ] {
+        let text = project.text(&format!("explain bed.{name}"));
+        assert_has(&text, &[effect]);
+        assert!(!text.contains("restores"), "{text}");
+    }
+}

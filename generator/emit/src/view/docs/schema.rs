@@ -215,7 +215,7 @@ impl Writer<'_> {
             Some(nesting) => block_kind(text, attribute, *nesting),
             None => kind(text, &attribute.kind),
         }
-        text.extend(marks(attribute, shown, object.is_replaced));
+        text.extend(marks(attribute, shown, object));
         text.push(')');
 
         let has_sibling = |name: &str| object.attributes.contains_key(name);
@@ -264,13 +264,16 @@ fn group(attribute: &Attribute, shown: Shown) -> &'static str {
 fn marks(
     attribute: &Attribute,
     shown: Shown,
-    is_replaced: bool,
-) -> impl Iterator<Item = &'static str> {
+    object: &Object<'_>,
+) -> impl Iterator<Item = &'static str> + use<> {
+    let is_replaced = object.is_replaced;
+    // Only at the top level does the provider replace the object to reset a create-only value.
+    let is_fixed = is_replaced || attribute.replaces && !object.address.is_empty();
     let is_argument = is_argument(attribute, shown);
     let is_kept = shown == Shown::Configured
         && attribute.presence == Presence::OptionalComputed
         && attribute.default.is_none()
-        && attribute.effective_reset().is_none();
+        && (attribute.effective_reset().is_none() || is_fixed);
     let all = [
         (attribute.sensitive, ", Sensitive"),
         (is_argument && attribute.write_only, ", Write-only"),

@@ -2,7 +2,7 @@
 
 use super::{Decision, Explanation, Location, key_at, origin, resource};
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, Equality, Fact, Kind, PlanRule, Presence, Reason, Sent};
+use crate::model::{Attribute, Equality, Fact, Kind, PlanRule, Presence, Reason, Sent, Topic};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Member, Mode};
 use crate::report::summary::Summary;
@@ -46,11 +46,14 @@ pub fn explain(
     let of_lifecycle = |reason: &&Reason| {
         ["presence", "plan", "replace", "sent", "clear", "removal"].contains(&topic(&reason.rule))
     };
+    let removal = create_only_removal(chain, attribute).filter(|_| managed);
     let reasons = attribute
         .reasons
         .iter()
-        .filter(|reason| !(member.is_result && of_lifecycle(reason)));
+        .filter(|reason| !(member.is_result && of_lifecycle(reason)))
+        .filter(|reason| removal.is_none() || !reason.is_about(Topic::REMOVAL));
     decisions.extend(reasons.map(|reason| decision(analysis, reason, config)));
+    decisions.extend(removal);
     if managed
         && attribute.presence != Presence::Computed
         && !chain.iter().any(|member| member.attribute.replaces)
@@ -100,6 +103,27 @@ pub fn explain(
         decisions,
         attributes: member.members().into_iter().map(Summary::of).collect(),
     }
+}
+
+/// What removing an optional create-only argument does. No update can reset it, whatever its reasons say.
+fn create_only_removal(chain: &[Member<'_>], attribute: &Attribute) -> Option<Decision> {
+    let is_reset = chain.len() == 1 && attribute.effective_reset().is_some();
+    let (rule, because) = match attribute.presence {
+        _ if attribute.write_only || !chain.iter().any(|one| one.attribute.replaces) => {
+            return None;
+        }
+        Presence::Optional => ("removal.replaces", "removing it replaces the object"),
+        Presence::OptionalComputed if is_reset || attribute.default.is_some() => (
+            "removal.replaces",
+            "removing it replaces the object, unless it has its default",
+        ),
+        Presence::OptionalComputed => (
+            "removal.stays",
+            "it is create-only, so the value stays when it is removed, and the plan warns",
+        ),
+        _ => return None,
+    };
+    Some(Decision::new(rule, because))
 }
 
 fn topic(rule: &str) -> &str {
@@ -195,6 +219,8 @@ fn settings(
         "replace" | "sent" if attribute.replaces => &["replace: false"],
         "replace" | "sent" => &["replace: true"],
         "returned" => &["read: always"],
+        "removal" if rule == "removal.stays" => &["optional: true"],
+        "removal" if rule == "removal.replaces" => &["default: server"],
         "removal"
             if matches!(
                 attribute.kind,
