@@ -8,6 +8,7 @@ mod outranking;
 mod paths;
 mod placeholders;
 mod references;
+mod repeated_writes;
 mod requests;
 mod schemas;
 mod wire_forms;

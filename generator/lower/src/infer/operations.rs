@@ -216,7 +216,11 @@ fn update(
     });
     let mut rows: Vec<_> = rows.collect();
     // An operation that only creates is dropped if it would win, and otherwise listed as a runner-up.
-    let only_creates = |one: &Scored| safety::only_creates(&api.operations[one.index], true);
+    let only_creates = |one: &Scored| {
+        let operation = &api.operations[one.index];
+        safety::only_creates(operation, true)
+            || one.index == create && safety::refuses_key(api, operation)
+    };
     let best = rows
         .iter()
         .max_by_key(|(covered, one)| (*covered, one.points));

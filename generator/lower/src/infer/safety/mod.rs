@@ -9,7 +9,7 @@ mod upsert;
 
 pub use collection::changes_existing;
 pub(crate) use intent::{is_search, links};
-pub(crate) use upsert::only_creates;
+pub(crate) use upsert::{only_creates, refuses_key};
 
 use super::{Form, Proposal, line};
 use crate::model::{Confidence, Doubt, Fact, Topic};

@@ -7,7 +7,8 @@ use crate::infer::{self, Form, Proposal, wording};
 use crate::model::Topic;
 use crate::naming::{Verb, verbs};
 use crate::openapi::{Api, Method, Operation};
-use tfsdk_conventions::id;
+use crate::source::{Pointer, Tree};
+use tfsdk_conventions::{id, is_listed};
 
 /// Corrects `proposal.update`: removes an update that can only create, and uses the create as the update if it is an
 /// upsert and there is no better one.
@@ -21,9 +22,11 @@ pub(super) fn correct_update(api: &Api, proposal: &mut Proposal) {
         infer::key(&write.path).starts_with(&infer::key(&item.path))
             || Meaning::of(write).route.has_item()
     };
+    let is_refused = || proposal.update == proposal.create && refuses_key(api, create);
     // Without a delete the update can stay: a replacement would send the same request and delete nothing.
     if proposal.delete.is_some()
-        && at(proposal.update).is_some_and(|one| only_creates(one, is_at_object(one)))
+        && at(proposal.update)
+            .is_some_and(|one| only_creates(one, is_at_object(one)) || is_refused())
     {
         proposal.update = None;
         Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
@@ -38,6 +41,7 @@ pub(super) fn correct_update(api: &Api, proposal: &mut Proposal) {
         && proposal.form == Form::Item
         && upserts(create)
         && body_identifies_object(api, create, item, &proposal.noun)
+        && !refuses_key(api, create)
     {
         proposal.update = proposal.create;
         Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
@@ -156,26 +160,110 @@ pub(crate) fn only_creates(operation: &Operation, is_at_object: bool) -> bool {
     if operation.method == Method::Patch || meaning.is_stated && !is_named {
         return false;
     }
-    let title = wording::title(operation);
-    let text = format!("{title}. {}", operation.description);
-    let sentences = Vec::from_iter(text.split(['.', '\n']).map(words));
     let mut successes = operation
         .responses
         .iter()
         .filter(|one| one.status.starts_with('2'));
     let is_always_new =
         wording::has_status(operation, "201") && successes.all(|one| one.status == "201");
-    let refuses =
-        wording::has_status(operation, "409") || sentences.iter().any(|one| refuses_existing(one));
+    let refuses = sentences(operation).iter().any(|one| refuses_existing(one));
     let is_evident = match is_named {
         true => !is_at_object || refuses || is_always_new,
         false => refuses && is_always_new,
     };
-    is_evident
-        && !sentences
+    is_evident && !may_update(operation)
+}
+
+fn sentences(operation: &Operation) -> Vec<Vec<String>> {
+    let text = format!("{}. {}", wording::title(operation), operation.description);
+    text.split(['.', '\n']).map(words).collect()
+}
+
+fn may_update(operation: &Operation) -> bool {
+    sentences(operation)
+        .iter()
+        .any(|one| offers_both(one) || updates_existing(one))
+        || wording::mentions(&wording::title(operation), verbs::UPDATING)
+}
+
+/// Whether the document says that `create` fails for a key that exists, in prose or by an error response.
+pub(crate) fn refuses_key(api: &Api, create: &Operation) -> bool {
+    if create.method == Method::Patch || may_update(create) {
+        return false;
+    }
+    // "A user with this email exists" is about another value than the key, and so is "unless `overwrite` is set".
+    let is_about_key = |text: &[String]| {
+        let is_named = |name: &str| {
+            let name = words(name);
+            !name.is_empty() && text.windows(name.len()).any(|part| part == name)
+        };
+        let is_key = |name: &str| {
+            let name = words(name);
+            let is_in_path = infer::parameters(&create.path)
+                .iter()
+                .any(|key| words(key).ends_with(&name));
+            let is_noun = infer::fixed_segments(&create.path)
+                .iter()
+                .any(|one| words(one) == name);
+            is_in_path
+                || is_noun
+                || matches!(&name[..], [only] if id::PLAIN.contains(&only.as_str()) || id::is_name(only))
+        };
+        fields::inputs(api, create)
             .iter()
-            .any(|one| offers_both(one) || updates_existing(one))
-        && !wording::mentions(&title, verbs::UPDATING)
+            .all(|one| !is_named(&one.name) || is_key(&one.name))
+    };
+    let errors = client_errors(api, create);
+    let is_stated = sentences(create)
+        .iter()
+        .any(|one| refuses_existing(one) && is_about_key(one))
+        || errors
+            .iter()
+            .any(|(_, text)| says_taken(text) && is_about_key(text));
+    // A bare 409 may be what every operation lists, or stand for a concurrent change.
+    let has_conflict = |errors: &[(String, Vec<String>)]| {
+        errors.iter().any(|(status, text)| {
+            status == "409"
+                && text
+                    .iter()
+                    .all(|word| is_listed(word, "409 conflict error http response"))
+        })
+    };
+    let mut others = api
+        .operations
+        .iter()
+        .filter(|one| one.path == create.path && one.method != create.method);
+    is_stated
+        || has_conflict(&errors)
+            && Meaning::of(create).states(Verb::Create)
+            && !others.any(|one| has_conflict(&client_errors(api, one)))
+}
+
+/// The status and the words of the description of each 4xx response. The operation itself has only the successful ones.
+fn client_errors(api: &Api, operation: &Operation) -> Vec<(String, Vec<String>)> {
+    let file = api.sources.file(operation.position.file);
+    let all = file.at(&operation.position.pointer.child("responses"));
+    let errors = all
+        .into_iter()
+        .flat_map(Tree::members)
+        .filter(|(status, _)| status.starts_with('4'));
+    let described = errors.map(|(status, response)| {
+        let target = response.get("$ref").and_then(Tree::as_str);
+        let target = target.and_then(|target| file.at(&Pointer::parse(target.strip_prefix('#')?)));
+        let text = target
+            .unwrap_or(response)
+            .get("description")
+            .and_then(Tree::as_str);
+        (status.to_string(), words(text.unwrap_or_default()))
+    });
+    described.collect()
+}
+
+/// "A note with this key exists", "duplicate key", "the name is already taken".
+fn says_taken(words: &[String]) -> bool {
+    let has = |list: &str| words.iter().any(|word| is_listed(word, list));
+    (has("exist duplicate") || has("already") && has("taken used use present created registered"))
+        && !has("not no t non")
 }
 
 /// "Fails if it already exists."

@@ -186,7 +186,7 @@ impl<'a> FollowUps<'a> {
     }
 
     /// Builds the request for one entry of `then`. The attributes in its body become arguments, and leave the main
-    /// request.
+    /// request unless that needs them.
     fn lower_entry(
         &self,
         call: &Operation,
@@ -209,7 +209,17 @@ impl<'a> FollowUps<'a> {
             }
             .schema(object.as_ref())
         });
-        let accepted = self.accepted(stated.or(object));
+        let mut accepted = self.accepted(stated.or(object));
+        // Without a body, the update's own operation repeats what the create may have ignored.
+        let is_update = self
+            .subject
+            .context
+            .operation(self.subject.proposal.update)
+            .is_some_and(|update| std::ptr::eq(update, call));
+        let repeats = is_update && entry.when == When::Create && step.body.is_none();
+        if repeats {
+            accepted.retain(|_, one| one.presence != Presence::Computed);
+        }
         let in_path = |name: &String| self.bound.values().any(|bound| bound == name);
         let body = match &step.body {
             Some(Body::Fixed(text)) if placeholder::has_others(text) => {
@@ -237,7 +247,17 @@ impl<'a> FollowUps<'a> {
             _ => Vec::new(),
         };
         let set = |attribute: &mut Attribute| {
-            leave_out(attribute, entry.when, operations.update.is_some());
+            let property = self
+                .shapes
+                .create
+                .as_ref()
+                .and_then(|create| create.property(&attribute.request_property()));
+            let is_needed = step.body.is_none()
+                && entry.when == When::Create
+                && property.is_some_and(|one| one.required);
+            if !repeats && !is_needed {
+                leave_out(attribute, entry.when, operations.update.is_some());
+            }
             let because = format!("`{}` sets it", call.call());
             attribute
                 .reasons

@@ -5,13 +5,14 @@ use super::Creation;
 use super::conflict::Before;
 use super::identify::NewObject;
 use crate::convergence::settles_after_create;
-use crate::declaration::{Attribute, Form, Kind};
+use crate::declaration::{Attribute, Form, Kind, When};
 use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
 use crate::resource::settle::Enforced;
 use crate::value::time::{creation_time, may_name_creation};
 use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
+use crate::wire::request::{Phase, carries};
 use crate::wire::response::{parse_quietly, rate_limit, unwrap};
 use std::time::Duration;
 use tfsdk::resource::CreateResponse;
@@ -84,31 +85,29 @@ impl RestResource {
         let may_exist = creation.before != Before::Vacant
             && self.needs_free_id()
             && !object.underway.has_operations();
-        let Some(found) = object
-            .returned
-            .iter()
-            .chain(&object.read)
-            .last()
-            .filter(|_| may_exist)
-        else {
+        let last = object.read.as_ref().or(object.returned.as_ref());
+        let Some(found) = last.filter(|_| may_exist) else {
             return Ok(None);
         };
-        let with_undeclared = creation_time(&found.value)
-            .is_none()
-            .then(|| creation.whole_response())
-            .flatten();
-        let dated = [&found.value]
-            .into_iter()
-            .chain(&with_undeclared)
-            .find(|one| creation_time(one).is_some());
+        let is_dated = |one: &&Value| creation_time(one).is_some();
+        let declared = Some(&found.value).filter(is_dated);
+        let whole = declared.map_or_else(|| creation.whole_response(), |_| None);
+        let dated = declared.or(whole.as_ref().filter(is_dated));
         let is_older = dated.is_some_and(|one| creation.is_older(one));
         // A get-or-create finds its object by one configured value. If none matches, the create just ignored them.
         let (attributes, config) = (self.declaration.attributes, creation.request.config);
         let may_be_found = is_older
             || dated.is_none() && Likeness::of(attributes, "", config, &found.value).same > 0;
+        // The create may ignore a value that a follow-up sends.
+        let is_sent_later = |one: &Attribute| {
+            let all = self.declaration.binding.then.iter();
+            let mut due = all.filter(|then| matches!(then.when, When::Create | When::Either));
+            due.any(|then| carries(&then.operation, one, Phase::Update))
+        };
         let other = attributes
             .iter()
             .filter(|one| may_be_found && has_other_value(one, config, &found.value))
+            .filter(|one| is_older || !is_sent_later(one))
             .filter(|one| is_older || !settles_after_create(one, config, &found.value));
         let values = other
             .clone()
