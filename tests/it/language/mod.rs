@@ -1,6 +1,7 @@
 //! The mapping language is regular: one grammar for paths and one for requests, wire forms, and no line without effect.
 
 mod constants;
+mod containers;
 mod further_keys;
 mod lines;
 mod mistyped_lists;

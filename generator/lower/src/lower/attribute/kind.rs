@@ -11,7 +11,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::union::{layout, speakeasy};
 use crate::mapping::version::Rule;
 use crate::model::{Fact, Kind, Scalar};
-use crate::openapi::{Additional, Api, Contradiction, Scalars, Schema, Shape};
+use crate::openapi::{Additional, Api, Contradiction, Object, Scalars, Schema, Shape};
 use std::rc::Rc;
 
 /// Deeper nesting is given as JSON text.
@@ -56,7 +56,9 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
         return (object(api, &objects, scope, name, schema).0, None);
     }
     match &schema.shape {
-        Shape::Object(_) if undocumented::is_inside(scope, name) => {
+        Shape::Object(_)
+            if undocumented::is_inside(scope, name) && !is_map_of_objects(api, schema) =>
+        {
             object(api, shapes, scope, name, schema)
         }
         Shape::Boolean => (Kind::Boolean, None),
@@ -109,6 +111,29 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
         }
         Shape::Object(_) => object(api, shapes, scope, name, schema),
     }
+}
+
+/// Whether it is a map whose values are objects, or collections of them. Its members are then those of each value.
+fn is_map_of_objects(api: &Api, schema: &Schema) -> bool {
+    let Shape::Object(Object {
+        properties,
+        choice: None,
+        additional: Additional::Schema(value),
+        ..
+    }) = &schema.shape
+    else {
+        return false;
+    };
+    let element = |list: &Rc<Schema>| match &list.shape {
+        Shape::Array(Some(element)) => Some(api.schema(element)),
+        _ => None,
+    };
+    let mut nested = std::iter::successors(Some(api.schema(value)), element).take(DEEPEST);
+    properties.is_empty()
+        && nested.any(|one| match &one.shape {
+            Shape::Union(choice) => choice.of_objects(),
+            shape => matches!(shape, Shape::Object(_)),
+        })
 }
 
 fn untyped(because: &'static str) -> (Kind, Option<WhyJson>) {

@@ -148,6 +148,14 @@ impl Scope {
         address.strip_prefix(&self.address)
     }
 
+    /// Whether the mapping has `read: always` for this object, or for a value that contains it.
+    pub fn is_observed(&self) -> bool {
+        let mut observed = self.overrides.observed.iter();
+        observed.any(|outer| {
+            (self.address.strip_prefix(outer)).is_some_and(|rest| rest.starts_with('.'))
+        })
+    }
+
     /// Whether the mapping leaves the order of the attribute `name` open.
     pub fn may_reorder(&self, name: &str) -> bool {
         let mut ordered = self.overrides.ordered.iter();
@@ -235,7 +243,7 @@ pub struct TreeOverrides {
     pub given: BTreeMap<String, String>,
     /// `from` and `to`, where either is set.
     pub places: BTreeMap<String, (Option<String>, Option<String>)>,
-    /// Attributes with `read: always`, whose `from` need not be documented.
+    /// Attributes with `read: always`, whose members and `from` need not be documented.
     pub observed: BTreeSet<String>,
     /// The `variants` keys; that of the top-level object has an empty address.
     pub variants: BTreeMap<String, Variants>,
@@ -260,6 +268,7 @@ impl TreeOverrides {
         self.places.is_empty()
             && self.variants.is_empty()
             && self.depths.is_empty()
+            && self.observed.is_empty()
             && self.ordered.is_empty()
             && !self.is_element
             && self.corrections.is_empty()

@@ -22,6 +22,7 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
         if entry.ignore {
             warn_if_required(attributes, (resource, address), &entry.position, sink);
         }
+        warn_of_computed_members(attributes, (resource, address), entry, sink);
         match apply_at(attributes, &segments, entry, Around::Object) {
             Ok(()) => {}
             Err(Refusal::NoType(why)) => sink.push(
@@ -343,6 +344,34 @@ pub fn warn_if_required(
             Diagnostic::warning(Code::MappingContradiction, message)
                 .at(position, "")
                 .help("to send a fixed value without an attribute, set `const` and `hide` in place of `ignore`"),
+        );
+    }
+}
+
+/// Warns of an entry that makes a computed value an argument, although none of its members is one.
+fn warn_of_computed_members(
+    attributes: &AttributeMap,
+    (resource, address): (&str, &str),
+    entry: &AttributeMapping,
+    sink: &mut Sink,
+) {
+    let is_computed = |one: &Attribute| one.presence == Presence::Computed;
+    let is_argument =
+        entry.server_default || entry.presence.is_some_and(|one| one != Presence::Computed);
+    let found = attributes.find(address).filter(|one| is_computed(one));
+    let members = found.and_then(|one| one.kind.object());
+    // The entries of members are applied first.
+    if is_argument
+        && entry.of.is_none_or(|of| matches!(of, Typed::Many(_, None)))
+        && members.is_some_and(|all| all.values().all(is_computed))
+    {
+        let message = format!(
+            "`{address}` of `{resource}` becomes an argument, but its members stay read-only"
+        );
+        sink.push(
+            Diagnostic::warning(Code::MappingContradiction, message)
+                .at(&entry.position, "")
+                .help("add `undocumented: true` if requests accept it, or set `optional` on each member that they accept"),
         );
     }
 }

@@ -35,6 +35,8 @@ pub struct Facts<'a> {
     pub is_empty_unless_set: bool,
     /// It is a `oneOf` variant of its parent object.
     pub is_variant: bool,
+    /// The mapping sets `read: always` for a value that contains it.
+    pub is_observed: bool,
     /// It contains a secret that has no attribute of its own to mark sensitive.
     pub holds_secret: bool,
     /// The default of the document, if it is one that the schema allows.
@@ -71,6 +73,7 @@ impl<'a> Facts<'a> {
             is_empty_unless_set: false,
             describes_target: false,
             is_variant: false,
+            is_observed: scope.is_observed(),
             holds_secret: scope.objects.secrets.is_inside(api, shapes, kind),
             default: None,
         }

@@ -328,7 +328,20 @@ pub fn decide(facts: &Facts) -> Decided {
         removal::decide(facts, &mut decided);
     }
     follow_derived(facts, &mut decided);
+    follow_observed(facts, &mut decided);
     decided
+}
+
+/// Reads the members of a value with `read: always`. A server may return a secret as a hash, so that needs its own key.
+fn follow_observed(facts: &Facts, decided: &mut Decided) {
+    let is_withheld = decided.sensitive || facts.schema.write_only;
+    if facts.is_observed && facts.read_back == ReadBack::Never && !is_withheld {
+        decided.returned = Returned::Always;
+        let because = "`read: always` on a value that contains it applies to it too";
+        decided
+            .reasons
+            .push(infer::reason("returned.observed", because));
+    }
 }
 
 /// An update may change a derived value that is not configured. This comes last, because removal decides whether

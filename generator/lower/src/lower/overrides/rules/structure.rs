@@ -1,5 +1,5 @@
-//! Applies the keys of rules that act before attributes exist (`from`, `to`, `variants`, `max_depth`), add an attribute
-//! (`extra`), or concern the whole resource (`rename`, `own`, `version`).
+//! Applies the keys of rules that act before attributes exist (`from`, `to`, `read`, `variants`, `max_depth`), add an
+//! attribute (`extra`), or concern the whole resource (`rename`, `own`, `version`).
 
 use super::{Entries, Owner, Reach, Settings, condition};
 use crate::diagnostic::Sink;
@@ -12,7 +12,10 @@ use crate::model::AttributeMap;
 
 fn shapes_the_tree(entry: &AttributeMapping) -> bool {
     let is_moved = entry.from.is_some() || entry.to.is_some();
-    is_moved || entry.variants.is_some() || entry.max_depth.is_some()
+    is_moved
+        || entry.variants.is_some()
+        || entry.max_depth.is_some()
+        || entry.returned == Some(true)
 }
 
 fn concerns_the_resource(entry: &AttributeMapping) -> bool {
@@ -20,7 +23,7 @@ fn concerns_the_resource(entry: &AttributeMapping) -> bool {
 }
 
 impl Settings<'_> {
-    /// Returns `scope` with the rules' `from`, `to`, `variants` and `max_depth`. To match their patterns, the
+    /// Returns `scope` with the rules' `from`, `to`, `read`, `variants` and `max_depth`. To match their patterns, the
     /// attributes are first lowered without these keys.
     pub fn reshape(&self, shapes: &Shapes, mut scope: Scope) -> Scope {
         let rules = self.rules.iter().map(|one| one.rule);
