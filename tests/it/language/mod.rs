@@ -12,6 +12,7 @@ mod references;
 mod repeated_writes;
 mod requests;
 mod schemas;
+mod secrets;
 mod wire_forms;
 
 use crate::convergence::api::{Api, Response, api};

@@ -65,6 +65,8 @@ facts! {
     ComputedMembers = "collection.computed_members",
     /// A set by its name or description, without `uniqueItems`.
     Unordered = "collection.unordered",
+    /// It is sensitive only because a secret inside it has no attribute of its own.
+    HoldsSecret = "sensitive.inside",
     /// The mapping sets `equal: exact`, which the default equality is not.
     StrictlyEqual = "equality.exact",
     /// The mapping sets `equal: similar`.

@@ -29,7 +29,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
         }
         Typed::Text if attribute.kind == Kind::String => return Ok(()),
         Typed::Json => {
-            attribute.sensitive |= contains(&attribute.kind, |one| one.sensitive);
+            attribute.sensitive = holds_secret(attribute);
             attribute.kind = Kind::Json;
             attribute.equality = Equality::Json;
             attribute.default = attribute.default.take().map(as_json);
@@ -38,6 +38,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
             return Err("Terraform does not allow dynamic types inside collections");
         }
         Typed::Dynamic => {
+            attribute.sensitive = holds_secret(attribute);
             attribute.kind = Kind::Dynamic;
             // A structured value may still be returned as JSON text.
             if attribute.equality != Equality::JsonText {
@@ -248,9 +249,9 @@ fn contained(container: Container, element: Kind) -> Kind {
     }
 }
 
-/// Whether the attribute or one in it is sensitive.
+/// Whether the attribute is sensitive, or one in it is sensitive or write-only.
 pub fn holds_secret(attribute: &Attribute) -> bool {
-    attribute.sensitive || contains(&attribute.kind, |one| one.sensitive)
+    attribute.sensitive || contains(&attribute.kind, |one| one.sensitive || one.write_only)
 }
 
 fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
@@ -263,7 +264,7 @@ fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
 /// Sets the type, and drops the settings that applied only to the old one.
 fn narrow(attribute: &mut Attribute, kind: Kind) {
     if attribute.kind.innermost() != kind.innermost() {
-        attribute.sensitive |= contains(&attribute.kind, |one| one.sensitive);
+        attribute.sensitive = holds_secret(attribute);
         attribute.equality = Equality::Exact;
         attribute.example = None;
         attribute.reasons.retain(|reason| !reason.is(Fact::Json));

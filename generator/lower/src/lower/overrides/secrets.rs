@@ -1,8 +1,84 @@
-//! Hides a resource's secrets in the data sources that read them.
+//! Hides secrets where they have another shape: in the data sources that read them, and under a `type`, `variants` or
+//! `max_depth` of the mapping.
 
 use super::retype;
 use crate::infer;
-use crate::model::{Attribute, AttributeMap};
+use crate::model::{Attribute, AttributeMap, Fact, Kind};
+
+/// Marks each attribute as sensitive that shows a secret of `unshaped`, the same object without the mapping's changes of
+/// shape. The two are compared by their properties, because their attributes differ.
+pub fn keep_hidden(attributes: &mut AttributeMap, unshaped: &AttributeMap) {
+    for (path, secret) in secrets(unshaped) {
+        for address in showing(attributes, &path, secret) {
+            // Another variant may have a property of the same name.
+            let same = unshaped.find(&address);
+            let is_reshaped = |one: &Attribute| {
+                same.is_none_or(|same| same.kind != one.kind && retype::holds_secret(same))
+            };
+            if attributes.find(&address).is_some_and(is_reshaped)
+                && let Some(attribute) = attributes.find_mut(&address)
+            {
+                (attribute.sensitive, attribute.example) = (true, None);
+                let because = "it holds a secret, whatever shape the mapping gives it";
+                let reason = infer::reason("sensitive.reshaped", because);
+                attribute.reasons.push(reason);
+            }
+        }
+    }
+}
+
+/// The properties that lead to the attribute in its object, or `*` for additional ones. A variant has none.
+fn steps(attribute: &Attribute) -> Vec<String> {
+    match attribute.inline {
+        true if attribute.is_form() => Vec::new(),
+        true => vec!["*".to_owned()],
+        false => infer::json_pointer::steps(&infer::json_pointer::normalize(&attribute.wire)),
+    }
+}
+
+/// The sensitive attributes, each after the properties that lead to it.
+fn secrets(attributes: &AttributeMap) -> Vec<(Vec<String>, &Attribute)> {
+    let mut all = Vec::new();
+    for attribute in attributes.values() {
+        let inner = match attribute.kind.object() {
+            _ if attribute.sensitive => vec![(Vec::new(), attribute)],
+            Some(members) => secrets(members),
+            None => Vec::new(),
+        };
+        for (rest, secret) in inner {
+            all.push(([steps(attribute), rest].concat(), secret));
+        }
+    }
+    all
+}
+
+/// The addresses of the attributes that show the `secret` at `path`, although the mapping does not say so.
+fn showing(attributes: &AttributeMap, path: &[String], secret: &Attribute) -> Vec<String> {
+    let mut found = Vec::new();
+    for (name, attribute) in attributes {
+        let Some(rest) = path.strip_prefix(&steps(attribute)[..]) else {
+            continue;
+        };
+        if attribute.sensitive || attribute.write_only {
+            continue;
+        }
+        let is_shown = match attribute.kind.object() {
+            Some(members) if !rest.is_empty() || attribute.is_form() => {
+                let inner = showing(members, rest, secret).into_iter();
+                found.extend(inner.map(|inner| format!("{name}.{inner}")));
+                false
+            }
+            // A JSON string that was hidden for one property has become an object, which hides just that.
+            Some(_) => !(secret.is(Fact::HoldsSecret) && retype::holds_secret(attribute)),
+            // Another variant has the secret.
+            None => !attribute.is_form(),
+        };
+        if is_shown && !attribute.is_sensitivity_mapped() {
+            found.push(name.clone());
+        }
+    }
+    found
+}
 
 /// Marks each attribute as sensitive whose counterpart in `resource` is.
 pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
@@ -17,7 +93,7 @@ pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
         else {
             continue;
         };
-        attribute.sensitive |= source.sensitive;
+        attribute.sensitive |= is_secret_whole(attribute, source);
         if let (Some(inner), Some(source)) = (attribute.kind.object_mut(), source.kind.object()) {
             keep_secret(inner, source);
         }
@@ -46,7 +122,7 @@ fn hide_at(attributes: &mut AttributeMap, steps: &[String], moved: &Attribute) {
 /// Whether `read` exposes a secret of `source`. Checked first, because changing a shared nested object copies it.
 fn shows_secret(read: &Attribute, source: &Attribute) -> bool {
     let nested = read.kind.object().zip(source.kind.object());
-    source.sensitive && !read.sensitive
+    is_secret_whole(read, source) && !read.sensitive
         || nested.is_some_and(|(read, source)| {
             read.iter().any(|(name, read)| {
                 source
@@ -54,4 +130,10 @@ fn shows_secret(read: &Attribute, source: &Attribute) -> bool {
                     .is_some_and(|source| shows_secret(read, source))
             })
         })
+}
+
+/// Whether `source` is a secret, or has one for which the mapping has left `read` no attribute.
+fn is_secret_whole(read: &Attribute, source: &Attribute) -> bool {
+    let is_opaque = read.is_mapped() && *read.kind.innermost() == Kind::Json;
+    source.sensitive || is_opaque && !read.is_sensitivity_mapped() && retype::holds_secret(source)
 }

@@ -129,7 +129,8 @@ fn from_crud<'a>(
     let completed = root.settings.completed(&resource.attributes);
     let subject = subject.with_entry(completed.as_ref().or(subject.entry));
     apply_overrides(subject, &root.settings, &mut resource, sink);
-    secrets::mark_copies(subject, &mut resource);
+    secrets::mark_copies(subject, &mut resource.attributes);
+    secrets::mark_reshaped(subject, create, &root.settings, &mut resource);
     let mut entry = subject.entry.cloned();
     entry
         .iter_mut()

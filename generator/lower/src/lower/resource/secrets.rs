@@ -4,6 +4,8 @@
 use crate::infer::{self, Form};
 use crate::lower::context::Subject;
 use crate::lower::field::secrets::{is_secret_of, may_hold_secret};
+use crate::lower::overrides::rules::Settings;
+use crate::lower::overrides::secrets::keep_hidden;
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Presence, Resource};
 use crate::naming;
@@ -24,13 +26,36 @@ const COPIES: [&str; 6] = [
 
 /// Marks the `value` of a secret and the like. The mapping's entries are applied afterwards.
 pub fn mark_in_context(subject: Subject<'_>, create: &Operation, resource: &mut Resource) {
+    mark_owned(subject, create, &resource.import, &mut resource.attributes);
+}
+
+/// Marks the attributes that would be secrets by their context if the mapping had not changed their shape.
+pub fn mark_reshaped(
+    subject: Subject<'_>,
+    create: &Operation,
+    settings: &Settings<'_>,
+    resource: &mut Resource,
+) {
+    if let Some(mut unshaped) = settings.unshaped.take() {
+        mark_owned(subject, create, &resource.import, &mut unshaped);
+        mark_copies(subject, &mut unshaped);
+        keep_hidden(&mut resource.attributes, &unshaped);
+    }
+}
+
+fn mark_owned(
+    subject: Subject<'_>,
+    create: &Operation,
+    import: &[String],
+    attributes: &mut AttributeMap,
+) {
     if !subject.context.mapping.follows(Rule::SecretsInContext) {
         return;
     }
     let noun = noun(subject, create);
     let mut found = Vec::new();
     visit(
-        &resource.attributes,
+        attributes,
         &mut Vec::new(),
         &mut |path, attribute, siblings| {
             let [earlier @ .., name] = path else { return };
@@ -38,13 +63,13 @@ pub fn mark_in_context(subject: Subject<'_>, create: &Operation, resource: &mut 
             let is_section = |name: &&&str| ["attributes", "properties", "spec"].contains(name);
             let parent = earlier.iter().rfind(|name| !is_section(name));
             let owner = parent.map_or_else(|| noun.clone(), |parent| naming::singular(parent));
-            let is_id = earlier.is_empty() && resource.import.iter().any(|id| id == name);
+            let is_id = earlier.is_empty() && import.iter().any(|id| id == name);
             if !is_id && is_secret_of(&owner, name, attribute, siblings) {
                 found.push((path.join("."), format!("it is the `{name}` of `{owner}`")));
             }
         },
     );
-    mark(&mut resource.attributes, found, "sensitive.context");
+    mark(attributes, found, "sensitive.context");
 }
 
 /// The object's noun, made specific where its path only has `data` or `keys`.
@@ -67,25 +92,21 @@ fn noun(subject: Subject<'_>, create: &Operation) -> String {
 }
 
 /// Marks computed attributes that have the name of a sensitive argument, unless the mapping decides.
-pub fn mark_copies(subject: Subject<'_>, resource: &mut Resource) {
+pub fn mark_copies(subject: Subject<'_>, attributes: &mut AttributeMap) {
     let mapping = subject.context.mapping;
     if !mapping.follows(Rule::SecretsInContext) {
         return;
     }
     let mut arguments = BTreeSet::new();
-    visit(
-        &resource.attributes,
-        &mut Vec::new(),
-        &mut |path, attribute, _| {
-            // A nested `value` is too common a name to be recognised elsewhere.
-            let name = path
-                .last()
-                .filter(|name| path.len() == 1 || **name != "value");
-            if attribute.sensitive && attribute.presence != Presence::Computed {
-                arguments.extend(name.copied());
-            }
-        },
-    );
+    visit(attributes, &mut Vec::new(), &mut |path, attribute, _| {
+        // A nested `value` is too common a name to be recognised elsewhere.
+        let name = path
+            .last()
+            .filter(|name| path.len() == 1 || **name != "value");
+        if attribute.sensitive && attribute.presence != Presence::Computed {
+            arguments.extend(name.copied());
+        }
+    });
     if arguments.is_empty() {
         return;
     }
@@ -101,25 +122,21 @@ pub fn mark_copies(subject: Subject<'_>, resource: &mut Resource) {
             })
     };
     let mut found = Vec::new();
-    visit(
-        &resource.attributes,
-        &mut Vec::new(),
-        &mut |path, attribute, _| {
-            let Some(name) = path.last() else { return };
-            let stem = COPIES.iter().find_map(|prefix| name.strip_prefix(prefix));
-            let original = stem.unwrap_or(name);
-            let is_copy = attribute.presence == Presence::Computed
-                && arguments.contains(original)
-                && may_hold_secret(&attribute.kind);
-            if is_copy && !is_decided(&path.join(".")) {
-                found.push((
-                    path.join("."),
-                    format!("it repeats the sensitive argument `{original}`"),
-                ));
-            }
-        },
-    );
-    mark(&mut resource.attributes, found, "sensitive.copy");
+    visit(attributes, &mut Vec::new(), &mut |path, attribute, _| {
+        let Some(name) = path.last() else { return };
+        let stem = COPIES.iter().find_map(|prefix| name.strip_prefix(prefix));
+        let original = stem.unwrap_or(name);
+        let is_copy = attribute.presence == Presence::Computed
+            && arguments.contains(original)
+            && may_hold_secret(&attribute.kind);
+        if is_copy && !is_decided(&path.join(".")) {
+            found.push((
+                path.join("."),
+                format!("it repeats the sensitive argument `{original}`"),
+            ));
+        }
+    });
+    mark(attributes, found, "sensitive.copy");
 }
 
 /// Calls `each` with the path of every attribute, the attribute and its siblings.

@@ -269,7 +269,7 @@ const SENSITIVE: &[Rule<bool>] = &[
         |facts, _| secrets::is_certain(facts.name, facts.schema, facts.kind).then_some(true),
     ),
     rule(
-        "sensitive.inside",
+        Fact::HoldsSecret.rule(),
         "its value contains a secret",
         |facts, _| facts.holds_secret.then_some(true),
     ),

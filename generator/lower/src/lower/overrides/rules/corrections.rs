@@ -32,6 +32,7 @@ impl Settings<'_> {
         mut scope: Scope,
         resource: Option<&AttributeMap>,
     ) -> Scope {
+        self.unshaped.replace(self.lower_unshaped(shapes, &scope));
         let rules = self.rules.iter().map(|one| one.rule);
         let rules = Vec::from_iter(rules.filter(|rule| may_correct_all(rule)));
         let entries = self.entry.iter().flat_map(|entry| &entry.attributes);

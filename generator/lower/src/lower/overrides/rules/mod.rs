@@ -8,9 +8,10 @@ mod condition;
 mod corrections;
 mod fit;
 mod structure;
+mod unshaped;
 
 use super::retype::Around;
-use super::{Entries, constraints, entry};
+use super::{Entries, constraints, entry, secrets};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::attribute::address;
 use crate::lower::attribute::corrections::reference;
@@ -137,6 +138,7 @@ impl<'a> Rules<'a> {
             is_strict: self.is_strict,
             is_followed: false,
             skipped: RefCell::default(),
+            unshaped: RefCell::default(),
         }
     }
 
@@ -230,6 +232,8 @@ pub struct Settings<'a> {
     pub is_followed: bool,
     /// A message for each key that does not fit an attribute which its rule names without a wildcard.
     skipped: RefCell<BTreeSet<String>>,
+    /// The attributes without the keys that change their shape, if [`Settings::correct`] has found such a key.
+    pub unshaped: RefCell<Option<AttributeMap>>,
 }
 
 impl Settings<'_> {
@@ -252,6 +256,9 @@ impl Settings<'_> {
             for relation in self.entry.iter().flat_map(|entry| &entry.relations) {
                 constraints::relate(attributes, &self.name, relation, sink);
             }
+        }
+        if let Some(unshaped) = &*self.unshaped.borrow() {
+            secrets::keep_hidden(attributes, unshaped);
         }
         let removed = entries
             .iter()
