@@ -64,15 +64,17 @@ resources:
                 reasons:
                 - rule: presence.required
                   because: the create request requires it
-        presence: optional
-        plan: as_configured
+        presence: optional_computed
+        plan: changes_on_update
         sent: always
         returned: always
-        reset: empty
+        reset: server
         equality: exact
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
+        - rule: presence.children
+          because: '`plant` manages its elements, so an update leaves it alone unless it is configured'
     operations:
       create:
         method: POST

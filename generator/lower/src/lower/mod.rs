@@ -149,6 +149,7 @@ pub(crate) fn lower_part(
         calls: &calls,
         rules: &rules,
         objects: &objects,
+        proposals: &[],
     };
     arguments::report(api, mapping, sink);
     let mut provider = Provider {

@@ -73,6 +73,8 @@ facts! {
     AcceptsSimilar = "equality.similar",
     /// The mapping sets `volatile: false` for a computed string, which may be an id.
     SurvivesRenames = "plan.survives_renames",
+    /// The elements of the collection are also resources of their own.
+    ManagedByChildren = "presence.children",
     /// The document does not say whether responses have it.
     MaybeReturned = "returned.maybe",
     MappedEntry = "mapping.attribute",

@@ -45,6 +45,11 @@ pub(super) fn add_types(
     authentication::decide(api, mapping, &mut decided);
     let mut proposals = proposals::select(context, proposals, &mut decided, sink);
     let named = named_sources::claim(context, &mut proposals, sink);
+    let all = proposals.clone();
+    let context = Context {
+        proposals: &all,
+        ..context
+    };
     let empty = provider.clone();
     let mut used = vec![false; api.operations.len()];
     proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));

@@ -33,6 +33,8 @@ pub struct Context<'a> {
     pub calls: &'a Calls,
     pub rules: &'a Rules<'a>,
     pub objects: &'a Rc<Objects>,
+    /// The selected proposals; empty until they are known.
+    pub proposals: &'a [Proposal],
 }
 
 impl<'a> Context<'a> {

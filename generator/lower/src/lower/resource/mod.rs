@@ -12,6 +12,7 @@
 mod addressing;
 mod association;
 mod binding;
+mod children;
 mod delete_arguments;
 mod element;
 mod link;
@@ -137,6 +138,7 @@ fn from_crud<'a>(
         .for_each(|entry| attribute_paths::resolve(entry, &resource.attributes));
     let subject = subject.with_entry(entry.as_ref());
     lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
+    children::leave_alone(subject, crud, &mut resource);
     binder.addressing().complete(&mut resource);
     stated_keys::settle_envelopes(&mut resource);
     lint::requests::report(subject, crud, &resource, sink);

@@ -252,6 +252,8 @@ impl Pair<'_> {
                 (merged.default, merged.reset) = (locked.default.clone(), None);
             }
             (Presence::Constant, _) => {}
+            // An update would otherwise undo what other resources have done.
+            _ if inferred.is(Fact::ManagedByChildren) => {}
             // A default that was a constant, or that the document still has, is sent as before.
             _ if is_required_by_api
                 && !(locked.default.is_some()
