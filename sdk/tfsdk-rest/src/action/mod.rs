@@ -11,7 +11,7 @@ use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::schema;
 use crate::schema::timeouts::LIMIT;
-use crate::value::with_defaults;
+use crate::value::{member, with_defaults};
 use crate::wire::request::Content;
 use crate::wire::response;
 use async_trait::async_trait;
@@ -20,7 +20,6 @@ use std::sync::Arc;
 use std::time::Duration;
 use tfsdk::Value;
 use tfsdk::action::{Action, ActionType, InvokeRequest, InvokeResponse, Progress};
-use tfsdk::collect::IntoMap as _;
 use tfsdk::schema::{AttributeKind, Presence, Schema};
 use tfsdk::timeouts::{self, Operation};
 
@@ -103,30 +102,20 @@ impl Action for RestAction {
 impl RestAction {
     async fn act(&self, request: InvokeRequest<'_>) -> Result<(), Failure> {
         let declaration = self.declaration;
-        let client = self.client.as_deref().ok_or_else(|| {
-            Failure::new(
-                "The provider is not configured, so it cannot call the API. Report this bug to its maintainer.",
-            )
-        })?;
+        let client = Client::required(self.client.as_deref())?;
         let mut arguments = declared_arguments(declaration.arguments, request.config);
         let (declared, from) = (declaration.arguments, declaration.from_provider);
         parameters::fill(client, declared, from, &mut arguments)?;
-        let exchange = Exchange::new(
-            client,
-            request.context,
-            declaration.arguments,
-            declaration.path_parameters,
-            &[&arguments],
-        );
+        let parameters = declaration.path_parameters;
+        let exchange = Exchange::new(client, request.context, declared, parameters, &[&arguments]);
         let content = Content::of_arguments(&arguments);
         let call = exchange.request(&declaration.call, &arguments, Some(content))?;
         let name = exchange.describe(&call);
         request.progress.send(format!("Calling {name}")).await;
         let accepted = match exchange.send(&call).await? {
             Reply::Gone(failure) => {
-                return Err(
-                    failure.advise("The object was not found. Check the action's arguments.")
-                );
+                let advice = "The object was not found. Check the action's arguments.";
+                return Err(failure.advise(advice));
             }
             reply => reply.accepted_action()?,
         };
@@ -161,10 +150,8 @@ impl RestAction {
         }
         let mut asked = exchange.asked_pause();
         for (wait, address) in operations {
-            let what = format!(
-                "the operation of {} to complete",
-                self.declaration.type_name
-            );
+            let type_name = self.declaration.type_name;
+            let what = format!("the operation of {type_name} to complete");
             let waiter = waiter(what, wait, exchange, asked.take());
             let call = (&self.declaration.call, address.as_str());
             let tracked = track(exchange, waiter, wait, call, Some(progress)).await;
@@ -185,9 +172,6 @@ const ACCEPTED: &str = "The API accepted the action, so it may have had an effec
 
 /// The declared arguments from `config`, with their defaults.
 fn declared_arguments(arguments: &'static [Attribute], config: &Value) -> Value {
-    let shown = arguments.iter().map(|argument| {
-        let given = config.attribute(argument.name).cloned();
-        (argument.name.to_owned(), given.unwrap_or(Value::Null))
-    });
-    with_defaults(arguments, &Value::Object(shown.into_map()))
+    let given = |one: &Attribute| (one.name, member(config, one.name).clone());
+    with_defaults(arguments, &Value::object(arguments.iter().map(given)))
 }

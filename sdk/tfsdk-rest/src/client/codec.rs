@@ -72,12 +72,8 @@ impl Codec {
                 value.clone_from(old);
             }
         }
-        self.request(
-            update,
-            &arguments,
-            content,
-            Json::parse(current).ok().as_ref(),
-        )
+        let current = Json::parse(current).ok();
+        self.request(update, &arguments, content, current.as_ref())
     }
 
     /// Decodes `object`, which is JSON without its envelope.
@@ -119,16 +115,12 @@ impl Codec {
             path_parameters: self.0.binding.path_parameters,
             arguments,
         };
-        let request = Request::build_onto(
-            operation,
-            source,
-            Some(content),
-            Others {
-                current,
-                ..Others::default()
-            },
-        )
-        .map_err(|failure| failure.to_string())?;
+        let others = Others {
+            current,
+            ..Others::default()
+        };
+        let request = Request::build_onto(operation, source, Some(content), others)
+            .map_err(|failure| failure.to_string())?;
         let mut seen = described(&request, Some(&request.path));
         let media_type = request.media_type.to_str().unwrap_or_default();
         seen.headers

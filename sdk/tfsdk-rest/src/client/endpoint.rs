@@ -23,6 +23,20 @@ pub(crate) struct Resolved {
     pub query: String,
 }
 
+/// Parses an absolute `http` or `https` URL without credentials. The error continues a sentence.
+pub(super) fn http_url(text: &str) -> Result<Url, &'static str> {
+    let url = Url::parse(text.trim()).map_err(|_| "is not an absolute URL")?;
+    match url.scheme() {
+        "http" | "https" if !url.has_host() => Err("has no host"),
+        "http" | "https" if !url.username().is_empty() || url.password().is_some() => Err(
+            "must not contain a username or password; set credentials in their own provider \
+             arguments",
+        ),
+        "http" | "https" => Ok(url),
+        _ => Err("must start with http:// or https://"),
+    }
+}
+
 impl Endpoint {
     /// Checks `text`, the value of `attribute`, which came from `origin` (`The provider's endpoint`, say).
     pub(crate) fn parse(
@@ -39,19 +53,7 @@ impl Endpoint {
                 format!("{origin} {what}. Use a URL such as \"https://api.example.com/v1\"."),
             )
         };
-        let url = Url::parse(text.trim()).map_err(|_| wrong("is not an absolute URL"))?;
-        if !matches!(url.scheme(), "http" | "https") {
-            return Err(wrong("must start with http:// or https://"));
-        }
-        if !url.has_host() {
-            return Err(wrong("has no host"));
-        }
-        if !url.username().is_empty() || url.password().is_some() {
-            return Err(wrong(
-                "must not contain a username or password; set credentials in their own provider \
-                 arguments",
-            ));
-        }
+        let url = http_url(text).map_err(wrong)?;
         if url.query().is_some() || url.fragment().is_some() {
             return Err(wrong("must not contain a query or fragment"));
         }

@@ -39,10 +39,8 @@ impl Limit {
         let slots = connection.concurrency.map(|most| {
             let most = most.max(1);
             let slots = usize::try_from(most).unwrap_or(Semaphore::MAX_PERMITS);
-            (
-                most,
-                Semaphore::new(slots.min(Semaphore::MAX_PERMITS)).into(),
-            )
+            let semaphore = Semaphore::new(slots.min(Semaphore::MAX_PERMITS));
+            (most, semaphore.into())
         });
         let pace = connection.rate_limit.map(|(calls, seconds)| Pace {
             calls: calls.max(1),

@@ -117,6 +117,16 @@ impl Client {
         }
     }
 
+    /// The client of a configured provider.
+    pub(crate) fn required(client: Option<&Self>) -> Result<&Self, Failure> {
+        client.ok_or_else(|| {
+            Failure::new(
+                "The provider is not configured, so it cannot call the API. Report this bug to its \
+                 maintainer.",
+            )
+        })
+    }
+
     pub(crate) fn parameters(&self) -> &Parameters {
         &self.settings.parameters
     }
@@ -161,12 +171,8 @@ impl Client {
             }
             let next = retry::next(limits.retry, request.repeatable, &result, repetition, pause);
             let is_named = || {
-                repetition < limits.retry.most
-                    && retry::matches_retry_text(
-                        &self.settings.retry_texts,
-                        || request.describe(secrets),
-                        &result,
-                    )
+                let (texts, call) = (&self.settings.retry_texts, || request.describe(secrets));
+                repetition < limits.retry.most && retry::matches_retry_text(texts, call, &result)
             };
             let next = next.or_else(|| is_named().then(|| retry::after(&result, pause)));
             let wait = match next.map(|next| next.within(context.time_left(), limits)) {
@@ -236,14 +242,7 @@ impl Client {
         request: &Request,
         secrets: &Secrets,
     ) -> Result<limit::Slot<'_>, SendError> {
-        let unsent = || {
-            Failure::new(format!(
-                "{} was not sent because {}.",
-                request.describe(secrets),
-                why(context)
-            ))
-            .or_advise(resume(context))
-        };
+        let unsent = || cancelled_before_sending(context, request, secrets);
         if context.is_cancelled() {
             return Err(SendError::unsent(unsent()));
         }
@@ -435,9 +434,8 @@ impl SendError {
 
     pub(crate) fn transient(failure: Failure) -> Self {
         Self {
-            failure,
             transient: true,
-            unsent: false,
+            ..Self::permanent(failure)
         }
     }
 
@@ -459,6 +457,20 @@ impl SendError {
 
 #[cfg(test)]
 mod tests;
+
+fn cancelled_before_sending(context: &Context, request: &Request, secrets: &Secrets) -> Failure {
+    let (call, why) = (request.describe(secrets), why(context));
+    Failure::new(format!("{call} was not sent because {why}.")).or_advise(resume(context))
+}
+
+/// The error for a provider argument that is still unknown.
+fn known_after_apply(attribute: &'static str) -> Failure {
+    let text = format!(
+        "The provider cannot call the API yet: its `{attribute}` is known only after \
+         apply. Apply the resources it depends on first (with -target)."
+    );
+    Failure::of_attribute(attribute, text)
+}
 
 /// Why the RPC has been cancelled, for messages.
 pub(crate) fn why(context: &Context) -> &'static str {

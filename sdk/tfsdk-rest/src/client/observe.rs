@@ -109,14 +109,10 @@ fn observed(response: &Response) -> HttpResponse {
 
 /// Converts `request` for an [`Observer`]. `relative` is its path below the endpoint, if it lies there.
 pub(crate) fn described(request: &Request, relative: Option<&str>) -> HttpRequest {
-    let fixed = request
-        .fixed_query
-        .into_iter()
-        .flat_map(|all| all.split('&'));
+    let fixed = request.fixed_query.iter().flat_map(|all| all.split('&'));
     let fixed = fixed.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
-    let headers = request
-        .headers
-        .iter()
+    let headers = request.headers.iter();
+    let headers = headers
         .filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.to_owned())));
     HttpRequest {
         method: request.method,
@@ -178,8 +174,7 @@ impl Client {
 
     /// `text` without the provider's credentials.
     pub fn mask_credentials(&self, text: &str) -> String {
-        let secrets = self.secrets(&Secrets::default());
-        secrets.mask_all(text, crate::value::secrets::Ending::Whole)
+        self.secrets(&Secrets::default()).mask(text)
     }
 
     /// The part of an absolute path that follows the endpoint's base path.

@@ -17,22 +17,18 @@ struct Creates {
 impl Recent {
     /// Records a create and returns its time. `object` is the object's key, or `None` if nothing identifies it.
     pub(crate) fn add(&self, object: Option<String>) -> u64 {
-        let since = SystemTime::now()
-            .duration_since(UNIX_EPOCH)
-            .unwrap_or_default();
+        let since = SystemTime::now().duration_since(UNIX_EPOCH);
+        let since = since.unwrap_or_default();
         let time = u64::try_from(since.as_micros()).unwrap_or_default();
         let mut creates = self.lock();
         creates.last = Some(Instant::now());
-        creates
-            .by_object
-            .extend(object.map(|object| (object, time)));
+        creates.by_object.extend(object.map(|key| (key, time)));
         time
     }
 
     pub(crate) fn has_any_within(&self, duration: Duration) -> bool {
-        self.lock()
-            .last
-            .is_some_and(|last| last.elapsed() < duration)
+        let last = self.lock().last;
+        last.is_some_and(|last| last.elapsed() < duration)
     }
 
     /// Removes an object, and returns the time of its create.

@@ -24,13 +24,8 @@ pub(super) fn redirection(url: &Url, response: &reqwest::Response) -> Option<Res
         return None;
     }
     let location = response.headers().get(header::LOCATION)?;
-    Some(
-        location
-            .to_str()
-            .ok()
-            .and_then(|location| url.join(location).ok())
-            .ok_or(()),
-    )
+    let target = location.to_str().ok().and_then(|text| url.join(text).ok());
+    Some(target.ok_or(()))
 }
 
 /// The URL to follow. Fails if that would send credentials to another host, or turn a write into a `GET`.
@@ -66,10 +61,8 @@ pub(super) fn follow(
         return Err(refuse(origin, "it is on another host"));
     }
     if request.method != Method::Get && !matches!(status.as_u16(), 307 | 308) {
-        return Err(refuse(
-            origin,
-            "only a 307 or 308 redirect allows a write to be resent",
-        ));
+        let why = "only a 307 or 308 redirect allows a write to be resent";
+        return Err(refuse(origin, why));
     }
     Ok(target.clone())
 }

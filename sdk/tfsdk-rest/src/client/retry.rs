@@ -54,10 +54,8 @@ pub(super) fn next(
 /// The pause that the response asks for, or else `pause`.
 pub(super) fn after(result: &Result<Response, SendError>, pause: Duration) -> Next {
     let response = result.as_ref().ok();
-    match (
-        response.and_then(Response::asked_pause),
-        response.and_then(Response::reset),
-    ) {
+    let asked = response.and_then(Response::asked_pause);
+    match (asked, response.and_then(Response::reset)) {
         (Some(asked), _) => Next::Asked(asked),
         (None, Some(reset)) => Next::Reset {
             reset,
@@ -74,10 +72,7 @@ pub(super) fn matches_retry_text(
     call: impl FnOnce() -> String,
     result: &Result<Response, SendError>,
 ) -> bool {
-    let error = result
-        .as_ref()
-        .ok()
-        .filter(|response| response.status >= 400);
+    let error = result.as_ref().ok().filter(|one| one.status >= 400);
     let Some(response) = error.filter(|_| !texts.is_empty()) else {
         return false;
     };

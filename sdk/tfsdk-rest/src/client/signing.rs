@@ -2,7 +2,7 @@
 
 use super::authentication::{Choice, Credentials, Token, TokenSource};
 use super::endpoint::Endpoint;
-use super::{Client, SendError, why};
+use super::{Client, SendError, cancelled_before_sending};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
@@ -69,11 +69,9 @@ impl Client {
                 token = source.token(&self.settings, context) => token.map_err(|failure| {
                     failure.unsent(&request.describe(secrets))
                 })?,
-                () = context.cancelled() => return Err(Failure::new(format!(
-                    "{} was not sent because {}.",
-                    request.describe(secrets),
-                    why(context)
-                )).or_advise(super::resume(context))),
+                () = context.cancelled() => {
+                    return Err(cancelled_before_sending(context, request, secrets));
+                }
             };
             signed.credentials.extend(&token.credentials);
             signed.tokens.push((source.clone(), token));
@@ -103,12 +101,8 @@ impl Client {
             return failure;
         }
         let ways = authenticator.describe_options();
-        let origins = choice
-            .origins
-            .iter()
-            .cloned()
-            .chain(authenticator.hook.origins());
-        let origins = Vec::from_iter(origins).join(" and ");
+        let origins = choice.origins.iter().cloned();
+        let origins = Vec::from_iter(origins.chain(authenticator.hook.origins())).join(" and ");
         match (origins.is_empty(), choice.tokens.is_empty()) {
             (true, _) if ways.is_empty() => failure,
             (true, _) => failure.advise(&format!("No credentials are configured: set {ways}.")),

@@ -39,11 +39,8 @@ pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest:
 
 /// Loads the system's CA certificates only for `https`: a small container that uses plain `http` may have none.
 fn tls_config(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, Failure> {
-    let certificates = &settings
-        .connections
-        .as_ref()
-        .map_err(Failure::clone)?
-        .certificates;
+    let connections = settings.connections.as_ref().map_err(Failure::clone)?;
+    let certificates = &connections.certificates;
     let wrong = |error: rustls::Error| {
         Failure::new(format!(
             "The provider could not set up TLS: {error}. Check the configured certificates, \
@@ -163,16 +160,9 @@ fn kind(error: &reqwest::Error) -> Kind {
         if is_connection_closed(error) {
             return Kind::Closed;
         }
-        if let Some(error) = error.downcast_ref::<std::io::Error>() {
-            let closing = [
-                BrokenPipe,
-                ConnectionAborted,
-                ConnectionReset,
-                UnexpectedEof,
-            ];
-            if closing.contains(&error.kind()) {
-                return Kind::Closed;
-            }
+        let io_kind = error.downcast_ref().map(std::io::Error::kind);
+        if let Some(BrokenPipe | ConnectionAborted | ConnectionReset | UnexpectedEof) = io_kind {
+            return Kind::Closed;
         }
     }
     Kind::Other

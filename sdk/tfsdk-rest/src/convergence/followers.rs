@@ -69,28 +69,22 @@ impl<'a> Followers<'a> {
             return;
         }
         let root = Peers::root(self.prior, self.config);
-        visit(
-            self.attributes,
-            object,
-            &root,
-            &mut |attribute, value, peers| {
-                if attribute.presence == Presence::OptionalComputed
-                    && attribute.plan == Plan::KeepsPriorValue
-                    && peers.other.is_null()
-                    && !self.memory.has(&peers.key, Fact::Configured)
-                    && self
-                        .changes
-                        .tie_of(attribute, peers.prior)
-                        .is_some_and(|tie| applies(value, tie))
-                {
-                    value.clone_from(peers.prior);
-                }
-                !peers.guessed
-                    && stale_members(attribute, peers.other, peers.prior)
-                        .next()
-                        .is_none()
-            },
-        );
+        let attributes = self.attributes;
+        visit(attributes, object, &root, &mut |attribute, value, peers| {
+            let tie = || self.changes.tie_of(attribute, peers.prior);
+            if attribute.presence == Presence::OptionalComputed
+                && attribute.plan == Plan::KeepsPriorValue
+                && peers.other.is_null()
+                && !self.memory.has(&peers.key, Fact::Configured)
+                && tie().is_some_and(|tie| applies(value, tie))
+            {
+                value.clone_from(peers.prior);
+            }
+            !peers.guessed
+                && stale_members(attribute, peers.other, peers.prior)
+                    .next()
+                    .is_none()
+        });
     }
 
     /// A copy of the memory without the recorded defaults that were derived from the old argument values, since
@@ -99,30 +93,26 @@ impl<'a> Followers<'a> {
         self.memory.has_anywhere(Fact::Default).then_some(())?;
         let mut outdated = Vec::new();
         let root = Peers::root(self.prior, &Value::Null);
-        visit(
-            self.attributes,
-            &mut self.config.clone(),
-            &root,
-            &mut |attribute, config, peers| {
-                let default = self
-                    .memory
-                    .value(&peers.key, Fact::Default, &attribute.kind);
-                let is_tied = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
-                if default.as_ref().is_some_and(|default| {
-                    let is_link = default.as_str().is_some_and(|text| text.contains('/'));
-                    is_tied(default) || is_link && is_tied(peers.prior)
-                }) {
-                    outdated.push(peers.key.clone());
-                }
-                let stale = stale_members(attribute, config, peers.prior);
-                outdated.extend(stale.map(|one| attribute_key(&peers.key, one)));
-                let in_elements = in_edited_elements(attribute, config, peers).into_iter();
-                outdated.extend(
-                    in_elements.filter(|key| key.rsplit('/').next().is_some_and(id::names_target)),
-                );
-                self.memory.covers(&peers.key)
-            },
-        );
+        let (attributes, copy) = (self.attributes, &mut self.config.clone());
+        visit(attributes, copy, &root, &mut |attribute, config, peers| {
+            let default = self
+                .memory
+                .value(&peers.key, Fact::Default, &attribute.kind);
+            let is_tied = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
+            if default.as_ref().is_some_and(|default| {
+                let is_link = default.as_str().is_some_and(|text| text.contains('/'));
+                is_tied(default) || is_link && is_tied(peers.prior)
+            }) {
+                outdated.push(peers.key.clone());
+            }
+            let stale = stale_members(attribute, config, peers.prior);
+            outdated.extend(stale.map(|one| attribute_key(&peers.key, one)));
+            let in_elements = in_edited_elements(attribute, config, peers).into_iter();
+            outdated.extend(
+                in_elements.filter(|key| key.rsplit('/').next().is_some_and(id::names_target)),
+            );
+            self.memory.covers(&peers.key)
+        });
         outdated.retain(|key| self.memory.has(key, Fact::Default));
         outdated.first()?;
         let mut memory = self.memory.clone();

@@ -22,44 +22,35 @@ pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state:
     let (attributes, identity) = (resource.attributes, identity(resource));
     let stored = state.clone();
     let mut excluded: BTreeSet<String> = excluded_members(attributes, "", &stored).collect();
-    visit(
-        attributes,
-        state,
-        &Peers::root(&stored, &Value::Null),
-        &mut |attribute, value, peers| {
-            let is_id = identity
-                .iter()
-                .any(|name| look_up(&stored, name).is_some_and(|id| std::ptr::eq(id, peers.prior)));
-            if is_id || !attribute.is_argument() || !attribute.returned {
-                return false;
-            }
-            let valid = match excluded.contains(&peers.key) {
-                true => Value::Null,
-                false => configurable(attribute, value),
-            };
-            if valid != *value {
-                let secret = peers.secret || holds_secrets(&attribute.kind);
-                memory.record(&peers.key, &attribute.kind, [&valid, value], secret);
-                *value = valid;
-            }
-            match attribute.kind {
-                Kind::Object(members) => {
-                    excluded.extend(excluded_members(members, &peers.key, value))
+    let root = Peers::root(&stored, &Value::Null);
+    visit(attributes, state, &root, &mut |attribute, value, peers| {
+        let is_id = identity
+            .iter()
+            .any(|name| look_up(&stored, name).is_some_and(|id| std::ptr::eq(id, peers.prior)));
+        if is_id || !attribute.is_argument() || !attribute.returned {
+            return false;
+        }
+        let valid = match excluded.contains(&peers.key) {
+            true => Value::Null,
+            false => configurable(attribute, value),
+        };
+        if valid != *value {
+            let secret = peers.secret || holds_secrets(&attribute.kind);
+            memory.record(&peers.key, &attribute.kind, [&valid, value], secret);
+            *value = valid;
+        }
+        match attribute.kind {
+            Kind::Object(members) => excluded.extend(excluded_members(members, &peers.key, value)),
+            Kind::List(Kind::Object(members)) => {
+                for (at, element) in elements(value).iter().enumerate() {
+                    let key = format!("{}/{at}", peers.key);
+                    excluded.extend(excluded_members(members, &key, element));
                 }
-                Kind::List(Kind::Object(members)) => {
-                    for (at, element) in elements(value).iter().enumerate() {
-                        excluded.extend(excluded_members(
-                            members,
-                            &format!("{}/{at}", peers.key),
-                            element,
-                        ));
-                    }
-                }
-                _ => {}
             }
-            true
-        },
-    );
+            _ => {}
+        }
+        true
+    });
 }
 
 /// Records the imported value as the default of each boolean that servers often turn on by themselves, and of every
@@ -70,23 +61,20 @@ pub(crate) fn presume_defaults(
     memory: &mut Memory,
     state: &Value,
 ) {
-    visit(
-        resource.attributes,
-        &mut state.clone(),
-        &Peers::root(state, &Value::Null),
-        &mut |attribute, value, peers| {
-            if matches!(value, Value::Bool(_))
-                && attribute.is_reset()
-                && attribute.presence == Presence::OptionalComputed
-                && attribute.server_default().is_none()
-                && (is_singleton || is_often_on(attribute))
-                && !memory.has(&peers.key, Fact::Default)
-            {
-                memory.set(&peers.key, Fact::Default, value);
-            }
-            attribute.is_argument()
-        },
-    );
+    let (attributes, copy) = (resource.attributes, &mut state.clone());
+    let root = Peers::root(state, &Value::Null);
+    visit(attributes, copy, &root, &mut |attribute, value, peers| {
+        if matches!(value, Value::Bool(_))
+            && attribute.is_reset()
+            && attribute.presence == Presence::OptionalComputed
+            && attribute.server_default().is_none()
+            && (is_singleton || is_often_on(attribute))
+            && !memory.has(&peers.key, Fact::Default)
+        {
+            memory.set(&peers.key, Fact::Default, value);
+        }
+        attribute.is_argument()
+    });
 }
 
 /// Whether the name of a flag suggests that its default may be true.
@@ -121,23 +109,15 @@ pub(crate) fn hide_unconfigured(
     state: &mut Value,
 ) -> Memory {
     let (mut memory, stored) = (Memory::default(), state.clone());
-    visit(
-        attributes,
-        state,
-        &Peers::root(&stored, plan),
-        &mut |attribute, value, peers| {
-            if attribute.is_reset() && peers.other.is_null() && !value.is_null() {
-                let secret = peers.secret || holds_secrets(&attribute.kind);
-                memory.record(
-                    &peers.key,
-                    &attribute.kind,
-                    [&Value::Null, &std::mem::take(value)],
-                    secret,
-                );
-            }
-            peers.other.as_object().is_some()
-        },
-    );
+    let root = Peers::root(&stored, plan);
+    visit(attributes, state, &root, &mut |attribute, value, peers| {
+        if attribute.is_reset() && peers.other.is_null() && !value.is_null() {
+            let secret = peers.secret || holds_secrets(&attribute.kind);
+            let filled = std::mem::take(value);
+            memory.record(&peers.key, &attribute.kind, [&Value::Null, &filled], secret);
+        }
+        peers.other.as_object().is_some()
+    });
     memory
 }
 
@@ -149,27 +129,23 @@ pub(crate) fn hide_added(
     prior: &Value,
     state: &mut Value,
 ) {
-    visit(
-        attributes,
-        state,
-        &Peers::root(prior, &Value::Null),
-        &mut |attribute, value, peers| {
-            if !attribute.is_argument() || value.is_null() || !added.contains(&peers.address()) {
-                return attribute.is_argument() && !peers.prior.is_null();
-            }
-            let secret = peers.secret || holds_secrets(&attribute.kind);
-            if attribute.presence == Presence::Optional
-                && attribute.provider_default().is_none()
-                && !attribute.is_form()
-            {
-                let stored = std::mem::take(value);
-                memory.record(&peers.key, &attribute.kind, [&Value::Null, &stored], secret);
-            } else if attribute.is_enforced() && !secret {
-                memory.set(&peers.key, Fact::Default, value);
-            }
-            false
-        },
-    );
+    let root = Peers::root(prior, &Value::Null);
+    visit(attributes, state, &root, &mut |attribute, value, peers| {
+        if !attribute.is_argument() || value.is_null() || !added.contains(&peers.address()) {
+            return attribute.is_argument() && !peers.prior.is_null();
+        }
+        let secret = peers.secret || holds_secrets(&attribute.kind);
+        if attribute.presence == Presence::Optional
+            && attribute.provider_default().is_none()
+            && !attribute.is_form()
+        {
+            let stored = std::mem::take(value);
+            memory.record(&peers.key, &attribute.kind, [&Value::Null, &stored], secret);
+        } else if attribute.is_enforced() && !secret {
+            memory.set(&peers.key, Fact::Default, value);
+        }
+        false
+    });
 }
 
 /// Whether the imported value `prior` differs from `plan` only in ways that an import cannot avoid: it leaves out the
@@ -205,11 +181,8 @@ pub(crate) fn own_part_of_import(
 fn is_subset(kind: &Kind, plan: &Value, prior: &Value) -> bool {
     match (kind, plan, prior) {
         (Kind::List(element), Value::List(plan), Value::List(prior)) => {
-            plan.len() == prior.len()
-                && plan
-                    .iter()
-                    .zip(prior)
-                    .all(|(a, b)| is_subset(element, a, b))
+            let mut pairs = plan.iter().zip(prior);
+            plan.len() == prior.len() && pairs.all(|(a, b)| is_subset(element, a, b))
         }
         (Kind::Map(element), Value::Map(plan), Value::Map(prior)) => {
             let mut pairs = plan.values().zip(prior.values());
@@ -229,21 +202,17 @@ pub(crate) fn is_unchanged_import(
     [config, prior]: [&Value; 2],
     plan: &Value,
 ) -> bool {
-    let (mut unchanged, mut has_any) = (plan.clone(), false);
-    visit(
-        attributes,
-        &mut unchanged,
-        &Peers::root(prior, config),
-        &mut |attribute, value, peers| {
-            let is_same = is_in_import(attribute, value, peers.prior);
-            if is_same || value.is_unknown() && peers.other.is_null() {
-                value.clone_from(peers.prior);
-            }
-            has_any |= is_same;
-            true
-        },
-    );
-    has_any && unchanged == *prior
+    let (copy, mut has_any) = (&mut plan.clone(), false);
+    let root = Peers::root(prior, config);
+    visit(attributes, copy, &root, &mut |attribute, value, peers| {
+        let is_same = is_in_import(attribute, value, peers.prior);
+        if is_same || value.is_unknown() && peers.other.is_null() {
+            value.clone_from(peers.prior);
+        }
+        has_any |= is_same;
+        true
+    });
+    has_any && copy == prior
 }
 
 /// The addresses of the values that `plan` changes although the configuration does not mention them.
@@ -253,20 +222,16 @@ pub(crate) fn unconfigured_changes(
     plan: &Value,
 ) -> BTreeSet<String> {
     let mut found = BTreeSet::new();
-    visit(
-        attributes,
-        &mut plan.clone(),
-        &Peers::root(prior, config),
-        &mut |attribute, value, peers| {
-            // Null and a zero value are the same to most servers.
-            let is_reset =
-                changed(attribute, value, peers.prior) && !(is_zero(value) && is_zero(peers.prior));
-            if peers.other.is_null() && is_reset && !peers.prior.is_null() && !attribute.is_form() {
-                found.insert(peers.address());
-            }
-            attribute.is_argument() && !peers.other.is_null()
-        },
-    );
+    let (copy, root) = (&mut plan.clone(), Peers::root(prior, config));
+    visit(attributes, copy, &root, &mut |attribute, value, peers| {
+        // Null and a zero value are the same to most servers.
+        let is_reset =
+            changed(attribute, value, peers.prior) && !(is_zero(value) && is_zero(peers.prior));
+        if peers.other.is_null() && is_reset && !peers.prior.is_null() && !attribute.is_form() {
+            found.insert(peers.address());
+        }
+        attribute.is_argument() && !peers.other.is_null()
+    });
     found
 }
 
@@ -281,10 +246,8 @@ fn configurable(attribute: &Attribute, value: &Value) -> Value {
         return value.clone();
     }
     let text = value.as_str().unwrap_or_default();
-    match enum_members(attribute)
-        .iter()
-        .find(|one| one.eq_ignore_ascii_case(text))
-    {
+    let mut allowed = enum_members(attribute).iter();
+    match allowed.find(|one| one.eq_ignore_ascii_case(text)) {
         Some(spelling) => Value::string(*spelling),
         None if attribute.presence == Presence::Required
             || attribute.provider_default().is_some() =>
@@ -297,16 +260,12 @@ fn configurable(attribute: &Attribute, value: &Value) -> Value {
 
 /// The zero value that an absent property stands for.
 fn implied_zero(attribute: &Attribute) -> Option<Value> {
+    let is_bound = |one: &Validator| matches!(one, Validator::AtLeast(_) | Validator::AtMost(_));
     match (attribute.presence, attribute.kind) {
         _ if attribute.sensitive || attribute.write_only => None,
         (Presence::Required, Kind::Boolean) => Some(Value::Bool(false)),
         (Presence::Required, Kind::Integer | Kind::Number) => Some(Value::from(0_i64)),
-        (Presence::OptionalComputed, _)
-            if attribute
-                .validators
-                .iter()
-                .all(|one| matches!(one, Validator::AtLeast(_) | Validator::AtMost(_))) =>
-        {
+        (Presence::OptionalComputed, _) if attribute.validators.iter().all(is_bound) => {
             crate::value::literal_value(&attribute.kind, attribute.default?).filter(is_zero)
         }
         _ => None,

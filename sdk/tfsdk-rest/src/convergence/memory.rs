@@ -144,9 +144,7 @@ impl Memory {
     }
 
     pub(super) fn has_anywhere(&self, fact: Fact) -> bool {
-        self.0
-            .values()
-            .any(|facts| facts.get(fact.name()).is_some())
+        self.0.values().any(|all| all.get(fact.name()).is_some())
     }
 
     /// Whether the state may have values that the server set and no write has shown to be its own.
@@ -237,10 +235,8 @@ impl Memory {
     }
 
     fn pair_text(&self, key: &str, kind: &Kind, pair: [&Value; 2]) -> String {
-        json(&Value::list(
-            pair.map(|value| self.comparable(key, kind, value)),
-        ))
-        .to_string()
+        let pair = pair.map(|value| self.comparable(key, kind, value));
+        json(&Value::list(pair)).to_string()
     }
 }
 
@@ -265,10 +261,8 @@ pub(crate) fn typed(kind: &Kind, json: &Json) -> Value {
         (Kind::Object(attributes), Json::Object(_)) => {
             let shown = attributes.iter().filter(|one| one.is_shown());
             Value::object(shown.map(|one| {
-                (
-                    one.name,
-                    typed(&one.kind, json.get(one.name).unwrap_or(&Json::Null)),
-                )
+                let member = json.get(one.name).unwrap_or(&Json::Null);
+                (one.name, typed(&one.kind, member))
             }))
         }
         _ => decode_quietly(kind, json),

@@ -98,10 +98,7 @@ impl<'a> Case<'a> {
     pub(crate) fn of_difference(&self, difference: &Difference) -> Option<Observation> {
         let attribute = *self.chain().last()?;
         let [config, prior, plan] = self.values();
-        let values = difference
-            .values
-            .as_ref()
-            .map(|(planned, returned)| [planned, returned]);
+        let values = difference.values.as_ref().map(|(sent, got)| [sent, got]);
         let observed = match difference.mismatch {
             _ if attribute.presence == Presence::Computed => {
                 (!self.may_be_referred_to()).then_some(Trait::ComputedChanged)
@@ -150,10 +147,8 @@ impl<'a> Case<'a> {
         !self.may_be_referred_to()
             && changes.any(|(old, new)| {
                 let replaced = |at| [&before[..at], &new, &before[at + old.len()..]].concat();
-                old != new
-                    && before
-                        .match_indices(&old)
-                        .any(|(at, _)| replaced(at) == after)
+                let mut places = before.match_indices(&old);
+                old != new && places.any(|(at, _)| replaced(at) == after)
             })
     }
 
@@ -174,11 +169,8 @@ impl<'a> Case<'a> {
             let loses_digits = number.is_integer() || (kept + 1..=20).contains(&digits(number));
             return (!loses_digits).then_some(Trait::RoundedToFloat(name));
         }
-        let (allowed, natural, wire) = (
-            enum_members(attribute),
-            planned.as_str()?,
-            returned.as_str()?,
-        );
+        let (natural, wire) = (planned.as_str()?, returned.as_str()?);
+        let allowed = enum_members(attribute);
         let alike = Vec::from_iter(allowed.iter().filter(|one| fold(one) == fold(wire)));
         (alike == [&natural] && self.may_show(natural) && self.may_show(wire))
             .then(|| Trait::RespelledMember([natural, wire].map(str::to_owned)))
@@ -209,14 +201,11 @@ impl<'a> Case<'a> {
         if let Some(envelope) = place.strip_suffix(&own).filter(|_| is_wrapped) {
             return Some(Observation::ResponseEnvelope(format!("{base}{envelope}")));
         }
-        let is_distinctive = planned
-            .as_str()
-            .is_some_and(|text| text.len() >= MIN_DISTINCTIVE_LENGTH)
+        let is_long = |text: &str| text.len() >= MIN_DISTINCTIVE_LENGTH;
+        let holders = all().filter(|one| member(self.objects[2], one.name) == planned);
+        let is_distinctive = planned.as_str().is_some_and(is_long)
             && enum_members(attribute).is_empty()
-            && all()
-                .filter(|one| member(self.objects[2], one.name) == planned)
-                .count()
-                == 1;
+            && holders.count() == 1;
         let is_inside = place.starts_with(&format!("{own}/"));
         (is_inside || is_distinctive && object.pointer(&own).is_none())
             .then(|| self.observed(Trait::ReturnedElsewhere(place)))
@@ -267,13 +256,8 @@ fn in_format(attribute: &Attribute, values: [&Value; 2]) -> Option<Trait> {
         .then_some(())?;
     let (sent, stored) = (values[0].as_str()?, values[1].as_str()?);
     let is = |form| {
-        equal(
-            &Kind::String,
-            Equality::Form(form),
-            values[0],
-            values[1],
-            View::Returned,
-        )
+        let (equality, [left, right]) = (Equality::Form(form), values);
+        equal(&Kind::String, equality, left, right, View::Returned)
     };
     let amount = |text: &str| {
         let unit = text.find(|sign: char| !sign.is_ascii_digit() && sign != '.');
@@ -300,10 +284,8 @@ fn in_format(attribute: &Attribute, values: [&Value; 2]) -> Option<Trait> {
 /// The number of significant digits.
 fn digits(number: &Number) -> usize {
     let text = number.to_string().to_lowercase();
-    let digits = text
-        .chars()
-        .take_while(|sign| *sign != 'e')
-        .filter(char::is_ascii_digit);
+    let mantissa = text.chars().take_while(|sign| *sign != 'e');
+    let digits = mantissa.filter(char::is_ascii_digit);
     String::from_iter(digits).trim_matches('0').len()
 }
 

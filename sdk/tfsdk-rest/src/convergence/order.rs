@@ -18,15 +18,12 @@ pub(crate) fn differs_by_order(
         return false;
     }
     let mut assumed = memory.clone();
-    each_list(
-        attributes,
-        [state, read, state],
-        &mut |key, _, [read, state]| {
-            if read != state && !elements(state).is_empty() {
-                assumed.mark(key, Fact::Unordered);
-            }
-        },
-    );
+    let objects = [state, read, state];
+    each_list(attributes, objects, &mut |key, _, [read, state]| {
+        if read != state && !elements(state).is_empty() {
+            assumed.mark(key, Fact::Unordered);
+        }
+    });
     assumed != *memory && compare_read(attributes, &assumed, state, stored) != *read
 }
 
@@ -61,30 +58,23 @@ fn each_list(
     [state, first, second]: [&Value; 3],
     visitor: &mut dyn FnMut(&str, &Kind, [&Value; 2]),
 ) {
-    visit(
-        attributes,
-        &mut first.clone(),
-        &Peers::root(state, second),
-        &mut |attribute, value, peers| {
-            if !attribute.is_argument() || attribute.is_strict() || value == peers.other {
-                return false;
-            }
-            match (&attribute.kind, &*value) {
-                (kind @ Kind::List(_), list) => visitor(&peers.key, kind, [list, peers.other]),
-                (Kind::Map(kind @ Kind::List(_)), Value::Map(entries)) => {
-                    for (name, list) in entries {
-                        visitor(
-                            &entry_key(&peers.key, name),
-                            kind,
-                            [list, member(peers.other, name)],
-                        );
-                    }
+    let (copy, root) = (&mut first.clone(), Peers::root(state, second));
+    visit(attributes, copy, &root, &mut |attribute, value, peers| {
+        if !attribute.is_argument() || attribute.is_strict() || value == peers.other {
+            return false;
+        }
+        match (&attribute.kind, &*value) {
+            (kind @ Kind::List(_), list) => visitor(&peers.key, kind, [list, peers.other]),
+            (Kind::Map(kind @ Kind::List(_)), Value::Map(entries)) => {
+                for (name, list) in entries {
+                    let key = entry_key(&peers.key, name);
+                    visitor(&key, kind, [list, member(peers.other, name)]);
                 }
-                _ => {}
             }
-            true
-        },
-    );
+            _ => {}
+        }
+        true
+    });
 }
 
 /// The value with every list inside it sorted.

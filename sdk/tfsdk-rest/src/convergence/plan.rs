@@ -23,32 +23,28 @@ pub(crate) fn reset_removed(
         return;
     }
     let mut create_only: Vec<String> = Vec::new();
-    visit(
-        attributes,
-        plan,
-        &Peers::root(prior, config),
-        &mut |attribute, value, peers| {
-            if attribute.replaces {
-                create_only.push(format!("{}/", peers.key));
-            }
-            if !peers.other.is_null() || peers.guessed {
-                return !peers.guessed;
-            }
-            let replaces =
-                attribute.replaces || create_only.iter().any(|key| peers.key.starts_with(key));
-            if attribute.is_reset()
-                && attribute.presence == Presence::OptionalComputed
-                && !replaces
-                && value == peers.prior
-                && !value.is_null()
-                && let Some(reset) = reset_value(attribute, memory, peers)
-            {
-                *value = reset;
-            }
-            // An object with a default is planned as if it were configured.
-            attribute.default.is_some() && matches!(attribute.kind, Kind::Object(_))
-        },
-    );
+    let root = Peers::root(prior, config);
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        if attribute.replaces {
+            create_only.push(format!("{}/", peers.key));
+        }
+        if !peers.other.is_null() || peers.guessed {
+            return !peers.guessed;
+        }
+        let replaces =
+            attribute.replaces || create_only.iter().any(|key| peers.key.starts_with(key));
+        if attribute.is_reset()
+            && attribute.presence == Presence::OptionalComputed
+            && !replaces
+            && value == peers.prior
+            && !value.is_null()
+            && let Some(reset) = reset_value(attribute, memory, peers)
+        {
+            *value = reset;
+        }
+        // An object with a default is planned as if it were configured.
+        attribute.default.is_some() && matches!(attribute.kind, Kind::Object(_))
+    });
 }
 
 /// The value to plan for an unconfigured argument. `None` keeps the prior one; unknown lets the server choose.
@@ -69,16 +65,10 @@ fn reset_value(attribute: &Attribute, memory: &Memory, peers: &Peers<'_>) -> Opt
 
 /// Whether `value` is what a top-level argument has without a configuration, as far as that is known.
 pub(crate) fn is_default(attribute: &Attribute, memory: &Memory, value: &Value) -> bool {
-    let observed = memory.value(
-        &attribute_key("", attribute),
-        Fact::Default,
-        &attribute.kind,
-    );
-    is_zero(value)
-        || observed
-            .into_iter()
-            .chain(attribute.server_default())
-            .any(|one| is_respelled(&one, value))
+    let key = attribute_key("", attribute);
+    let observed = memory.value(&key, Fact::Default, &attribute.kind);
+    let mut defaults = observed.into_iter().chain(attribute.server_default());
+    is_zero(value) || defaults.any(|one| is_respelled(&one, value))
 }
 
 /// The top-level create-only arguments that were removed and are not at their default. Only a replacement resets them.
@@ -122,11 +112,9 @@ pub(super) fn stale_members(
     let is_reference = members
         .iter()
         .any(|one| one.is_argument() && id::PLAIN.contains(&one.name));
-    let (retargeted, renamed, retyped) = (
-        changes(|name| id::PLAIN.contains(&name)),
-        is_reference && changes(id::names_target),
-        changes(|name| matches!(name, "type" | "kind")),
-    );
+    let retargeted = changes(|name| id::PLAIN.contains(&name));
+    let renamed = is_reference && changes(id::names_target);
+    let retyped = changes(|name| matches!(name, "type" | "kind"));
     members.iter().filter(move |one| {
         retargeted
             || renamed && id::names_target(one.name)
@@ -151,57 +139,45 @@ pub(crate) fn predict_computed(
         .iter()
         .all(|name| look_up(plan, name) == look_up(prior, name));
     let own_path = own_path(resource, prior).filter(|_| same_id);
-    let ids: Vec<&Value> = identity
-        .iter()
-        .filter_map(|name| look_up(prior, name))
-        .collect();
-    visit(
-        resource.attributes,
-        plan,
-        &Peers::root(prior, config),
-        &mut |attribute, value, peers| {
-            if peers.guessed || is_servers_reference(attribute, peers) {
-                return false;
-            }
-            let is_own_link = || {
-                let text = peers.prior.as_str().map(|text| text.trim_end_matches('/'));
-                text.zip(own_path.as_ref())
-                    .is_some_and(|(text, path)| text.ends_with(path))
-            };
-            let is_id = || {
-                ids.iter().any(|id| {
-                    std::ptr::eq(*id, peers.prior)
-                        || same_id && *id == peers.prior && attribute.presence == Presence::Computed
-                })
-            };
-            if attribute.presence == Presence::Computed && attribute.returned && is_own_link() {
-                *value = peers.prior.clone();
-            } else if !changes.is_empty()
-                && value == peers.prior
-                && follows_changes(attribute, peers, &changes)
-                && !is_id()
+    let ids = Vec::from_iter(identity.iter().filter_map(|name| look_up(prior, name)));
+    let (attributes, root) = (resource.attributes, Peers::root(prior, config));
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        if peers.guessed || is_servers_reference(attribute, peers) {
+            return false;
+        }
+        let is_own_link = || {
+            let text = peers.prior.as_str().map(|text| text.trim_end_matches('/'));
+            text.zip(own_path.as_ref())
+                .is_some_and(|(text, path)| text.ends_with(path))
+        };
+        let is_id = || {
+            ids.iter().any(|id| {
+                std::ptr::eq(*id, peers.prior)
+                    || same_id && *id == peers.prior && attribute.presence == Presence::Computed
+            })
+        };
+        if attribute.presence == Presence::Computed && attribute.returned && is_own_link() {
+            *value = peers.prior.clone();
+        } else if !changes.is_empty()
+            && value == peers.prior
+            && follows_changes(attribute, peers, &changes)
+            && !is_id()
+        {
+            *value = Value::unknown();
+        }
+        for stale in stale_members(attribute, peers.other, peers.prior) {
+            let before = member(peers.prior, stale.name);
+            if stale.may_be_computed()
+                && stale.provider_default().is_none()
+                && member(peers.other, stale.name).is_null()
+                && !ids.iter().any(|id| std::ptr::eq(*id, before))
+                && let Some(members) = value.as_object_mut()
             {
-                *value = Value::unknown();
+                members.insert(stale.name.to_owned(), Value::unknown());
             }
-            for stale in stale_members(attribute, peers.other, peers.prior) {
-                let is_computed = matches!(
-                    stale.presence,
-                    Presence::Computed | Presence::OptionalComputed
-                );
-                if is_computed
-                    && stale.provider_default().is_none()
-                    && member(peers.other, stale.name).is_null()
-                    && !ids
-                        .iter()
-                        .any(|id| std::ptr::eq(*id, member(peers.prior, stale.name)))
-                    && let Some(members) = value.as_object_mut()
-                {
-                    members.insert(stale.name.to_owned(), Value::unknown());
-                }
-            }
-            true
-        },
-    );
+        }
+        true
+    });
 }
 
 /// Makes the computed ids unknown that the update changes. An unknown id replaces the objects that refer to this one,
@@ -251,64 +227,47 @@ pub(crate) fn follow_server(
     [config, stored]: [&Value; 2],
     plan: &mut Value,
 ) {
-    visit(
-        attributes,
-        plan,
-        &Peers::root(stored, config),
-        &mut |attribute, value, peers| {
-            let is_server_chosen = match attribute.presence {
-                Presence::Computed => true,
-                Presence::OptionalComputed => {
-                    peers.other.is_null()
-                        && attribute.default.is_none()
-                        && !attribute.is_enforced()
-                        && !is_zero(peers.prior)
-                        && !(value.is_null() && attribute.is_reset())
-                }
-                _ => false,
-            };
-            if is_server_chosen && attribute.returned {
-                *value = peers.prior.clone();
+    let root = Peers::root(stored, config);
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        let is_server_chosen = match attribute.presence {
+            Presence::Computed => true,
+            Presence::OptionalComputed => {
+                peers.other.is_null()
+                    && attribute.default.is_none()
+                    && !attribute.is_enforced()
+                    && !is_zero(peers.prior)
+                    && !(value.is_null() && attribute.is_reset())
             }
-            value != peers.prior
-        },
-    );
+            _ => false,
+        };
+        if is_server_chosen && attribute.returned {
+            *value = peers.prior.clone();
+        }
+        value != peers.prior
+    });
 }
 
 /// Puts the prior version for optimistic locking into `plan`. The plan has it as unknown, but the request must send it.
 pub(crate) fn echo_versions(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
-    visit(
-        attributes,
-        plan,
-        &Peers::root(prior, &Value::Null),
-        &mut |attribute, value, peers| {
-            if value.is_unknown()
-                && matches!(
-                    attribute.name,
-                    "resource_version" | "lock_version" | "row_version" | "version"
-                )
-                && (attribute.name != "version" || matches!(attribute.kind, Kind::Integer))
-            {
-                *value = peers.prior.clone();
-            }
-            matches!(attribute.kind, Kind::Object(_))
-        },
-    );
+    let root = Peers::root(prior, &Value::Null);
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        let is_version = match attribute.name {
+            "version" => matches!(attribute.kind, Kind::Integer),
+            name => matches!(name, "resource_version" | "lock_version" | "row_version"),
+        };
+        if value.is_unknown() && is_version {
+            *value = peers.prior.clone();
+        }
+        matches!(attribute.kind, Kind::Object(_))
+    });
 }
 
 /// The last two segments of the path that reads the object, as in `/widgets/7`.
 fn own_path(resource: &Resource, state: &Value) -> Option<String> {
-    let read = resource
-        .binding
-        .read
-        .as_ref()
-        .filter(|read| read.among.is_empty())?;
+    let binding = resource.binding;
+    let read = binding.read.as_ref().filter(|read| read.among.is_empty())?;
     let (expanded, _) = path::expand(read.path, |parameter| {
-        let name = parameter_attribute(
-            parameter,
-            resource.attributes,
-            resource.binding.path_parameters,
-        );
+        let name = parameter_attribute(parameter, resource.attributes, binding.path_parameters);
         let json = name.and_then(|name| crate::value::untyped::json(look_up(state, name)?).ok());
         Ok(json.and_then(|json| json.scalar_text()).unwrap_or_default())
     })

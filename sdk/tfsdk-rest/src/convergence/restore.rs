@@ -17,13 +17,8 @@ pub(crate) fn restore_filled(
     prior: &Value,
     object: &mut Value,
 ) {
-    restore(
-        attributes,
-        memory,
-        &Peers::root(prior, &Value::Null),
-        Tie::Mention,
-        object,
-    );
+    let root = Peers::root(prior, &Value::Null);
+    restore(attributes, memory, &root, Tie::Mention, object);
 }
 
 /// Adds to `plan` only those filled-in values that `stored` has lost.
@@ -33,13 +28,8 @@ pub(crate) fn restore_blanked(
     [prior, stored]: [&Value; 2],
     plan: &mut Value,
 ) {
-    restore(
-        attributes,
-        memory,
-        &Peers::root(prior, stored),
-        Tie::Slug,
-        plan,
-    );
+    let root = Peers::root(prior, stored);
+    restore(attributes, memory, &root, Tie::Slug, plan);
 }
 
 /// Fills the null values of `object` from `memory`. Skips those that seem derived from a changed argument, such as a
@@ -64,27 +54,19 @@ fn restore(
             let filled = memory.filled(key, kind).filter(|filled| !is_zero(filled));
             filled.filter(|_| planned.is_null() && prior.is_null() && is_zero(stored))
         };
-        if let Some(filled) = lost(
-            &peers.key,
-            &attribute.kind,
-            [value, peers.prior, peers.other],
-        ) {
+        let values = [&*value, peers.prior, peers.other];
+        if let Some(filled) = lost(&peers.key, &attribute.kind, values) {
             if changes.tie_of(attribute, &filled) <= Some(max_tie) {
                 *value = filled;
             }
             return false;
         }
         if let Kind::Map(element) = attribute.kind {
-            for name in memory
-                .children(&peers.key)
-                .into_iter()
-                .map(pointer::unescape)
-            {
+            let tokens = memory.children(&peers.key);
+            for name in tokens.into_iter().map(pointer::unescape) {
                 let entries = [&*value, peers.prior, peers.other].map(|map| member(map, &name));
-                match (
-                    lost(&entry_key(&peers.key, &name), element, entries),
-                    &mut *value,
-                ) {
+                let filled = lost(&entry_key(&peers.key, &name), element, entries);
+                match (filled, &mut *value) {
                     (Some(filled), Value::Map(entries)) => drop(entries.insert(name, filled)),
                     (Some(filled), Value::Null) => *value = Value::map([(name, filled)]),
                     _ => {}
@@ -110,22 +92,15 @@ pub(super) fn in_edited_elements(
         return Vec::new();
     };
     let (planned, priors) = (elements(list), elements(peers.prior));
-    let edited = planned
-        .iter()
-        .zip(pair(planned, priors))
-        .filter_map(|(element, partner)| {
-            let prior = &priors[partner?];
-            partner.filter(|_| {
-                members
-                    .iter()
-                    .any(|one| changed(one, member(element, one.name), member(prior, one.name)))
-            })
-        });
-    edited
-        .flat_map(|at| {
-            members
-                .iter()
-                .map(move |one| attribute_key(&format!("{}/{at}", peers.key), one))
-        })
-        .collect()
+    let pairs = planned.iter().zip(pair(planned, priors));
+    let edited = pairs.filter_map(|(element, partner)| {
+        let prior = &priors[partner?];
+        let changes = |one| changed(one, member(element, one.name), member(prior, one.name));
+        partner.filter(|_| members.iter().any(changes))
+    });
+    let keys = edited.flat_map(|at| {
+        let element = format!("{}/{at}", peers.key);
+        members.iter().map(move |one| attribute_key(&element, one))
+    });
+    keys.collect()
 }

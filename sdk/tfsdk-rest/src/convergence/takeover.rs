@@ -17,41 +17,37 @@ pub(crate) fn hide_filled(
     state: &mut Value,
 ) {
     let stored = state.clone();
-    visit(
-        attributes,
-        state,
-        &Peers::root(&stored, prior),
-        &mut |attribute, value, peers| {
-            if !attribute.is_argument() {
-                return false;
+    let root = Peers::root(&stored, prior);
+    visit(attributes, state, &root, &mut |attribute, value, peers| {
+        if !attribute.is_argument() {
+            return false;
+        }
+        let secret = peers.secret || holds_secrets(&attribute.kind);
+        match (attribute.kind, &mut *value) {
+            (Kind::Object(_), Value::Object(_))
+                if attribute.presence == Presence::Optional && peers.other.is_null() =>
+            {
+                let filled = std::mem::take(value);
+                memory.record(&peers.key, &attribute.kind, [&Value::Null, &filled], secret);
             }
-            let secret = peers.secret || holds_secrets(&attribute.kind);
-            match (attribute.kind, &mut *value) {
-                (Kind::Object(_), Value::Object(_))
-                    if attribute.presence == Presence::Optional && peers.other.is_null() =>
-                {
-                    let filled = std::mem::take(value);
-                    memory.record(&peers.key, &attribute.kind, [&Value::Null, &filled], secret);
-                }
-                (Kind::Map(element), Value::Map(entries)) => {
-                    entries.retain(|name, entry| {
-                        let is_filled =
-                            name.contains(['/', ':']) && member(peers.other, name).is_null();
-                        if is_filled {
-                            let key = entry_key(&peers.key, name);
-                            memory.record(&key, element, [&Value::Null, entry], secret);
-                        }
-                        !is_filled
-                    });
-                    if entries.is_empty() && peers.other.is_null() {
-                        *value = Value::Null;
+            (Kind::Map(element), Value::Map(entries)) => {
+                entries.retain(|name, entry| {
+                    let is_filled =
+                        name.contains(['/', ':']) && member(peers.other, name).is_null();
+                    if is_filled {
+                        let key = entry_key(&peers.key, name);
+                        memory.record(&key, element, [&Value::Null, entry], secret);
                     }
+                    !is_filled
+                });
+                if entries.is_empty() && peers.other.is_null() {
+                    *value = Value::Null;
                 }
-                _ => {}
             }
-            true
-        },
-    );
+            _ => {}
+        }
+        true
+    });
 }
 
 /// Replaces the zero values that stand for omitted arguments by null, so that an update does not send them.
@@ -64,56 +60,42 @@ pub(crate) fn drop_zeros(
 ) {
     let is_empty = |value: &Value| value.as_object().is_none() && is_zero(value);
     let planned = plan.clone();
-    visit(
-        attributes,
-        plan,
-        &Peers::root(&planned, config),
-        &mut |attribute, value, peers| {
-            if is_empty(value)
-                && peers.other.is_null()
-                && attribute.is_argument()
-                && attribute.provider_default().is_none()
-                && !matches!(attribute.kind, Kind::Boolean)
-            {
-                *value = Value::Null;
-            }
-            true
-        },
-    );
+    let root = Peers::root(&planned, config);
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        if is_empty(value)
+            && peers.other.is_null()
+            && attribute.is_argument()
+            && attribute.provider_default().is_none()
+            && !matches!(attribute.kind, Kind::Boolean)
+        {
+            *value = Value::Null;
+        }
+        true
+    });
     zero_removed_numbers(attributes, prior, plan);
-    visit(
-        attributes,
-        prior,
-        &Peers::root(&Value::Null, plan),
-        &mut |attribute, value, peers| {
-            if is_empty(value)
-                && is_empty(peers.other)
-                && (peers.other.is_null() || attribute.replaces)
-            {
-                value.clone_from(peers.other);
-            }
-            true
-        },
-    );
+    let root = Peers::root(&Value::Null, plan);
+    visit(attributes, prior, &root, &mut |attribute, value, peers| {
+        if is_empty(value) && is_empty(peers.other) && (peers.other.is_null() || attribute.replaces)
+        {
+            value.clone_from(peers.other);
+        }
+        true
+    });
 }
 
 /// The predecessor sent 0 for a removed number. Null would leave it unchanged on many servers.
 fn zero_removed_numbers(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
     let zero = Value::from(0_i64);
-    visit(
-        attributes,
-        plan,
-        &Peers::root(prior, &Value::Null),
-        &mut |attribute, value, peers| {
-            if matches!(attribute.kind, Kind::Integer | Kind::Number)
-                && (attribute.presence, attribute.clear) == (Presence::Optional, Clear::ByBody)
-                && value.is_null()
-                && !is_zero(peers.prior)
-                && is_valid(attribute, &zero)
-            {
-                value.clone_from(&zero);
-            }
-            true
-        },
-    );
+    let root = Peers::root(prior, &Value::Null);
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        if matches!(attribute.kind, Kind::Integer | Kind::Number)
+            && (attribute.presence, attribute.clear) == (Presence::Optional, Clear::ByBody)
+            && value.is_null()
+            && !is_zero(peers.prior)
+            && is_valid(attribute, &zero)
+        {
+            value.clone_from(&zero);
+        }
+        true
+    });
 }

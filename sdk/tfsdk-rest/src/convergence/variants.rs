@@ -8,13 +8,10 @@ use tfsdk::Value;
 
 /// Nulls the unconfigured attributes of other variants in `plan`, which would keep their prior values and be sent.
 pub(crate) fn drop_other_variants(attributes: &[Attribute], config: &Value, plan: &mut Value) {
-    let others: Vec<&str> = attributes
+    let others = attributes
         .iter()
-        .filter(|attribute| {
-            is_of_another_variant(attribute, plan) && has_known_variant(attributes, attribute, plan)
-        })
-        .map(|attribute| attribute.name)
-        .collect();
+        .filter(|one| is_of_another_variant(one, plan) && has_known_variant(attributes, one, plan));
+    let others = Vec::from_iter(others.map(|one| one.name));
     let Some(members) = plan.as_object_mut() else {
         return;
     };
@@ -52,14 +49,11 @@ fn drop_in_nested(kind: &Kind, config: &Value, plan: &mut Value) {
 
 /// Whether the planned discriminator value is a documented one. An undocumented variant may have any attribute.
 fn has_known_variant(siblings: &[Attribute], attribute: &Attribute, plan: &Value) -> bool {
-    attribute
-        .validators
-        .iter()
-        .all(|validator| match validator {
-            Validator::OnlyWith(name, _) => (siblings.iter().filter(|one| one.name == *name))
-                .all(|discriminator| is_valid(discriminator, member(plan, name))),
-            _ => true,
-        })
+    attribute.validators.iter().all(|rule| match rule {
+        Validator::OnlyWith(name, _) => (siblings.iter().filter(|one| one.name == *name))
+            .all(|discriminator| is_valid(discriminator, member(plan, name))),
+        _ => true,
+    })
 }
 
 /// Whether the discriminator in `plan` excludes `attribute`.

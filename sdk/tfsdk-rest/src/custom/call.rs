@@ -131,8 +131,7 @@ impl Call {
         let secrets = client.secrets(&secrets);
         let request = self.request()?;
         let answer = client.send(context, &request, &secrets).await?;
-        let is_gone = matches!(answer.status, 404 | 410);
-        if !answer.is_success() && !is_gone {
+        if !answer.is_success() && !answer.is_gone() {
             return Err(client.refusal(&request, &answer, &secrets));
         }
         if let Some(cause) = &answer.cut_off {
@@ -163,16 +162,12 @@ impl Call {
             })
         })?;
         for (name, value) in &self.query {
-            request
-                .query
-                .push((path::encode(name), path::encode(value)));
+            let pair = (path::encode(name), path::encode(value));
+            request.query.push(pair);
         }
         for (name, value) in &self.headers {
-            let header = HeaderName::try_from(name.as_str());
-            let Ok((header, value)) = header
-                .map_err(|_| ())
-                .and_then(|header| Ok((header, HeaderValue::try_from(value).map_err(|_| ())?)))
-            else {
+            let header = HeaderName::try_from(name.as_str()).ok();
+            let Some((header, value)) = header.zip(HeaderValue::try_from(value).ok()) else {
                 return Err(Failure::new(format!(
                     "The header {name:?} has an invalid name or value. Check the arguments that \
                      it is built from."

@@ -7,7 +7,9 @@ use crate::exchange::{Exchange, Reply, check_types, further_reads};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
-use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
+use crate::value::{
+    Weight, computed_object, decode_value, member, nothing, pointer, with_defaults,
+};
 use crate::wire::request::Content;
 use crate::wire::response::{is_error_body, is_excluded, lacks_object, unwrap};
 use async_trait::async_trait;
@@ -155,18 +157,11 @@ impl RestDataSource {
         let mut arguments = with_defaults(declaration.arguments, request.config);
         let (declared, from) = (declaration.arguments, declaration.from_provider);
         parameters::fill(client, declared, from, &mut arguments)?;
-        let exchange = Exchange::new(
-            client,
-            request.context,
-            declaration.arguments,
-            declaration.path_parameters,
-            &[&arguments],
-        )
-        .returning(declaration.attributes)
-        .with_hooks(
-            Owner::DataSource(declaration),
-            Known::nothing().config(&arguments),
-        );
+        let known = Known::nothing().config(&arguments);
+        let parameters = declaration.path_parameters;
+        let exchange = Exchange::new(client, request.context, declared, parameters, &[&arguments])
+            .returning(declaration.attributes)
+            .with_hooks(Owner::DataSource(declaration), known);
         let content = Content::of_arguments(&arguments);
         let may_be_missing = self.reports_missing && missing::is_ignored(request.config);
         let mut exists = true;
@@ -211,16 +206,11 @@ impl RestDataSource {
         content: Content<'_>,
     ) -> Result<BTreeMap<String, Value>, Failure> {
         let read = &self.declaration.read;
+        let given = (arguments, content);
         if !read.among.is_empty() {
-            let given = |name| arguments.attribute(name).unwrap_or(&Value::Null);
-            let sought: Vec<_> = read
-                .among
-                .iter()
-                .map(|(_, name)| (*name, given(name)))
-                .collect();
-            let found = self
-                .search(exchange, read, (arguments, content), &sought)
-                .await?;
+            let names = read.among.iter().map(|(_, name)| *name);
+            let sought = Vec::from_iter(names.map(|name| (name, member(arguments, name))));
+            let found = self.search(exchange, read, given, &sought).await?;
             return Ok(computed_object(self.declaration.attributes, &found));
         }
         let Some(search) = self.declaration.search else {
@@ -230,7 +220,6 @@ impl RestDataSource {
         if sought.is_empty() {
             return self.one(exchange, arguments, content).await;
         }
-        let given = (arguments, content);
         let found = self.search(exchange, &search.list, given, &sought).await?;
         // An element of a list may have less than the object itself.
         let mut addressed = arguments.clone();
@@ -264,14 +253,10 @@ impl RestDataSource {
             reply => reply.accepted()?,
         };
         let json = exchange.json(read, &accepted, declaration.attributes)?;
-        let is_missing = json
-            .as_ref()
-            .is_some_and(|json| lacks_object(read, accepted.response.status, json));
-        match json
-            .as_ref()
-            .filter(|_| !is_missing)
-            .and_then(|json| unwrap(json, read.unwraps))
-        {
+        let lacks = |json| lacks_object(read, accepted.response.status, json);
+        let is_missing = json.as_ref().is_some_and(lacks);
+        let json = json.as_ref().filter(|_| !is_missing);
+        match json.and_then(|json| unwrap(json, read.unwraps)) {
             Some(object)
                 if is_excluded(declaration.attributes, declaration.soft_delete, object) =>
             {

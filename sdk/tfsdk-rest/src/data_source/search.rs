@@ -5,9 +5,9 @@ use crate::declaration::{Operation, Search};
 use crate::exchange::elements::{Elements, Found};
 use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
-use crate::value::{View, equal};
+use crate::value::{View, equal, member};
 use crate::wire::request::Content;
-use crate::wire::response::decode;
+use crate::wire::response::{decode, is_excluded};
 use tfsdk::Value;
 
 /// The most matches that an error message names.
@@ -45,27 +45,15 @@ impl RestDataSource {
                 Found::Gone(failure) => return Err(not_found_failure(failure)),
                 Found::End => break,
             };
-            if crate::wire::response::is_excluded(
-                attributes,
-                self.declaration.soft_delete,
-                &element.json,
-            ) {
+            if is_excluded(attributes, self.declaration.soft_delete, &element.json) {
                 continue;
             }
             let decoded = decode(attributes, &element.json, &element.at);
             let is_like = sought.iter().all(|(name, wanted)| {
-                let mut known = attributes.iter();
-                let attribute = known.find(|attribute| attribute.name == *name);
-                attribute.is_some_and(|attribute| {
-                    let found = decoded.value.attribute(name).unwrap_or(&Value::Null);
-                    equal(
-                        &attribute.kind,
-                        attribute.sameness(),
-                        found,
-                        wanted,
-                        View::Whole,
-                    )
-                })
+                let attribute = attributes.iter().find(|one| one.name == *name);
+                let found = member(&decoded.value, name);
+                attribute
+                    .is_some_and(|one| equal(&one.kind, one.sameness(), found, wanted, View::Whole))
             });
             if is_like {
                 count += 1;
@@ -76,15 +64,12 @@ impl RestDataSource {
             }
         }
         let call = elements.call();
-        let conditions: Vec<String> = sought
-            .iter()
-            .map(|(name, value)| format!("`{name}` is {}", exchange.shown(value)))
-            .collect();
-        let conditions = conditions.join(" and ");
-        let unread = match elements.unread() {
-            Some(unread) => format!(" {unread}"),
-            None => String::new(),
-        };
+        let condition =
+            |(name, value): &(&str, &Value)| format!("`{name}` is {}", exchange.shown(value));
+        let conditions = Vec::from_iter(sought.iter().map(condition)).join(" and ");
+        let unread = elements
+            .unread()
+            .map_or_else(String::new, |why| format!(" {why}"));
         match (matches.as_slice(), count) {
             ([], _) => Err(Failure::new(format!(
                 "{call} lists no object whose {conditions}.{unread} Check the data source's \
@@ -122,12 +107,9 @@ impl RestDataSource {
             .map(|value| exchange.shown(value).to_string())
             .collect();
         let more = if count > named.len() { ", …" } else { "" };
-        match named.is_empty() {
-            true => " Narrow the search with its arguments.".to_owned(),
-            false => format!(
-                " Set `{key}` instead, to one of {}{more}.",
-                named.join(", ")
-            ),
+        match named.join(", ") {
+            _ if named.is_empty() => " Narrow the search with its arguments.".to_owned(),
+            ids => format!(" Set `{key}` instead, to one of {ids}{more}."),
         }
     }
 }

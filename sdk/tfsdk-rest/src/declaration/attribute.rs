@@ -456,6 +456,13 @@ impl Attribute {
         !matches!(self.presence, Presence::Computed | Presence::Constant)
     }
 
+    pub(crate) fn may_be_computed(&self) -> bool {
+        matches!(
+            self.presence,
+            Presence::Computed | Presence::OptionalComputed
+        )
+    }
+
     pub(crate) fn provider_default(&self) -> Option<&'static Literal> {
         self.default.filter(|_| !self.resets)
     }

@@ -11,13 +11,12 @@ use crate::exchange::{Accepted, Exchange, Reply, check_types};
 use crate::failure::Failure;
 use crate::private_state::Record;
 use crate::schema;
-use crate::value::{computed_object, pointer, with_defaults};
+use crate::value::{computed_object, member, pointer, with_defaults};
 use crate::wire::request::Content;
 use crate::wire::response::{decode, unwrap};
 use async_trait::async_trait;
 use std::sync::Arc;
 use std::time::SystemTime;
-use tfsdk::collect::IntoMap as _;
 use tfsdk::ephemeral_resource::{
     CloseRequest, CloseResponse, EphemeralResource, EphemeralResourceType, OpenRequest,
     OpenResponse, RenewRequest, RenewResponse,
@@ -112,17 +111,16 @@ impl RestEphemeral {
         context: &'a Context,
         known: &Value,
     ) -> Result<Exchange<'a>, Failure> {
-        let declaration = self.declaration;
-        let client = self.client.as_deref().ok_or_else(|| {
-            Failure::new(
-                "The provider is not configured, so it cannot call the API. Report this bug to its maintainer.",
-            )
-        })?;
+        let client = Client::required(self.client.as_deref())?;
+        let (attributes, parameters) = (
+            self.declaration.attributes,
+            self.declaration.path_parameters,
+        );
         Ok(Exchange::new(
             client,
             context,
-            declaration.attributes,
-            declaration.path_parameters,
+            attributes,
+            parameters,
             &[known],
         ))
     }
@@ -201,9 +199,8 @@ impl RestEphemeral {
         let exchange = self.exchange(request.context, &known)?;
         let accepted = match call(&exchange, renew, &known).await? {
             Reply::Gone(failure) => {
-                return Err(
-                    failure.advise("The ephemeral resource has expired. Run Terraform again.")
-                );
+                let advice = "The ephemeral resource has expired. Run Terraform again.";
+                return Err(failure.advise(advice));
             }
             reply => reply.accepted()?,
         };
@@ -254,30 +251,21 @@ fn object(
 ) -> Result<Option<(Value, Option<Failure>)>, Failure> {
     let attributes = exchange.attributes;
     let json = exchange.json(operation, accepted, attributes)?;
-    Ok(
-        match json
-            .as_ref()
-            .and_then(|json| unwrap(json, operation.unwraps))
-        {
-            Some(object @ Json::Object(_)) => {
-                let decoded = decode(attributes, object, &pointer::of(operation.unwraps));
-                let fault = check_types(exchange, &decoded).err();
-                Some((
-                    Value::Object(computed_object(attributes, &decoded.value)),
-                    fault,
-                ))
-            }
-            Some(other) => {
-                return Err(Failure::new(format!(
-                    "The response to {} should contain an object, but has {}. Report this to the \
-                     provider's maintainer.",
-                    accepted.call,
-                    other.noun()
-                )));
-            }
-            None => None,
-        },
-    )
+    let object = json.as_ref().and_then(|it| unwrap(it, operation.unwraps));
+    match object {
+        Some(object @ Json::Object(_)) => {
+            let decoded = decode(attributes, object, &pointer::of(operation.unwraps));
+            let value = Value::Object(computed_object(attributes, &decoded.value));
+            Ok(Some((value, check_types(exchange, &decoded).err())))
+        }
+        Some(other) => Err(Failure::new(format!(
+            "The response to {} should contain an object, but has {}. Report this to the \
+             provider's maintainer.",
+            accepted.call,
+            other.noun()
+        ))),
+        None => Ok(None),
+    }
 }
 
 fn empty(accepted: &Accepted) -> Failure {
@@ -290,11 +278,8 @@ fn empty(accepted: &Accepted) -> Failure {
 /// The configured values, and the returned ones for the rest.
 fn filled(declaration: &declaration::Ephemeral, config: &Value, answer: &Value) -> Value {
     let attributes = declaration.attributes.iter().filter(|one| one.is_shown());
-    let members = attributes.map(|attribute| {
-        let of = |value: &Value| value.attribute(attribute.name).cloned();
-        let given = of(config).filter(|value| !value.is_null());
-        let value = given.or_else(|| of(answer)).unwrap_or(Value::Null);
-        (attribute.name.to_owned(), value)
-    });
-    Value::Object(members.into_map())
+    Value::object(attributes.map(|one| match member(config, one.name) {
+        given if given.is_null() => (one.name, member(answer, one.name).clone()),
+        given => (one.name, given.clone()),
+    }))
 }

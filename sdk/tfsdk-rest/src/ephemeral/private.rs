@@ -25,11 +25,9 @@ pub(super) fn record(declaration: &declaration::Ephemeral, known: &Value) -> Rec
 
 /// The values in `record`; all others are null.
 pub(super) fn decode(declaration: &declaration::Ephemeral, record: &Record) -> Value {
+    let saved = record.open.as_ref();
     let members = declaration.attributes.iter().map(|attribute| {
-        let known = record
-            .open
-            .as_ref()
-            .and_then(|json| json.get(attribute.name));
+        let known = saved.and_then(|json| json.get(attribute.name));
         let wanted = plain_type(&attribute.kind);
         let value = known.and_then(|json| from_json(json.clone(), &wanted, Members::Lenient).ok());
         (attribute.name.to_owned(), value.unwrap_or(Value::Null))

@@ -42,11 +42,8 @@ impl Exchange<'_> {
         let id = path.trim_end_matches('/').rsplit('/').next()?;
         let said = self.explanation(response)?;
         let quote = absence_in(said.as_str(), noun, &id.to_ascii_lowercase())?;
-        Some(Observation::ErrorSaysMissing(gone_with(
-            read,
-            response.status,
-            quote.into(),
-        )))
+        let gone = gone_with(read, response.status, quote.into());
+        Some(Observation::ErrorSaysMissing(gone))
     }
 
     pub(super) fn with_observation(&self, reply: Reply, observation: Option<Observation>) -> Reply {
@@ -96,10 +93,8 @@ fn absence_in<'a>(text: &'a str, noun: &str, id: &str) -> Option<&'a str> {
     let lower = text.to_ascii_lowercase();
     let words = |part: &'_ str| {
         let all = part.split(|sign: char| !sign.is_alphanumeric() && sign != '-');
-        Vec::from_iter(
-            all.filter(|word| !word.is_empty() && !FILLERS.contains(word))
-                .map(str::to_owned),
-        )
+        let meaningful = all.filter(|word| !word.is_empty() && !FILLERS.contains(word));
+        Vec::from_iter(meaningful.map(str::to_owned))
     };
     let quote = |phrase: &str, with_noun: String| {
         let part = if lower.contains(&with_noun) {

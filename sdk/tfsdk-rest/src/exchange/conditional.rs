@@ -20,14 +20,11 @@ impl Exchange<'_> {
         };
         // A proxy that compresses a response weakens its ETag.
         if etag::is_used(binding) {
-            request
-                .headers
-                .push((ACCEPT_ENCODING, HeaderValue::from_static("identity")));
+            let identity = HeaderValue::from_static("identity");
+            request.headers.push((ACCEPT_ENCODING, identity));
         }
-        let version = operation
-            .if_match
-            .filter(IfMatch::is_tag)
-            .and_then(|_| private.etag());
+        let takes_tag = operation.if_match.filter(IfMatch::is_tag);
+        let version = takes_tag.and_then(|_| private.etag());
         let mut condition = version.and_then(|version| Some((IF_MATCH, version.parse().ok()?)));
         if !etag::is_withheld(operation, private) {
             request.headers.extend(condition.take());

@@ -25,8 +25,7 @@ impl Exchange<'_> {
 
     /// Whether Ctrl-C has been pressed and the grace period has passed.
     pub(crate) fn is_cut_short(&self) -> bool {
-        self.after_write
-            .get()
-            .is_some_and(|context| context.is_cancelled() && !context.is_overdue())
+        let context = self.after_write.get();
+        context.is_some_and(|context| context.is_cancelled() && !context.is_overdue())
     }
 }

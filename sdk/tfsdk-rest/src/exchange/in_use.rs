@@ -1,6 +1,7 @@
 //! Recognises an error which says that other objects depend on this one.
 
 use super::Exchange;
+use crate::value::secrets::Shown;
 use crate::wire::response::Response;
 
 const PHRASES: [&str; 19] = [
@@ -28,10 +29,8 @@ const PHRASES: [&str; 19] = [
 impl Exchange<'_> {
     pub(crate) fn says_in_use(&self, response: &Response) -> bool {
         let is_possible = matches!(response.status, 200..300 | 400 | 403 | 405 | 406 | 409 | 412 | 422..=424 | 500);
-        is_possible
-            && self
-                .explanation(response)
-                .is_some_and(|said| says_in_use(said.as_str()))
+        let says_so = |said: Shown| says_in_use(said.as_str());
+        is_possible && self.explanation(response).is_some_and(says_so)
     }
 }
 

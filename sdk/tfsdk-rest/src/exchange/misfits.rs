@@ -55,9 +55,8 @@ impl Exchange<'_> {
 
     /// The mapping change that would make the value readable. `plan` is null unless the response is to a write.
     pub(crate) fn observation_of(&self, misfit: &Misfit, plan: &Value) -> Option<Observation> {
-        let resource = self
-            .resource
-            .filter(|_| misfit.weight != Weight::OtherVariant)?;
+        let is_explicable = misfit.weight != Weight::OtherVariant;
+        let resource = self.resource.filter(|_| is_explicable)?;
         self.case(resource, &misfit.path, [plan, &Value::Null, plan], |case| {
             case.of_misfit(misfit.scalar.as_ref())
         })
@@ -107,10 +106,8 @@ pub(crate) fn check_types(exchange: &Exchange<'_>, decoded: &Decoded) -> Result<
     }
     let observation =
         of(decoded, Weight::Wrong).find_map(|misfit| exchange.observation_of(misfit, &Value::Null));
-    Err(exchange.suggest(
-        Failure::new(texts.join("\n")).or_advise(UPGRADE),
-        observation,
-    ))
+    let failure = Failure::new(texts.join("\n")).or_advise(UPGRADE);
+    Err(exchange.suggest(failure, observation))
 }
 
 /// Warns of the values that are read as null in a response that is usable otherwise.

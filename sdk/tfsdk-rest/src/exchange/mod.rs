@@ -29,8 +29,9 @@ use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource, 
 use crate::failure::{Failure, REPORT, RETRY};
 use crate::hooks::{self, Known, Owner};
 use crate::private_state::Private;
-use crate::value::Misfit;
+use crate::schema::timeouts::LIMIT;
 use crate::value::secrets::{Secrets, Shown, is_sensitive, may_be_secret};
+use crate::value::{Misfit, pointer};
 use crate::wire::request::{Content, Others, Request, Source, whole};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::explain_failed_precondition;
@@ -170,10 +171,7 @@ impl<'a> Exchange<'a> {
     /// The pause that the last response asked for (`Retry-After`), unless it would use up the remaining time.
     pub(crate) fn asked_pause(&self) -> Option<Duration> {
         let asked = Duration::from_millis(self.asked.load(Ordering::Relaxed));
-        let left = self
-            .context
-            .time_left()
-            .unwrap_or(crate::schema::timeouts::LIMIT);
+        let left = self.context.time_left().unwrap_or(LIMIT);
         (!asked.is_zero() && asked < left).then_some(asked)
     }
 
@@ -295,10 +293,7 @@ impl<'a> Exchange<'a> {
 
     /// Polls the asynchronous operation at `address`, which `call` has started.
     pub(crate) async fn follow(&self, call: &Operation, address: &str) -> Result<Reply, Failure> {
-        let request = self
-            .client
-            .next(&Request::get(call), address, &self.secrets);
-        let request = request.map_err(|_| {
+        let request = self.next(&Request::get(call), address).map_err(|_| {
             Failure::new(format!(
                 "The API started an asynchronous operation at {}. The provider cannot poll it \
                  without sending credentials to another host, and neither can later runs. \
@@ -367,10 +362,8 @@ impl<'a> Exchange<'a> {
                 _ if response.is_rate_limited() && response.late.is_none() => failure.transient(),
                 _ => failure,
             };
-            let failure = match response.doubtful
-                && response.status != 412
-                && !response.may_have_happened()
-            {
+            let is_unexplained = response.status != 412 && !response.may_have_happened();
+            let failure = match response.doubtful && is_unexplained {
                 true => failure.and(crate::client::EARLIER),
                 false => failure,
             };
@@ -395,12 +388,8 @@ impl<'a> Exchange<'a> {
             Failure::new(format!("The response to {} {what}.", accepted.call)).or_advise(REPORT)
         })?;
         let mut json = Json::object();
-        let mut attributes = attributes.iter();
-        if let Some(attribute) = attributes.find(|one| one.name == whole.attribute()) {
-            json.insert(
-                &crate::value::pointer::of_attribute(attribute),
-                Json::String(text),
-            );
+        if let Some(attribute) = attributes.iter().find(|one| one.name == whole.attribute()) {
+            json.insert(&pointer::of_attribute(attribute), Json::String(text));
         }
         Ok(json)
     }
@@ -456,18 +445,14 @@ impl<'a> Exchange<'a> {
     ) -> Result<Decoded, Failure> {
         match response::unwrap(json, operation.unwraps) {
             Some(object) if crate::value::projection::is_object(self.attributes, object) => {
-                let base = crate::value::pointer::of(operation.unwraps);
+                let base = pointer::of(operation.unwraps);
                 // A hook may already unwrap it.
-                match response::undocumented_envelope(self.attributes, object)
-                    .filter(|_| self.hooks_of.is_none())
-                {
-                    Some((name, inner)) => self.decoded(
-                        self.attributes,
-                        inner,
-                        &(base + &crate::value::pointer::of(name)),
-                    ),
-                    None => self.decoded(self.attributes, object, &base),
-                }
+                let envelope = response::undocumented_envelope(self.attributes, object);
+                let (object, base) = match envelope.filter(|_| self.hooks_of.is_none()) {
+                    Some((name, inner)) => (inner, base + &pointer::of(name)),
+                    None => (object, base),
+                };
+                self.decoded(self.attributes, object, &base)
             }
             Some(other) => Err(Failure::new(format!(
                 "The response to {} should contain an object{}, but has {}. Check the provider's \

@@ -26,10 +26,7 @@ impl Exchange<'_> {
 
     /// Whether a read was rejected with a message that names its id and says that there is no such thing.
     pub(super) fn names_missing_object(&self, request: &Request, response: &Response) -> bool {
-        let read = self
-            .object
-            .as_ref()
-            .and_then(|(binding, _)| binding.read.as_ref());
+        let read = self.object.as_ref().and_then(|own| own.0.read.as_ref());
         let is_read = request.method == Method::Get
             && request.gone.is_empty()
             && read.is_some_and(|read| read.path.ends_with('}'));

@@ -1,7 +1,7 @@
 //! Judges whether a 404 came from the API or from a proxy, by its wording and by the responses of nearby paths.
 
 use super::Exchange;
-use crate::wire::request::Request;
+use crate::wire::request::{Request, path};
 use crate::wire::response::Response;
 
 /// Phrases of gateways that return their own 404 as JSON.
@@ -33,13 +33,8 @@ impl Exchange<'_> {
                 continue;
             };
             // A proxy has one 404 for all paths; an API distinguishes objects from routes.
-            let paths = format!(
-                "{} {} {} {}",
-                request.method.http(),
-                request.path,
-                probe.method.http(),
-                probe.path
-            );
+            let (method, probe_method) = (request.method.http(), probe.method.http());
+            let paths = format!("{method} {} {probe_method} {}", request.path, probe.path);
             let differs = other.status == 404
                 && Wording::of(self, &other, &paths) != Wording::of(self, response, &paths);
             if is_routed(&other) || differs && !endpoint_changed {
@@ -53,19 +48,14 @@ impl Exchange<'_> {
 
 /// The paths above `path`, nearest first, down to the fixed start of its `template`.
 pub(crate) fn ancestors(template: &str, path: &str) -> Vec<String> {
-    let fixed = template.split('/').filter(|segment| !segment.is_empty());
-    let fixed = fixed.take_while(|segment| !segment.contains('{')).count();
-    let segments: Vec<_> = path
-        .split('/')
-        .filter(|segment| !segment.is_empty())
-        .collect();
+    let fixed = path::segments(template)
+        .take_while(|segment| !segment.contains('{'))
+        .count();
+    let segments = Vec::from_iter(path::segments(path));
     let lengths = fixed.min(segments.len().saturating_sub(1))..segments.len();
     let join = |length| {
-        let slash = if length > 0 && path.ends_with('/') {
-            "/"
-        } else {
-            ""
-        };
+        let has_slash = length > 0 && path.ends_with('/');
+        let slash = if has_slash { "/" } else { "" };
         format!("/{}{slash}", segments[..length].join("/"))
     };
     lengths.rev().map(join).collect()
@@ -93,33 +83,25 @@ pub(crate) struct Wording {
 
 impl Wording {
     fn of(exchange: &Exchange<'_>, response: &Response, paths: &str) -> Self {
-        let message = exchange
-            .message(response)
-            .map(|message| message.as_str().to_lowercase());
-        let message = message.unwrap_or_default();
-        let paths = percent_encoding::percent_decode_str(paths)
-            .decode_utf8_lossy()
-            .to_lowercase();
+        let message = exchange.message(response);
+        let message = message.map_or_else(String::new, |said| said.as_str().to_lowercase());
+        let paths = percent_encoding::percent_decode_str(paths).decode_utf8_lossy();
+        let paths = paths.to_lowercase();
         let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '-' | '_');
         // Echoed paths, times and request ids differ between two responses of one proxy.
         let words = message.split(is_separator).filter(|word| {
             !word.contains(char::is_numeric) && !paths.split(is_separator).any(|part| part == *word)
         });
+        let first = response.body.trim_ascii_start().first();
         Self {
-            is_json_or_empty: matches!(
-                response.body.trim_ascii_start().first(),
-                None | Some(b'{' | b'[' | b'"')
-            ),
+            is_json_or_empty: matches!(first, None | Some(b'{' | b'[' | b'"')),
             is_html: is_html(response),
             words: words.map(str::to_owned).collect(),
         }
     }
 
     fn is_like_an_api(&self) -> bool {
-        self.is_json_or_empty
-            && !self
-                .words
-                .iter()
-                .any(|word| GATEWAY.contains(&word.as_str()))
+        let is_of_gateway = |word: &String| GATEWAY.contains(&word.as_str());
+        self.is_json_or_empty && !self.words.iter().any(is_of_gateway)
     }
 }

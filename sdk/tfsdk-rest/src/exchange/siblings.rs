@@ -47,11 +47,9 @@ impl Writing {
     pub(crate) fn begin(url: String, create: &Operation) -> Self {
         let collection = create.path.split(['{', '?']).next().unwrap_or_default();
         let mut all = ALL.lock().unwrap_or_else(PoisonError::into_inner);
+        let family = (url, collection.trim_end_matches('/'));
         let writing = Self {
-            siblings: all
-                .entry((url, collection.trim_end_matches('/')))
-                .or_default()
-                .clone(),
+            siblings: all.entry(family).or_default().clone(),
             progress: Mutex::default(),
         };
         writing.resume();

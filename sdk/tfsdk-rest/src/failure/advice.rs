@@ -232,10 +232,8 @@ impl Place {
         let Some(call) = self.undocumented_in.as_deref() else {
             return line;
         };
-        line.set(
-            step,
-            Value::object([("call", call.into()), ("undocumented", true.into())]),
-        )
+        let entry = Value::object([("call", call.into()), ("undocumented", true.into())]);
+        line.set(step, entry)
     }
 }
 

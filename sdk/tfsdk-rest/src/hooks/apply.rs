@@ -165,12 +165,11 @@ pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut D
 
 fn place_of(attributes: &[Attribute], name: &str) -> Option<String> {
     let attribute = attributes.iter().find(|one| one.name == name)?;
-    Some(
-        match pointer::split_projection(pointer::split_wire_form(attribute.wire.in_response()).0) {
-            (_, "") => pointer::of_attribute(attribute),
-            (array, _) => array.to_owned(),
-        },
-    )
+    let (wire, _) = pointer::split_wire_form(attribute.wire.in_response());
+    Some(match pointer::split_projection(wire) {
+        (_, "") => pointer::of_attribute(attribute),
+        (array, _) => array.to_owned(),
+    })
 }
 
 /// The values of the attribute `name` in `body`; several if it is a JSON Patch.

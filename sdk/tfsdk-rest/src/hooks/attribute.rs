@@ -109,9 +109,8 @@ pub(crate) fn plan_attributes(
                 response.requires_replace.push(path.clone());
             }
             if let Err(why) = outcome {
-                response
-                    .diagnostics
-                    .attribute_error(path, "Cannot plan the attribute", why);
+                let diagnostics = &mut response.diagnostics;
+                diagnostics.attribute_error(path, "Cannot plan the attribute", why);
             }
         });
     }

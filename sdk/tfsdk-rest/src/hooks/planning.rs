@@ -92,10 +92,7 @@ impl<'a> Planning<'a> {
     fn put<T>(&mut self, key: Key<T>, value: Value) {
         let mut place = &mut self.response.plan;
         for name in key.names() {
-            let member = place
-                .as_object_mut()
-                .and_then(|members| members.get_mut(name));
-            let Some(member) = member else {
+            let Some(member) = place.as_object_mut().and_then(|all| all.get_mut(name)) else {
                 return;
             };
             place = member;

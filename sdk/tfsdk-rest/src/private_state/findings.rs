@@ -43,10 +43,7 @@ pub(super) fn encode(findings: &[Finding]) -> Option<Json> {
             ("mismatch", mismatch.map_or("", |(_, name)| name)),
             ("mapping", &one.mapping),
         ];
-        members
-            .map(|(name, text)| (name, Json::from(text)))
-            .into_iter()
-            .collect()
+        Json::from_iter(members.map(|(name, text)| (name, Json::from(text))))
     });
     (!findings.is_empty()).then(|| Json::Array(all.collect()))
 }

@@ -96,21 +96,16 @@ impl Record {
             ("left_out", &self.left_out, &loaded.left_out),
         ] {
             if all != before {
-                set(
-                    key,
-                    all.first()
-                        .map(|_| all.iter().map(|one| string(one)).collect()),
-                );
+                let texts = all.iter().map(|one| string(one));
+                set(key, (!all.is_empty()).then(|| texts.collect()));
             }
         }
         if self.endpoint != loaded.endpoint {
             set("endpoint", self.endpoint.as_deref().map(string));
         }
         if self.etag != loaded.etag {
-            set(
-                "etag",
-                Some(self.etag.as_deref().map_or(Json::Null, string)),
-            );
+            let etag = self.etag.as_deref().map_or(Json::Null, string);
+            set("etag", Some(etag));
         }
         if self.findings != loaded.findings {
             set("findings", findings::encode(&self.findings));
@@ -122,26 +117,17 @@ impl Record {
             set("open", self.open.clone());
         }
         if self.unread_since != loaded.unread_since {
-            set(
-                "unread_since",
-                self.unread_since.map(|time| Json::String(time.to_string())),
-            );
+            let time = self.unread_since.map(|time| time.to_string());
+            set("unread_since", time.map(Json::String));
         }
         if self.underway != loaded.underway {
-            set(
-                "underway",
-                Some(self.underway.as_ref().map_or(Json::Null, Underway::encode)),
-            );
+            let underway = self.underway.as_ref().map_or(Json::Null, Underway::encode);
+            set("underway", Some(underway));
         }
         if self.write_only != loaded.write_only {
             let all = self.write_only.iter();
-            set(
-                "write_only",
-                Some(
-                    all.map(|(name, digest)| (name.as_str(), string(digest)))
-                        .collect(),
-                ),
-            );
+            let digests = all.map(|(name, digest)| (name.as_str(), string(digest)));
+            set("write_only", Some(digests.collect()));
         }
     }
 
@@ -215,9 +201,8 @@ pub(crate) struct Open<'a, R> {
 
 impl<R> Drop for Open<'_, R> {
     fn drop(&mut self) {
-        self.private
-            .get()
-            .save(&self.loaded, (self.field)(self.response));
+        let state = (self.field)(self.response);
+        self.private.get().save(&self.loaded, state);
     }
 }
 

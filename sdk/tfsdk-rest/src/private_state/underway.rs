@@ -40,20 +40,15 @@ impl Underway {
     }
 
     pub(super) fn encode(&self) -> Json {
-        let operations = self
-            .operations
-            .iter()
-            .enumerate()
-            .map(|(position, (wait, url))| {
-                let members = [("wait", wait.to_string()), ("address", url.clone())];
-                let one = members.map(|(name, text)| (name, Json::String(text)));
-                (position.to_string(), one.into_iter().collect::<Json>())
-            });
+        let numbered = self.operations.iter().enumerate();
+        let operations = numbered.map(|(position, (wait, url))| {
+            let members = [("wait", wait.to_string()), ("address", url.clone())];
+            let one = members.map(|(name, text)| (name, Json::String(text)));
+            (position.to_string(), one.into_iter().collect::<Json>())
+        });
         let step = STEPS.iter().find(|(step, _)| *step == self.step);
         let step = Json::from(step.map_or("read", |(_, name)| name));
-        [("after", step), ("operations", operations.collect())]
-            .into_iter()
-            .collect()
+        Json::from_iter([("after", step), ("operations", operations.collect())])
     }
 
     pub(super) fn decode(json: Json) -> Option<Self> {

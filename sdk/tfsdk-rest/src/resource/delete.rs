@@ -49,11 +49,9 @@ impl RestResource {
         }
         match (binding.on_destroy, &binding.delete) {
             (OnDestroy::Forget, _) => {
+                let type_name = self.declaration.type_name;
                 response.diagnostics.warning(
-                    format!(
-                        "{} was removed from the state, not deleted",
-                        self.declaration.type_name
-                    ),
+                    format!("{type_name} was removed from the state, not deleted"),
                     "The provider does not delete objects of this resource type. The object \
                      still exists in the API, and Terraform no longer manages it. If you no \
                      longer need it, remove it outside Terraform.",
@@ -113,13 +111,11 @@ impl RestResource {
                     .await;
                 // A request after the delete may be what removes the object.
                 self.after_delete(&exchange, &known, content).await?;
-                match may_linger {
-                    true => {
-                        self.await_lingering(&exchange, &known, &mut response.diagnostics)
-                            .await
-                    }
-                    false => Ok(()),
+                if may_linger {
+                    self.await_lingering(&exchange, &known, &mut response.diagnostics)
+                        .await?;
                 }
+                Ok(())
             }
         }
     }

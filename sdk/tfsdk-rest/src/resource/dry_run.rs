@@ -98,26 +98,15 @@ impl Run<'_> {
     fn create(&mut self) {
         let (declaration, state) = (self.resource.declaration, self.state.clone());
         let mut plan = state.clone();
-        for computed in declaration
-            .attributes
-            .iter()
-            .filter(|one| one.presence == Presence::Computed)
-        {
+        let (binding, attributes) = (declaration.binding, declaration.attributes.iter());
+        for computed in attributes.filter(|one| one.presence == Presence::Computed) {
             put(&mut plan, computed.name, Value::unknown());
         }
-        let create = Content::of_arguments(&plan);
-        self.push(
-            Purpose::Create,
-            declaration.binding.create.as_ref(),
-            &plan,
-            Some(create),
-        );
-        self.push(Purpose::Find, declaration.binding.find, &plan, None);
-        self.then(
-            When::Create,
-            &state,
-            Content::update(&state, &state, &Value::Null),
-        );
+        let content = Some(Content::of_arguments(&plan));
+        self.push(Purpose::Create, binding.create.as_ref(), &plan, content);
+        self.push(Purpose::Find, binding.find, &plan, None);
+        let created = Content::update(&state, &state, &Value::Null);
+        self.then(When::Create, &state, created);
         for attribute in declaration.attributes {
             for element in elements(member(&state, attribute.name)) {
                 for (edit, purpose) in [
@@ -126,12 +115,8 @@ impl Run<'_> {
                 ] {
                     let [arguments, plan] = edit.values(&state, attribute, element);
                     let operation = self.resource.member_request(attribute, edit);
-                    self.push(
-                        purpose,
-                        operation,
-                        &arguments,
-                        Some(Content::update(&plan, &plan, &Value::Null)),
-                    );
+                    let content = Content::update(&plan, &plan, &Value::Null);
+                    self.push(purpose, operation, &arguments, Some(content));
                 }
             }
         }
@@ -141,10 +126,8 @@ impl Run<'_> {
         let declaration = self.resource.declaration;
         self.without_body(Purpose::Read, declaration.binding.read.as_ref());
         for read in further_reads::of(declaration) {
-            self.without_body(
-                Purpose::FurtherRead(further_reads::supplied(read)),
-                Some(read),
-            );
+            let purpose = Purpose::FurtherRead(further_reads::supplied(read));
+            self.without_body(purpose, Some(read));
         }
     }
 
@@ -156,12 +139,8 @@ impl Run<'_> {
         });
         let content = Content::update(&plan, &plan, &prior);
         let arguments = self.resource.update_arguments(content);
-        self.push(
-            Purpose::Update,
-            declaration.binding.update.as_ref(),
-            &arguments,
-            Some(content),
-        );
+        let update = declaration.binding.update.as_ref();
+        self.push(Purpose::Update, update, &arguments, Some(content));
         self.then(When::Update, &arguments, content);
     }
 
@@ -171,22 +150,14 @@ impl Run<'_> {
         match binding.on_destroy {
             OnDestroy::Delete => {
                 self.then(When::BeforeDelete, &state, unchanged);
-                self.push(
-                    Purpose::Delete,
-                    binding.delete.as_ref(),
-                    &state,
-                    Some(unchanged),
-                );
+                let delete = binding.delete.as_ref();
+                self.push(Purpose::Delete, delete, &state, Some(unchanged));
                 self.then(When::Delete, &state, unchanged);
             }
             OnDestroy::Reset(values) => {
                 let plan = self.resource.with_values(&state, values);
-                self.push(
-                    Purpose::Delete,
-                    binding.update.as_ref(),
-                    &state,
-                    Some(Content::update(&plan, &plan, &state)),
-                );
+                let content = Some(Content::update(&plan, &plan, &state));
+                self.push(Purpose::Delete, binding.update.as_ref(), &state, content);
             }
             OnDestroy::Forget | OnDestroy::Error => {}
         }
@@ -238,9 +209,8 @@ fn build(
         }
     }
     if let (Some(_), Ok(media_type)) = (&request.body, request.media_type.to_str()) {
-        shown
-            .headers
-            .push(("content-type".to_owned(), media_type.to_owned()));
+        let content_type = ("content-type".to_owned(), media_type.to_owned());
+        shown.headers.push(content_type);
     }
     Ok(shown)
 }

@@ -139,10 +139,8 @@ impl RestResource {
             Ok(None) if is_update => return Recovery::Failed(failure),
             Ok(None) => return Recovery::Done(Reply::Gone(failure)),
             Err(error) => {
-                return Recovery::Failed(failure.and(&format!(
-                    "Reading the object again failed: {}",
-                    error.cause()
-                )));
+                let sentence = format!("Reading the object again failed: {}", error.cause());
+                return Recovery::Failed(failure.and(&sentence));
             }
         };
         if may_be_applied && self.is_applied(operation, content, &current) {
@@ -186,10 +184,8 @@ impl RestResource {
         let (binding, planned) = (self.declaration.binding, self.private.etag());
         let has_tags =
             etag::is_used(binding) && binding.read.is_some_and(|read| read.among.is_empty());
-        let is_retried = binding
-            .then
-            .iter()
-            .all(|then| then.operation.if_match.is_none());
+        let mut follow_ups = binding.then.iter();
+        let is_retried = follow_ups.all(|then| then.operation.if_match.is_none());
         if !has_tags || planned.is_some() && is_retried {
             return Ok(());
         }
@@ -263,11 +259,8 @@ impl RestResource {
                 .iter()
                 .all(|found| changed(one, at(expected, one.name), at(found, one.name)))
         };
-        attributes
-            .iter()
-            .filter(differs)
-            .map(|one| one.name)
-            .collect()
+        let drifted = attributes.iter().filter(differs);
+        drifted.map(|one| one.name).collect()
     }
 
     /// Reads the object if `operation` needs an ETag and none is known.

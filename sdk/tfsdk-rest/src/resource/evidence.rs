@@ -50,11 +50,8 @@ impl RestResource {
     /// Describes the property `path` of the response to `operation` for a suggestion, and notes whether it is
     /// undocumented. The response has the object at `unwraps`.
     pub(super) fn place(&self, operation: &Operation, unwraps: &str, path: String) -> Place {
-        let mut read = self
-            .declaration
-            .attributes
-            .iter()
-            .filter(|one| one.returned);
+        let attributes = self.declaration.attributes;
+        let mut read = attributes.iter().filter(|one| one.returned);
         let is_known = !path.starts_with('/')
             || read.any(|one| pointer::of(unwraps) + &pointer::of_attribute(one) == path);
         let call = format!("{} {}", operation.method.http(), operation.path);
@@ -67,16 +64,11 @@ impl RestResource {
     /// An empty [`Evidence`] for the object's id; `None` if no path parameter identifies the object.
     pub(super) fn evidence(&self) -> Option<Evidence> {
         let resource = self.declaration;
-        let template = self
-            .item_path()
-            .filter(|_| resource.binding.element.is_none())?;
+        let binding = resource.binding;
+        let template = self.item_path().filter(|_| binding.element.is_none())?;
         let parameter = path::parameters(template).last()?;
-        let name = parameter_attribute(
-            parameter,
-            resource.attributes,
-            resource.binding.path_parameters,
-        )
-        .filter(|name| self.identity().last() == Some(name))?;
+        let name = parameter_attribute(parameter, resource.attributes, binding.path_parameters)
+            .filter(|name| self.identity().last() == Some(name))?;
         let attribute = declared(resource.attributes, name)?;
         Some(Evidence {
             name,
@@ -111,17 +103,13 @@ impl Evidence {
             return;
         }
         self.candidates.retain(|known| known.text != text);
-        let at = self
-            .candidates
-            .partition_point(|known| known.source <= source);
-        self.candidates.insert(
-            at,
-            Candidate {
-                text,
-                source,
-                selector,
-            },
-        );
+        let at = self.candidates.partition_point(|one| one.source <= source);
+        let candidate = Candidate {
+            text,
+            source,
+            selector,
+        };
+        self.candidates.insert(at, candidate);
     }
 
     /// The id in `url`, if that is the path of such an object.
@@ -130,9 +118,7 @@ impl Evidence {
             return None;
         }
         let mut found = location::parameters(self.template, url).into_iter();
-        found
-            .find(|(name, _)| name == self.parameter)
-            .map(|(_, id)| id)
+        found.find_map(|(name, id)| (name == self.parameter).then_some(id))
     }
 
     pub(super) fn add_link(&mut self, url: &str, selector: &str) {
@@ -170,9 +156,8 @@ impl Evidence {
             Json::Object(members) => members,
             _ => return,
         };
-        let has_own_id = members
-            .keys()
-            .any(|key| id::OPAQUE.contains(&fold(key).as_str()));
+        let is_id = |key: &String| id::OPAQUE.contains(&fold(key).as_str());
+        let has_own_id = members.keys().any(is_id);
         for (key, value) in members {
             let mut attributes = self.resource.attributes.iter();
             let own = attributes.find(|one| one.name == key || one.wire.in_response() == key);
@@ -215,11 +200,8 @@ impl Evidence {
         let is_plain = id::in_responses().any(|id| id == name);
         if let Some(id) = self.id_in(&text) {
             let is_self = id::is_self_link(name) && weight == Source::Id;
-            self.add(
-                id,
-                if is_self { Source::Link } else { Source::Hint },
-                pointer,
-            );
+            let source = if is_self { Source::Link } else { Source::Hint };
+            self.add(id, source, pointer);
         } else if is_plain || is_own || name == fold(self.parameter) {
             self.add(text, if is_plain { weight } else { Source::Hint }, pointer);
         }
@@ -235,10 +217,7 @@ impl Evidence {
         for name in id::alternatives() {
             let attribute = declared(self.resource.attributes, name).filter(|one| !one.sensitive);
             let configured = attribute.filter(|one| one.presence != Presence::Computed);
-            if let Some(text) = configured
-                .and_then(|_| look_up(object, name))
-                .and_then(argument)
-            {
+            if let Some(text) = configured.and_then(|_| argument(look_up(object, name)?)) {
                 self.add(text, Source::Name, name.to_owned());
             }
         }
@@ -271,13 +250,9 @@ impl Likeness {
                 && one.sent != Sent::OnUpdate
         });
         for attribute in arguments {
-            let text = |object: &Value| {
-                let value = object
-                    .attribute(attribute.name)
-                    .filter(|value| !matches!(value, Value::Bool(_)));
-                value
-                    .and_then(argument)
-                    .filter(|text| text.contains(char::is_alphanumeric))
+            let text = |object: &Value| match object.attribute(attribute.name)? {
+                Value::Bool(_) => None,
+                value => argument(value).filter(|text| text.contains(char::is_alphanumeric)),
             };
             let Some((expected, found)) = text(expected).zip(text(found)) else {
                 continue;

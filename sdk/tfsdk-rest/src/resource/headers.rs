@@ -2,7 +2,7 @@
 //! request, like `From`, or select another object, like a tenant; only the second needs a replacement.
 
 use super::RestResource;
-use crate::declaration::{Attribute, Operation, Plan, Resource, Sent};
+use crate::declaration::{Argument, Attribute, Operation, Plan, Resource, Sent};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::{member, put};
@@ -10,24 +10,14 @@ use crate::wire::identity;
 use tfsdk::AttributePath;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 
-fn has_header_for(operation: &Operation, attribute: &Attribute) -> bool {
-    let mut headers = operation.headers.iter().chain(operation.cookies);
-    headers.any(|(_, argument)| argument.source() == Some(attribute.name))
-}
-
 /// Whether the read takes `attribute` as a header, and in no other way.
 pub(super) fn is_only_header(resource: &Resource, attribute: &Attribute) -> bool {
-    let in_query = |read: &Operation| {
-        read.query
-            .iter()
-            .any(|(_, one)| one.source() == Some(attribute.name))
+    let is_source = |(_, one): &(&str, Argument)| one.source() == Some(attribute.name);
+    let is_header = |read: &Operation| {
+        read.headers.iter().chain(read.cookies).any(is_source) && !read.query.iter().any(is_source)
     };
     (attribute.sent, attribute.returned) == (Sent::Never, false)
-        && resource
-            .binding
-            .read
-            .as_ref()
-            .is_some_and(|read| has_header_for(read, attribute) && !in_query(read))
+        && resource.binding.read.as_ref().is_some_and(is_header)
         && !identity(resource).contains(&attribute.name)
 }
 

@@ -3,7 +3,7 @@
 
 use super::RestResource;
 use crate::exchange::Exchange;
-use crate::value::{look_up, put};
+use crate::value::{at, look_up, put};
 use crate::wire::identity;
 use tfsdk::Value;
 
@@ -32,9 +32,8 @@ impl RestResource {
     /// Copies the identity from `known` to `found`, overriding the API's spelling.
     pub(super) fn keep_identity(&self, found: &mut Value, known: &Value) {
         for name in self.identity() {
-            if let Some(value) =
-                look_up(known, name).filter(|value| !value.is_null() && !value.is_unknown())
-            {
+            let value = at(known, name);
+            if !value.is_null() && !value.is_unknown() {
                 put(found, name, value.clone());
             }
         }
@@ -93,8 +92,6 @@ impl RestResource {
 
 /// Whether `value` cannot be a path segment: an empty one addresses the collection, and `.` or `..` another path.
 fn is_unusable_id(value: &Value) -> bool {
-    value.is_null()
-        || value
-            .as_str()
-            .is_some_and(|text| matches!(text.trim(), "" | "." | ".."))
+    let is_blank = |text: &str| matches!(text.trim(), "" | "." | "..");
+    value.is_null() || value.as_str().is_some_and(is_blank)
 }

@@ -1,7 +1,7 @@
 //! Derives Terraform's resource identity, its schema and its values, from the attributes in the import ID. No IO.
 
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
-use crate::value::{declared, look_up, put_into};
+use crate::value::{declared, look_up, member, put_into};
 use crate::wire::request::path::next_parameter;
 use std::borrow::Cow;
 use tfsdk::Value;
@@ -110,11 +110,9 @@ pub(super) fn of_state(resource: &Resource, state: &Value) -> Value {
 /// Copies the values of `identity` into `state`, for an import.
 pub(super) fn copy_to_state(resource: &Resource, identity: &Value, state: &mut Value) {
     for part in parts(resource).unwrap_or_default() {
-        let value = identity
-            .attribute(&part.own)
-            .filter(|value| !value.is_null());
-        if let Some(value) = value.cloned() {
-            put_into(resource.attributes, state, part.address, value);
+        let value = member(identity, &part.own);
+        if !value.is_null() {
+            put_into(resource.attributes, state, part.address, value.clone());
         }
     }
 }

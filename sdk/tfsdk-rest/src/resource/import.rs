@@ -10,7 +10,7 @@ use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::plain_text::one_line;
-use crate::value::{declared, look_up, put, put_into, typed};
+use crate::value::{at, declared, look_up, put, put_into, typed};
 use crate::wire::location;
 use crate::wire::request::path::{self, next_parameter};
 use crate::wire::request::{argument, parameter_attribute};
@@ -120,10 +120,8 @@ impl RestResource {
                 parameter_attribute(parameter, attributes, binding.path_parameters) == Some(name)
             };
             let (_, text) = found.iter().find(|(parameter, _)| is_for_name(parameter))?;
-            Some((
-                name.to_owned(),
-                typed(declared(attributes, name), name, text).ok()?,
-            ))
+            let value = typed(declared(attributes, name), name, text).ok()?;
+            Some((name.to_owned(), value))
         };
         names_in(binding.import_id).map(part).collect()
     }
@@ -134,10 +132,8 @@ impl RestResource {
         request: &ImportRequest<'_>,
         state: &mut Value,
     ) -> Result<(), Failure> {
-        let Some(id) = self
-            .evidence()
-            .filter(|id| id.attribute.returned && id.attribute.presence == Presence::Computed)
-        else {
+        let evidence = self.evidence().filter(|id| id.attribute.returned);
+        let Some(id) = evidence.filter(|id| id.attribute.presence == Presence::Computed) else {
             return Ok(());
         };
         let takes_either = ["_or_", "-or-", "Or"]
@@ -151,11 +147,7 @@ impl RestResource {
             return Ok(());
         };
         let mut resolved = state.clone();
-        put(
-            &mut resolved,
-            id.name,
-            look_up(&found.value, id.name).cloned().unwrap_or_default(),
-        );
+        put(&mut resolved, id.name, at(&found.value, id.name).clone());
         if resolved != *state
             && let Ok(Some(again)) = self.fetch(&exchange, &resolved).await
             && self.has_same_id(&found.value, &again.value)

@@ -30,10 +30,8 @@ impl RestResource {
             .as_ref()
             .filter(|read| read.method == Method::Get && binding.owns_listed.is_empty())?;
         let parameters = read.query.iter().chain(read.headers).chain(read.cookies);
-        let names = self
-            .identity()
-            .into_iter()
-            .chain(parameters.filter_map(|(_, one)| one.source()));
+        let sources = parameters.filter_map(|(_, one)| one.source());
+        let names = self.identity().into_iter().chain(sources);
         let values =
             Json::from_iter(names.map(|name| untyped::json(at(state, name)).unwrap_or_default()));
         Some(format!("{} {values}", self.declaration.type_name))
@@ -62,10 +60,8 @@ impl RestResource {
     /// Whether another instance has taken the object over in this run, as the replacement does under
     /// `create_before_destroy` if its create adopts. Warns if so.
     pub(super) fn is_taken_over(&self, prior: &Value, diagnostics: &mut Diagnostics) -> bool {
-        let created = self
-            .client
-            .as_ref()
-            .and_then(|client| client.recent.take(|| self.object_key(prior)));
+        let client = self.client.as_ref();
+        let created = client.and_then(|client| client.recent.take(|| self.object_key(prior)));
         let is_taken_over = created.is_some() && created != self.private.get().unread_since;
         if is_taken_over {
             diagnostics.warning(

@@ -103,9 +103,8 @@ impl RestResource {
                 Body::Fixed(text) => text,
                 _ => "",
             };
-            let mut addresses = self
-                .parameters(operation)
-                .chain(placeholder::in_template(template));
+            let in_body = placeholder::in_template(template);
+            let mut addresses = self.parameters(operation).chain(in_body);
             addresses.any(|address| address.split_once('.') == element)
         }
     }
@@ -113,11 +112,8 @@ impl RestResource {
     /// Whether `operation` adds or removes one element of a set.
     pub(super) fn edits_members(&self, operation: &Operation) -> bool {
         let edits = |one| [Edit::Add, Edit::Remove].map(|edit| self.performs(operation, one, edit));
-        self.declaration
-            .attributes
-            .iter()
-            .flat_map(edits)
-            .any(|is_edit| is_edit)
+        let attributes = self.declaration.attributes.iter();
+        attributes.flat_map(edits).any(|is_edit| is_edit)
     }
 
     pub(super) fn member_request(
@@ -125,12 +121,8 @@ impl RestResource {
         attribute: &Attribute,
         edit: Edit,
     ) -> Option<&'static Operation> {
-        let mut all = self
-            .declaration
-            .binding
-            .then
-            .iter()
-            .map(|then| &then.operation);
+        let follow_ups = self.declaration.binding.then.iter();
+        let mut all = follow_ups.map(|then| &then.operation);
         all.find(|operation| self.performs(operation, attribute, edit))
     }
 
@@ -179,11 +171,8 @@ impl RestResource {
         for (attribute, applied) in &mut applied.0 {
             let stored = elements(member(&stored.value, attribute.name));
             let planned = elements(member(content.plan, attribute.name));
-            let is_shared = self
-                .declaration
-                .binding
-                .owns_listed
-                .contains(&attribute.name);
+            let shared = self.declaration.binding.owns_listed;
+            let is_shared = shared.contains(&attribute.name);
             // An update removes only what its plan showed.
             let removable = match content.phase == Phase::Create && !is_shared {
                 true => stored.to_vec(),

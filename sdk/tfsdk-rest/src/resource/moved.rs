@@ -17,11 +17,8 @@ impl RestResource {
         plan: &Value,
         prior: &Value,
     ) -> Result<Option<Value>, Failure> {
-        let may_change_id = self
-            .identity()
-            .last()
-            .is_some_and(|id| at(plan, id).is_unknown());
-        if !may_change_id
+        let own_id = self.identity().pop();
+        if !own_id.is_some_and(|id| at(plan, id).is_unknown())
             || self.declaration.binding.read.is_none()
             || self.fetch_main(exchange, prior).await?.is_some()
         {
@@ -61,11 +58,8 @@ impl RestResource {
                 continue;
             }
             let mut moved = prior.clone();
-            put(
-                &mut moved,
-                id,
-                Value::string(old.replacen(&before, &after, 1)),
-            );
+            let new = old.replacen(&before, &after, 1);
+            put(&mut moved, id, Value::string(new));
             if let Ok(Some(mut found)) = self.fetch_main(exchange, &moved).await
                 && Likeness::of(attributes, id, plan, &found.value).is_match()
                 && is_as_old(&found.value)

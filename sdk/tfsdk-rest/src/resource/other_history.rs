@@ -2,7 +2,7 @@
 //! same schema version by different migration steps, so the version does not show which steps a state has had.
 
 use super::upgrade::{apply, path_of};
-use crate::declaration::{Attribute, Kind, Migration, Resource};
+use crate::declaration::{Attribute, Migration, Resource};
 use crate::value::holds_secrets;
 use crate::wire::identity;
 use tfsdk::resource::{ReconcileStateRequest, UpgradeStateResponse};
@@ -56,11 +56,8 @@ fn address(path: &str) -> String {
 impl Differences {
     /// Applies a move or a drop whose source the state still has.
     fn catch_up(&mut self, resource: &Resource, step: Migration, state: &mut Json) {
-        let Some(at) = self
-            .surplus
-            .iter()
-            .position(|one| *one == address(path_of(step)))
-        else {
+        let is_source = |one: &String| *one == address(path_of(step));
+        let Some(at) = self.surplus.iter().position(is_source) else {
             return;
         };
         let target = match step {
@@ -83,15 +80,11 @@ impl Differences {
     fn lost(&self, resource: &Resource, version: i64) -> Option<&String> {
         let outer = |address: &str| address.rfind('.').map(|dot| address[..dot].to_owned());
         // The provider itself adds `timeouts` and `*_all`, so they are never the old name of a property.
-        let unknown = self
-            .surplus
-            .iter()
-            .filter(|name| *name != "timeouts" && !name.ends_with("_all"));
+        let is_property = |name: &&String| *name != "timeouts" && !name.ends_with("_all");
+        let unknown = self.surplus.iter().filter(is_property);
         let has_skipped = self.lacks_a_target(resource, version);
-        let mut lost = self
-            .missing
-            .iter()
-            .filter(|one| is_only_in_state(resource, one));
+        let missing = self.missing.iter();
+        let mut lost = missing.filter(|one| is_only_in_state(resource, one));
         lost.find(|lost| has_skipped || unknown.clone().any(|one| outer(one) == outer(lost)))
     }
 
@@ -114,14 +107,9 @@ impl Differences {
 fn find(attributes: &'static [Attribute], address: &str) -> Option<&'static Attribute> {
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
     let found = attributes.iter().find(|one| one.name == name)?;
-    let mut kind = &found.kind;
-    loop {
-        match kind {
-            _ if rest.is_empty() => return Some(found),
-            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => kind = element,
-            Kind::Object(members) => return find(members, rest),
-            _ => return None,
-        }
+    match rest {
+        "" => Some(found),
+        _ => find(found.kind.members(), rest),
     }
 }
 

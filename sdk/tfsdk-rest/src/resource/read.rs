@@ -97,10 +97,8 @@ impl RestResource {
         let stored = self.managed_part(prior, decoded.value);
         let attributes = self.declaration.attributes;
         let mut state = compare_read(attributes, &self.memory(), prior, &stored);
-        if self
-            .finds_shuffled(&exchange, prior, [prior, &state, &stored])
-            .await
-        {
+        let objects = [prior, &state, &stored];
+        if self.finds_shuffled(&exchange, prior, objects).await {
             state = compare_read(attributes, &self.memory(), prior, &stored);
         }
         let is_first = loaded.is_being_imported() || self.has_predecessor && loaded.is_foreign();
@@ -228,20 +226,16 @@ impl RestResource {
         }
         let json = || response::parse_quietly(&accepted.response.body);
         let not_found = || {
-            exchange.note_nothing_found(
-                exchange.request(read, known, None)?,
-                accepted.response.clone(),
-            );
+            let request = exchange.request(read, known, None)?;
+            exchange.note_nothing_found(request, accepted.response.clone());
             Ok(Lookup::NotFound)
         };
         if response::may_lack_object(read)
             && let Some(json) = json()
             && response::lacks_object(read, accepted.response.status, &json)
         {
-            let is_mapped = read
-                .gone
-                .iter()
-                .any(|gone| gone.status == accepted.response.status);
+            let status = accepted.response.status;
+            let is_mapped = read.gone.iter().any(|gone| gone.status == status);
             return match !is_mapped && response::has_nothing(read, &json) {
                 true => not_found(),
                 false => Ok(Lookup::Absent),
@@ -250,10 +244,8 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         let supplied = || further_reads::of(self.declaration).flat_map(further_reads::supplied);
         let is_elsewhere = |name| supplied().any(|one| *one == name);
-        if attributes
-            .iter()
-            .all(|one| !one.returned || is_elsewhere(one.name))
-        {
+        let mut returned = attributes.iter().filter(|one| one.returned);
+        if returned.all(|one| is_elsewhere(one.name)) {
             // The response has no attribute to decode, so it only shows that the object exists.
             return Ok(Lookup::Found(Decoded {
                 value: nothing(attributes),

@@ -23,18 +23,10 @@ pub(super) fn drop_needless(
     response: &mut ModifyPlanResponse,
 ) {
     let values = [request.config, request.prior, &response.plan];
+    let (gaps, objects) = (StateGaps::of(record), [&response.plan, request.prior]);
     response.requires_replace.retain(|path| {
-        changes_at(
-            resource.attributes,
-            path.steps(),
-            values,
-            StateGaps::of(record),
-        ) && !is_already_stored(
-            resource,
-            &record.memory,
-            &path.to_string(),
-            [&response.plan, request.prior],
-        )
+        changes_at(resource.attributes, path.steps(), values, gaps)
+            && !is_already_stored(resource, &record.memory, &path.to_string(), objects)
     });
 }
 
@@ -79,14 +71,10 @@ fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&V
         _ if resource.binding.owns_listed.contains(&address) => prior.is_null(),
         Kind::Object(members) if plan.as_object().is_some() => members.iter().all(|one| {
             let [plan, prior] = [plan, prior].map(|object| at(object, one.name));
+            let inner = || format!("{address}.{}", one.name);
             plan == prior
                 || one.presence == Presence::Computed
-                || fits_import(
-                    resource,
-                    memory,
-                    &format!("{address}.{}", one.name),
-                    objects,
-                )
+                || fits_import(resource, memory, &inner(), objects)
         }),
         _ if plan.is_null() || !plan.is_wholly_known() || identity(resource).contains(&address) => {
             false
@@ -94,12 +82,8 @@ fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&V
         _ => {
             let [planned, stored] =
                 [plan, prior].map(|value| Value::object([(attribute.name, value.clone())]));
-            let compared = compare(
-                std::slice::from_ref(attribute),
-                &planned,
-                &stored,
-                Against::Plan,
-            );
+            let only = std::slice::from_ref(attribute);
+            let compared = compare(only, &planned, &stored, Against::Plan);
             let is_same = !attribute.is_strict()
                 && !attribute.sensitive
                 && (is_respelled(plan, prior)

@@ -11,10 +11,8 @@ impl RestResource {
     pub(super) fn begin_write(&self) -> Option<Arc<Writing>> {
         let (binding, client) = (self.declaration.binding, self.client().ok()?);
         client.until_change.discard();
-        let create = binding
-            .create
-            .as_ref()
-            .filter(|_| binding.lock.is_empty())?;
+        let create = binding.create.as_ref();
+        let create = create.filter(|_| binding.lock.is_empty())?;
         let writing = Arc::new(Writing::begin(client.base_url(create)?, create));
         // An element's write holds its parent's lock. Waiting for siblings that need that lock would deadlock.
         if binding.element.is_none() {
@@ -25,10 +23,8 @@ impl RestResource {
 
     /// The write of this RPC, if it may wait for its siblings.
     pub(super) fn writing(&self) -> Option<Arc<Writing>> {
-        self.writing
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .upgrade()
+        let writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
+        writing.upgrade()
     }
 
     /// Names the overlap as the likely cause of a conflict.
@@ -43,15 +39,13 @@ impl RestResource {
         {
             return failure;
         }
+        let observation = Observation::ConflictWithSibling;
         failure
             .advise(
                 "The provider was changing a related object at the same time, which the API may \
                  not allow. Apply again with `-parallelism=1`. If the error persists, resolve the \
                  conflict that the API reports.",
             )
-            .suggest(
-                self.declaration.type_name,
-                Some(Observation::ConflictWithSibling),
-            )
+            .suggest(self.declaration.type_name, Some(observation))
     }
 }

@@ -69,17 +69,13 @@ fn accepting_entry(attribute: &Attribute, difference: &Difference) -> &'static s
             Equality::Exact | Equality::MatchedBy(_)
         )
         && matches!(difference.path.steps().last(), Some(Step::Attribute(_)));
-    match FORMATS
-        .iter()
-        .find(|(one, _)| is_plain && accepts(*one, stored))
-    {
+    let is_subset = sent_part
+        .as_ref()
+        .is_some_and(|part| accepts(Equality::Json, part));
+    let fits = |(one, _): &&(Equality, &str)| is_plain && accepts(*one, stored);
+    match FORMATS.iter().find(fits) {
         _ if attribute.is_argument() && is_masked([sent, stored]) => "{sensitive: true}",
-        _ if sent_part
-            .as_ref()
-            .is_some_and(|part| accepts(Equality::Json, part)) =>
-        {
-            "{equal: subset}"
-        }
+        _ if is_subset => "{equal: subset}",
         Some((_, entry)) => entry,
         None if has_order && accepts(Equality::Unordered, stored) => "{order: ignore}",
         None => SIMILAR,

@@ -29,12 +29,8 @@ impl RestResource {
             }
         }
         self.keep_identity(&mut stored, state);
-        let values = [
-            content.config,
-            content.plan,
-            content.prior,
-            &self.managed_part(state, stored),
-        ];
+        let stored = self.managed_part(state, stored);
+        let values = [content.config, content.plan, content.prior, &stored];
         let compared = compare_write(
             attributes,
             &Memory::default(),
@@ -54,11 +50,9 @@ impl RestResource {
     /// Warns that the object was `done` ("created" or "updated") but not read back.
     pub(super) fn warn_of_unconfirmed(&self, done: &str, diagnostics: &mut Diagnostics) {
         Arc::make_mut(&mut self.private.get().memory).mark_missed_write();
+        let type_name = self.declaration.type_name;
         diagnostics.warning(
-            format!(
-                "{} was {done}, but not read back",
-                self.declaration.type_name
-            ),
+            format!("{type_name} was {done}, but not read back"),
             "Terraform was interrupted after the API had accepted every request. The state has the \
              planned values, and the next plan reads the object and shows any difference.",
         );

@@ -23,24 +23,16 @@ pub(super) fn split(known: &[&Value], stored: &Value) -> (Value, Value) {
     let Some(entries) = stored.as_map() else {
         return (stored.clone(), Value::Null);
     };
-    let is_known = |key: &String| {
-        known
-            .iter()
-            .filter_map(|one| one.as_map())
-            .any(|one| one.contains_key(key))
-    };
+    let known_maps = || known.iter().filter_map(|one| one.as_map());
+    let is_known = |key: &String| known_maps().any(|one| one.contains_key(key));
     let (system, own): (std::collections::BTreeMap<_, _>, _) = entries
         .clone()
         .into_iter()
         .partition(|(key, _)| is_reserved(key) && !is_known(key));
-    let is_unset =
-        own.is_empty() && !system.is_empty() && known.iter().all(|one| one.as_map().is_none());
-    let own = if is_unset {
-        Value::Null
-    } else {
-        Value::Map(own)
-    };
-    (own, Value::Map(system))
+    match own.is_empty() && !system.is_empty() && known_maps().next().is_none() {
+        true => (Value::Null, Value::Map(system)),
+        false => (Value::Map(own), Value::Map(system)),
+    }
 }
 
 /// Whether the key's prefix is reserved for core components, and not one of those that users set.

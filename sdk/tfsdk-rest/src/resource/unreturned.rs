@@ -6,10 +6,8 @@ use tfsdk::Value;
 
 /// Whether the resource has such an attribute that is nested, or that `config` leaves unset.
 pub(super) fn needs_record(resource: &Resource, config: &Value) -> bool {
-    let is_nested = resource
-        .attributes
-        .iter()
-        .any(|one| one.kind.has(|inner| !inner.returned));
-    let mut unreturned = resource.attributes.iter().filter(|one| !one.returned);
+    let attributes = resource.attributes;
+    let is_nested = attributes.iter().any(|one| one.kind.has(|it| !it.returned));
+    let mut unreturned = attributes.iter().filter(|one| !one.returned);
     is_nested || unreturned.any(|one| config.attribute(one.name).is_none_or(Value::is_null))
 }

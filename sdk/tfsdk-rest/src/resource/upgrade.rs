@@ -47,12 +47,8 @@ pub(crate) fn move_state(
         let [own, other] = [name, source].map(|name| name.split_once('_').map(|(_, rest)| rest));
         *name == source || has_predecessor && own == other
     };
-    if !resource
-        .moved_from
-        .iter()
-        .chain([&resource.type_name])
-        .any(is_source)
-    {
+    let mut names = resource.moved_from.iter().chain([&resource.type_name]);
+    if !names.any(is_source) {
         return;
     }
     match moved(resource, request) {

@@ -71,8 +71,7 @@ pub(crate) fn put_into(
     let Some((first, rest)) = name.split_once('.') else {
         return put(object, name, value);
     };
-    let mut known = attributes.iter();
-    let Some(Kind::Object(inner)) = known.find(|one| one.name == first).map(|one| &one.kind) else {
+    let Some(Kind::Object(inner)) = declared(attributes, first).map(|one| &one.kind) else {
         return;
     };
     let Some(members) = object.as_object_mut() else {

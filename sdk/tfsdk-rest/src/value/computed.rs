@@ -27,13 +27,8 @@ fn members(attributes: &[Attribute], value: &Value, is_plain: bool) -> BTreeMap<
 
 fn computed(kind: &Kind, value: &Value, is_plain: bool) -> Value {
     let element = kind.element().unwrap_or(kind);
-    let inside = |one| {
-        computed(
-            element,
-            one,
-            is_plain || !matches!(element, Kind::Object(_)),
-        )
-    };
+    let are_elements_plain = is_plain || !matches!(element, Kind::Object(_));
+    let inside = |one| computed(element, one, are_elements_plain);
     match (kind, value) {
         (Kind::Object(attributes), Value::Object(_)) => {
             Value::Object(members(attributes, value, is_plain))

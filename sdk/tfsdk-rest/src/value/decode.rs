@@ -3,7 +3,7 @@
 
 use super::secrets::{Secrets, Shown};
 use super::{pointer, projection, variant, wire_form};
-use crate::declaration::{Attribute, Kind, Presence};
+use crate::declaration::{Attribute, Kind};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, Value};
 
@@ -59,9 +59,8 @@ pub(crate) fn value(
     misfits: &mut Vec<Misfit>,
 ) -> Value {
     match (kind, json) {
-        (Kind::Json, Json::Null) => Value::Null,
-        (Kind::Json, json) => Value::string(json.to_string()),
         (_, Json::Null) => Value::Null,
+        (Kind::Json, json) => Value::string(json.to_string()),
         (Kind::Dynamic, json) => Value::dynamic(untyped_value(json)),
         (Kind::List(element), Json::Array(elements)) => {
             Value::list(values(element, elements, path, at, misfits))
@@ -120,9 +119,8 @@ fn variant(
     misfits: &mut Vec<Misfit>,
 ) -> Value {
     let known = knows_variant(attributes, json, path, at, misfits);
-    let others = attributes
-        .iter()
-        .any(|one| one.is_shown() && !one.is_form());
+    let is_shared = |one: &Attribute| one.is_shown() && !one.is_form();
+    let others = attributes.iter().any(is_shared);
     match known || others && json.as_object().is_some() {
         true => object(attributes, json, path, at, misfits),
         false => Value::Null,
@@ -162,10 +160,9 @@ fn untyped_value(json: &Json) -> Value {
         Json::Number(number) => Value::Number(number.clone()),
         Json::String(text) => Value::string(text.as_str()),
         Json::Array(elements) => Value::list(elements.iter().map(untyped_value)),
-        Json::Object(members) => Value::object(
-            members
-                .iter()
-                .map(|(name, member)| (name.clone(), untyped_value(member))),
+        Json::Object(all) => Value::object(
+            all.iter()
+                .map(|(key, one)| (key.clone(), untyped_value(one))),
         ),
     }
 }
@@ -202,20 +199,11 @@ pub(crate) fn object(
             Some(member) if !attribute.write_only => {
                 let path = path.attribute(attribute.name);
                 let before = misfits.len();
-                let found = value(
-                    &attribute.kind,
-                    member,
-                    &path,
-                    &format!("{at}{pointer}"),
-                    misfits,
-                );
-                if matches!(
-                    attribute.presence,
-                    Presence::Computed | Presence::OptionalComputed
-                ) {
-                    let wrong = misfits[before..]
-                        .iter_mut()
-                        .filter(|one| one.weight == Weight::Wrong);
+                let at = format!("{at}{pointer}");
+                let found = value(&attribute.kind, member, &path, &at, misfits);
+                if attribute.may_be_computed() {
+                    let inside = misfits[before..].iter_mut();
+                    let wrong = inside.filter(|one| one.weight == Weight::Wrong);
                     wrong.for_each(|misfit| misfit.weight = Weight::Computed);
                 }
                 found
@@ -233,18 +221,11 @@ fn values(
     at: &str,
     misfits: &mut Vec<Misfit>,
 ) -> Vec<Value> {
-    let indexed = elements.iter().zip(0..);
-    indexed
-        .map(|(json, index)| {
-            value(
-                element,
-                json,
-                &path.index(index),
-                &format!("{at}/{index}"),
-                misfits,
-            )
-        })
-        .collect()
+    let decoded = elements.iter().zip(0..).map(|(json, index)| {
+        let at = format!("{at}/{index}");
+        value(element, json, &path.index(index), &at, misfits)
+    });
+    decoded.collect()
 }
 
 /// Parses a scalar from a header or a path; null if it does not fit `kind`.
@@ -259,13 +240,7 @@ fn scalar(kind: &Kind, json: &Json) -> Option<Value> {
         _ => Some(Value::Number(number.clone())),
     };
     match (kind, json) {
-        (Kind::String | Kind::Scalar(_), Json::String(text)) => Some(Value::string(text.as_str())),
-        (Kind::String | Kind::Scalar(_), Json::Number(number)) => {
-            Some(Value::string(number.to_string()))
-        }
-        (Kind::String | Kind::Scalar(_), Json::Bool(value)) => {
-            Some(Value::string(value.to_string()))
-        }
+        (Kind::String | Kind::Scalar(_), _) => json.scalar_text().map(Value::string),
         (Kind::Integer | Kind::Number, Json::Number(found)) => number(found),
         (Kind::Integer | Kind::Number, Json::String(text)) => {
             number(&Number::parse(text.trim()).ok()?)

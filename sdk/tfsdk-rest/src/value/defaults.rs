@@ -50,10 +50,8 @@ pub(crate) fn with_defaults(arguments: &'static [Attribute], config: &Value) -> 
 
 impl Attribute {
     pub(crate) fn server_default(&self) -> Option<Value> {
-        literal_value(
-            &self.kind,
-            self.default.filter(|_| self.provider_default().is_none())?,
-        )
+        let literal = self.default.filter(|_| self.is_reset())?;
+        literal_value(&self.kind, literal)
     }
 }
 

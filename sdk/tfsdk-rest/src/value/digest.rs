@@ -6,6 +6,7 @@ use ring::pbkdf2;
 use ring::rand::{SecureRandom, SystemRandom};
 use std::num::NonZeroU32;
 
+const ALGORITHM: pbkdf2::Algorithm = pbkdf2::PBKDF2_HMAC_SHA256;
 const HALF: usize = 16;
 /// More people can read a state than may know the secret, and secrets can be short, so guessing has to be slow.
 const ROUNDS: NonZeroU32 = NonZeroU32::new(20_000).unwrap();
@@ -15,13 +16,7 @@ pub(crate) fn of(text: &str) -> Option<String> {
     let mut digest = [0; 2 * HALF];
     let (salt, rest) = digest.split_at_mut(HALF);
     SystemRandom::new().fill(salt).ok()?;
-    pbkdf2::derive(
-        pbkdf2::PBKDF2_HMAC_SHA256,
-        ROUNDS,
-        salt,
-        text.as_bytes(),
-        rest,
-    );
+    pbkdf2::derive(ALGORITHM, ROUNDS, salt, text.as_bytes(), rest);
     Some(STANDARD.encode(digest))
 }
 
@@ -32,14 +27,7 @@ pub(crate) fn is_valid(digest: &str) -> bool {
 pub(crate) fn matches(digest: &str, text: &str) -> bool {
     let bytes = STANDARD.decode(digest).unwrap_or_default();
     bytes.split_at_checked(HALF).is_some_and(|(salt, digest)| {
-        pbkdf2::verify(
-            pbkdf2::PBKDF2_HMAC_SHA256,
-            ROUNDS,
-            salt,
-            text.as_bytes(),
-            digest,
-        )
-        .is_ok()
+        pbkdf2::verify(ALGORITHM, ROUNDS, salt, text.as_bytes(), digest).is_ok()
     })
 }
 

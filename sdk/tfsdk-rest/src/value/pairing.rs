@@ -43,10 +43,9 @@ impl<'a> Pairing<'a> {
     /// The positions of the stored elements without a partner.
     pub(crate) fn unpaired(&self) -> Vec<usize> {
         let mut taken = vec![false; self.stored.len()];
-        self.partners
-            .iter()
-            .flatten()
-            .for_each(|at| taken[*at] = true);
+        for at in self.partners.iter().flatten() {
+            taken[*at] = true;
+        }
         (0..taken.len()).filter(|at| !taken[*at]).collect()
     }
 
@@ -72,10 +71,9 @@ impl<'a> Pairing<'a> {
     /// Pairs objects by the property `name`, first those that agree in everything known; then those without a key.
     pub(crate) fn by_key(&mut self, name: &str, is_last: bool) {
         let (kind, equality) = (self.kind, self.equality);
-        let members = if let Kind::Object(members) = kind {
-            *members
-        } else {
-            &[]
+        let members = match kind {
+            Kind::Object(members) => *members,
+            _ => &[],
         };
         let is_key = |one: &&Attribute| one.name == name || one.wire.in_response() == name;
         let Some(attribute) = members.iter().find(is_key) else {
@@ -96,11 +94,8 @@ impl<'a> Pairing<'a> {
     /// Pairs the remaining elements with the most similar ones. `like[i]` is compared in place of expected element `i`.
     pub(crate) fn by_similarity(&mut self, like: &[Value]) {
         let free = self.unpaired();
-        let open = self
-            .partners
-            .iter_mut()
-            .zip(like)
-            .filter(|(partner, _)| partner.is_none());
+        let open = self.partners.iter_mut().zip(like);
+        let open = open.filter(|(partner, _)| partner.is_none());
         let (partners, own): (Vec<_>, Vec<_>) =
             open.map(|(partner, own)| (partner, own.clone())).unzip();
         let others: Vec<_> = free.iter().map(|at| self.stored[*at].clone()).collect();
@@ -119,11 +114,8 @@ impl<'a> Pairing<'a> {
         let (free, candidates): (Vec<_>, Vec<_>) = free
             .filter_map(|at| Some((at, key(&self.stored[at])?)))
             .unzip();
-        for (partner, found) in self
-            .partners
-            .iter_mut()
-            .zip(correlate(&templates, &candidates))
-        {
+        let matches = correlate(&templates, &candidates);
+        for (partner, found) in self.partners.iter_mut().zip(matches) {
             *partner = partner.or(found.map(|found| free[found]));
         }
     }
@@ -172,11 +164,8 @@ fn by_similarity(left: &[Value], right: &[Value]) -> Vec<(usize, usize)> {
     let mut scores: BTreeMap<(usize, usize), usize> = BTreeMap::new();
     for (own, element) in left.iter().enumerate() {
         for leaf in leaves("", element) {
-            let weight = if matches!(leaf.0, "id" | "key" | "name") {
-                4
-            } else {
-                1
-            };
+            let is_key = matches!(leaf.0, "id" | "key" | "name");
+            let weight = if is_key { 4 } else { 1 };
             let others = holders.get(&leaf).filter(|all| all.len() <= MOST_SHARING);
             for other in others.into_iter().flatten() {
                 *scores.entry((own, *other)).or_default() += weight;
@@ -191,10 +180,9 @@ fn by_similarity(left: &[Value], right: &[Value]) -> Vec<(usize, usize)> {
 /// The scalars in `value` with their names, regardless of the letter case that servers often change.
 fn leaves<'a>(name: &'a str, value: &'a Value) -> Vec<(&'a str, Value)> {
     match value.undynamic() {
-        Value::Object(members) | Value::Map(members) => members
-            .iter()
-            .flat_map(|(name, one)| leaves(name, one))
-            .collect(),
+        Value::Object(all) | Value::Map(all) => {
+            all.iter().flat_map(|(key, one)| leaves(key, one)).collect()
+        }
         Value::List(all) | Value::Set(all) => {
             all.iter().flat_map(|one| leaves(name, one)).collect()
         }

@@ -15,10 +15,8 @@ pub(crate) fn typed(
 ) -> Result<Value, Failure> {
     let kind = attribute.map_or(&Kind::String, |attribute| &attribute.kind);
     let wrong = |wanted: &str| {
-        Failure::new(format!(
-            "`{name}` must be {wanted}, but is \"{}\".",
-            one_line(text, 200)
-        ))
+        let text = one_line(text, 200);
+        Failure::new(format!("`{name}` must be {wanted}, but is \"{text}\"."))
     };
     Ok(match kind {
         Kind::Integer | Kind::Number => {
@@ -27,11 +25,7 @@ pub(crate) fn typed(
                 .filter(|number| matches!(kind, Kind::Number) || number.is_integer());
             Value::Number(number.ok_or_else(|| wrong("a number"))?)
         }
-        Kind::Boolean => Value::Bool(match text {
-            "true" => true,
-            "false" => false,
-            _ => return Err(wrong("true or false")),
-        }),
+        Kind::Boolean => Value::Bool(text.parse().map_err(|_| wrong("true or false"))?),
         Kind::Object(_) => Json::parse(text)
             .ok()
             .and_then(|json| from_json(kind, &json))
@@ -52,11 +46,10 @@ fn from_json(kind: &Kind, json: &Json) -> Option<Value> {
             });
             values.collect::<Option<_>>().map(Value::Object)
         }
-        (Kind::List(element), Json::Array(all)) => all
-            .iter()
-            .map(|one| from_json(element, one))
-            .collect::<Option<_>>()
-            .map(Value::List),
+        (Kind::List(element), Json::Array(all)) => {
+            let elements = all.iter().map(|one| from_json(element, one));
+            elements.collect::<Option<_>>().map(Value::List)
+        }
         (_, Json::String(text)) => Some(from_text(kind, text)).filter(|value| !value.is_null()),
         (_, Json::Number(_) | Json::Bool(_)) => from_json(kind, &Json::String(json.to_string())),
         _ => None,

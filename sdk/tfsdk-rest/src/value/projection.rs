@@ -99,9 +99,7 @@ fn build(value: Json, steps: &str) -> Json {
             }
             object
         }
-        (value, None) => [(pointer::unescape(step), build(value, rest))]
-            .into_iter()
-            .collect(),
+        (value, None) => Json::from_iter([(pointer::unescape(step), build(value, rest))]),
     }
 }
 

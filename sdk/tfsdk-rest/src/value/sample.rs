@@ -43,12 +43,10 @@ fn members(
                 literal_value(&attribute.kind, constant).unwrap_or_default()
             }
             _ if !is_shown => Value::Null,
-            _ => value(
-                &attribute.kind,
-                attribute,
-                &[prefix, attribute.name].concat(),
-                version,
-            ),
+            _ => {
+                let address = [prefix, attribute.name].concat();
+                value(&attribute.kind, attribute, &address, version)
+            }
         };
         (attribute.name, value)
     }))

@@ -50,24 +50,19 @@ impl CreationTime {
     /// Whether it is earlier than `other` by more than `margin`, in whichever time zone it is.
     pub(crate) fn is_before(self, other: SystemTime, margin: Duration) -> bool {
         let zones = Duration::from_secs(if self.has_zone { 0 } else { 15 * 3600 });
-        let since = self
-            .time
-            .duration_since(SystemTime::UNIX_EPOCH)
-            .unwrap_or_default();
-        let is_date = since.as_secs().is_multiple_of(DAY.as_secs());
+        let since = self.time.duration_since(SystemTime::UNIX_EPOCH);
+        let seconds = since.unwrap_or_default().as_secs();
+        let is_date = seconds.is_multiple_of(DAY.as_secs());
         let uncertainty = zones + if is_date { DAY } else { Duration::ZERO };
-        other
-            .duration_since(self.time)
-            .is_ok_and(|age| age > margin + uncertainty)
+        let age = other.duration_since(self.time);
+        age.is_ok_and(|age| age > margin + uncertainty)
     }
 
     /// Whether it could be `other`, within `margin`, written in the local time of some zone.
     pub(crate) fn is_local(self, other: SystemTime, margin: Duration) -> bool {
         const STEP: u64 = 15 * 60;
-        let age = other
-            .duration_since(self.time)
-            .unwrap_or_default()
-            .as_secs();
+        let age = other.duration_since(self.time);
+        let age = age.unwrap_or_default().as_secs();
         age <= 14 * 3600 + margin.as_secs()
             && (age % STEP).min(STEP - age % STEP) <= margin.as_secs()
     }
@@ -87,10 +82,7 @@ pub(crate) fn may_name_creation(text: &str) -> bool {
 pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
     const EARLIEST: Duration = Duration::from_secs(20 * 365 * 86_400);
     let objects = [object, member(object, "metadata"), member(object, "meta")];
-    let members = objects
-        .into_iter()
-        .filter_map(|one| one.undynamic().as_object())
-        .flatten();
+    let members = objects.into_iter().filter_map(Value::as_object).flatten();
     let named = members.filter(|(name, _)| may_name_creation(name) && id::is_creation_time(name));
     let mut times = named.filter_map(|(_, value)| {
         let text = match value.undynamic() {
@@ -109,7 +101,5 @@ fn rfc3339_seconds(text: &str) -> Option<i64> {
     let (minutes, seconds) = canonical.split_once(':')?;
     let (seconds, _) = seconds.split_once('.')?;
     let minutes: i64 = minutes.parse().ok()?;
-    minutes
-        .checked_mul(60)?
-        .checked_add(seconds.parse::<i64>().ok()?)
+    minutes.checked_mul(60)?.checked_add(seconds.parse().ok()?)
 }

@@ -21,6 +21,7 @@ pub(crate) fn claim(
 ) -> Claim {
     let mut best = Claim::Undocumented;
     for attribute in attributes {
+        let covers = |wire: &&'static str| rest(attribute, wire, path).is_some();
         let found = match (attribute.kind, attribute.wire) {
             (Kind::Object(members), _) if attribute.inline && !attribute.whole => {
                 claim(members, path)
@@ -32,13 +33,8 @@ pub(crate) fn claim(
                 Some(rest) if rest.contains(['*', '{']) => Claim::Converted,
                 Some(_) => Claim::Around,
             },
-            (_, Wire::Different(wires)) => match wires
-                .iter()
-                .any(|wire| rest(attribute, wire, path).is_some())
-            {
-                true => Claim::Converted,
-                false => continue,
-            },
+            (_, Wire::Different(wires)) if wires.iter().any(covers) => Claim::Converted,
+            (_, Wire::Different(_)) => continue,
         };
         match (found, best) {
             (Claim::Attribute(_), _) => return found,

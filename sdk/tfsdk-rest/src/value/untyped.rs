@@ -10,19 +10,15 @@ use tfsdk::{Number, Value};
 /// # Errors
 /// The text fits no allowed type. The message completes the sentence "the value …".
 pub(crate) fn scalar(of: Scalar, text: &str) -> Result<Json, String> {
-    let number = || Number::parse(text).ok();
-    match of {
-        Scalar::TextOrNumber | Scalar::Any => {
-            if let Some(number) = number().filter(|number| number.to_string() == text) {
-                return Ok(Json::Number(number));
-            }
-        }
-        Scalar::NumberOrBoolean => {
-            if let Some(number) = number() {
-                return Ok(Json::Number(number));
-            }
-        }
-        Scalar::TextOrBoolean => {}
+    let number = match of {
+        Scalar::TextOrNumber | Scalar::Any => Number::parse(text)
+            .ok()
+            .filter(|one| one.to_string() == text),
+        Scalar::NumberOrBoolean => Number::parse(text).ok(),
+        Scalar::TextOrBoolean => None,
+    };
+    if let Some(number) = number {
+        return Ok(Json::Number(number));
     }
     match (of, text) {
         (Scalar::TextOrNumber, _) => Ok(Json::String(text.to_owned())),

@@ -60,11 +60,8 @@ fn with_expected_key(
     objects.find(|object| id::KEYS.iter().any(|name| member(object, name) == key))?;
     let mut contracted = response.clone();
     for one in attributes.iter().filter(|one| one.is_form()) {
-        put(
-            &mut contracted,
-            one.name,
-            member(expected, one.name).clone(),
-        );
+        let value = member(expected, one.name).clone();
+        put(&mut contracted, one.name, value);
     }
     Some(contracted)
 }
@@ -82,10 +79,7 @@ fn takes(kind: &Kind, json: &Json) -> bool {
 }
 
 fn fits(members: &[Attribute], json: &Json) -> bool {
-    let mut constants = members
-        .iter()
-        .filter(|member| !member.is_shown())
-        .peekable();
+    let mut constants = members.iter().filter(|one| !one.is_shown()).peekable();
     if constants.peek().is_some() {
         return constants.all(|constant| has_value(constant, json));
     }
@@ -139,14 +133,9 @@ pub(crate) fn chosen<'a>(
     if let Some(contracted) = with_expected_key(attributes, expected, response) {
         return Cow::Owned(contracted);
     }
-    let is_set = |value: &Value, variant: &Attribute| {
-        let variant = value.attribute(variant.name);
-        variant.is_some_and(|variant| !variant.is_null())
-    };
+    let is_set = |value: &Value, variant: &Attribute| !member(value, variant.name).is_null();
     let variants = attributes.iter().filter(|attribute| attribute.is_form());
-    let possible: Vec<&Attribute> = variants
-        .filter(|variant| is_set(response, variant))
-        .collect();
+    let possible = Vec::from_iter(variants.filter(|one| is_set(response, one)));
     if possible.len() < 2 {
         return Cow::Borrowed(response);
     }
@@ -157,12 +146,8 @@ pub(crate) fn chosen<'a>(
     };
     let wanted = possible.iter().find(|variant| is_set(expected, variant));
     // In a tie, the first.
-    let best = wanted.or_else(|| {
-        possible
-            .iter()
-            .rev()
-            .max_by_key(|variant| value_count(variant))
-    });
+    let fullest = || possible.iter().rev().max_by_key(|one| value_count(one));
+    let best = wanted.or_else(fullest);
     let mut response = response.clone();
     if let (Some(best), Some(members)) = (best, response.as_object_mut()) {
         for variant in possible.iter().filter(|variant| variant.name != best.name) {

@@ -12,10 +12,8 @@ pub(crate) fn encode(attribute: &Attribute, value: Json) -> Option<Json> {
     let Wire::Different([_, sent]) = attribute.wire else {
         return Some(value);
     };
-    let Some(form) = pointer::split_wire_form(sent)
-        .1
-        .filter(|_| !value.is_null())
-    else {
+    let (_, form) = pointer::split_wire_form(sent);
+    let Some(form) = form.filter(|_| !value.is_null()) else {
         return Some(value);
     };
     let table = table(form);
@@ -73,16 +71,11 @@ pub(crate) fn has_omitted_value(attribute: &Attribute) -> bool {
 }
 
 fn allowed_spelling(attribute: &Attribute, text: &str) -> Option<&'static str> {
-    attribute
-        .validators
-        .iter()
-        .find_map(|validator| match validator {
-            Validator::OneOf(values) => values
-                .iter()
-                .copied()
-                .find(|one| one.eq_ignore_ascii_case(text)),
-            _ => None,
-        })
+    let is_same = |one: &&str| one.eq_ignore_ascii_case(text);
+    attribute.validators.iter().find_map(|rule| match rule {
+        Validator::OneOf(values) => values.iter().copied().find(is_same),
+        _ => None,
+    })
 }
 
 /// Pairs of Terraform's value and the API's; empty for a form that is a word.
@@ -98,23 +91,15 @@ fn table(form: &str) -> Vec<(Json, Json)> {
 
 /// Servers mix up `1` and `"1"`.
 fn is_same(one: &Json, other: &Json) -> bool {
-    one == other
-        || one
-            .scalar_text()
-            .is_some_and(|text| Some(text) == other.scalar_text())
+    let has_text = |text| Some(text) == other.scalar_text();
+    one == other || one.scalar_text().is_some_and(has_text)
 }
 
 fn each_scalar(json: Json, convert: &dyn Fn(Json) -> Json) -> Json {
+    let inner = |one| each_scalar(one, convert);
     match json {
-        Json::Array(all) => Json::Array(
-            all.into_iter()
-                .map(|one| each_scalar(one, convert))
-                .collect(),
-        ),
-        Json::Object(all) => all
-            .into_iter()
-            .map(|(key, one)| (key, each_scalar(one, convert)))
-            .collect(),
+        Json::Array(all) => Json::Array(all.into_iter().map(inner).collect()),
+        Json::Object(all) => Json::from_iter(all.into_iter().map(|(key, one)| (key, inner(one)))),
         scalar => convert(scalar),
     }
 }

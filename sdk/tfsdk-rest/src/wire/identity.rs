@@ -7,22 +7,15 @@ use crate::declaration::Resource;
 /// the object from the others of a list, where it is read in one.
 pub(crate) fn identity(resource: &Resource) -> Vec<&'static str> {
     let binding = resource.binding;
-    let operation = binding
-        .read
-        .as_ref()
-        .or(binding.update.as_ref())
-        .or(binding.delete.as_ref());
-    let Some(operation) = operation else {
+    let operations = [&binding.read, &binding.update, &binding.delete];
+    let Some(operation) = operations.into_iter().flatten().next() else {
         return Vec::new();
     };
     let attributes = resource.attributes;
     let named = |parameter| parameter_attribute(parameter, attributes, binding.path_parameters);
     let mut identity: Vec<_> = path::parameters(operation.path).filter_map(named).collect();
-    let is_key = |name: &&str| {
-        attributes
-            .iter()
-            .any(|one| one.name == *name && one.is_key())
-    };
+    let key_attributes = || attributes.iter().filter(|one| one.is_key());
+    let is_key = |name: &&str| key_attributes().any(|one| one.name == *name);
     let keys = path::parameters(binding.import_id).filter(is_key);
     for name in keys.chain(operation.among.iter().map(|(_, name)| *name)) {
         if !identity.contains(&name) {

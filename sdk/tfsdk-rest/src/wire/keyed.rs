@@ -30,15 +30,12 @@ impl Keyed {
     /// `known` are objects with the attributes' values; the first that has one counts.
     pub(super) fn of(operation: &Operation, attributes: &[Attribute], known: &[&Value]) -> Self {
         let steps = |pointer: &str, is_envelope: bool| {
-            let steps = pointer
-                .split('/')
-                .skip(1)
-                .map(|step| match placeholder::address(step) {
-                    Some(address) => Step::Named(step.to_owned(), name(address, known)),
-                    None if is_envelope && step == ONLY => Step::Only,
-                    None => Step::Plain(pointer::unescape(step)),
-                });
-            Vec::from_iter(steps)
+            let step = |step: &str| match placeholder::address(step) {
+                Some(address) => Step::Named(step.to_owned(), name(address, known)),
+                None if is_envelope && step == ONLY => Step::Only,
+                None => Step::Plain(pointer::unescape(step)),
+            };
+            Vec::from_iter(pointer.split('/').skip(1).map(step))
         };
         let envelope = || steps(&pointer::of(operation.unwraps), true);
         let told = match operation.told {
@@ -97,11 +94,8 @@ fn alias(json: &mut Json, steps: &[Step]) -> Option<()> {
         }
         // The elements of a list, or of a projection.
         (_, Json::Array(elements)) => {
-            let steps = if matches!(step, Step::Plain(each) if each == ONLY) {
-                rest
-            } else {
-                steps
-            };
+            let is_projection = matches!(step, Step::Plain(each) if each == ONLY);
+            let steps = if is_projection { rest } else { steps };
             for element in elements {
                 alias(element, steps);
             }
@@ -115,16 +109,10 @@ fn alias(json: &mut Json, steps: &[Step]) -> Option<()> {
             return alias(members.get_mut(ONLY)?, rest);
         }
         (Step::Only, Json::Object(members)) => {
-            let mut containers = members
-                .values()
-                .filter(|one| matches!(one, Json::Object(_) | Json::Array(_)));
-            (
-                ONLY,
-                containers
-                    .next()
-                    .filter(|_| containers.next().is_none())?
-                    .clone(),
-            )
+            let is_container = |one: &&Json| matches!(one, Json::Object(_) | Json::Array(_));
+            let mut containers = members.values().filter(is_container);
+            let only = containers.next().filter(|_| containers.next().is_none())?;
+            (ONLY, only.clone())
         }
         _ => return None,
     };

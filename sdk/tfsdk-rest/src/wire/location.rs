@@ -1,6 +1,6 @@
 //! Extracts path parameters from a URL, such as the `Location` header of a create.
 
-use super::request::path::next_parameter;
+use super::request::path::{next_parameter, segments};
 use percent_encoding::percent_decode_str;
 
 /// The parameters of `template` that `location` has. It may be absolute, relative to the
@@ -11,14 +11,8 @@ pub(crate) fn parameters(template: &str, location: &str) -> Vec<(String, String)
         Some((_, rest)) => rest.find('/').map_or("", |start| &rest[start..]),
         None => path,
     };
-    let given: Vec<&str> = path.split('/').filter(|s| !s.is_empty()).collect();
-    let wanted: Vec<&str> = template
-        .split('?')
-        .next()
-        .unwrap_or_default()
-        .split('/')
-        .filter(|s| !s.is_empty())
-        .collect();
+    let given = Vec::from_iter(segments(path));
+    let wanted = Vec::from_iter(segments(template.split('?').next().unwrap_or_default()));
     // A word at the root of the host is the collection or some page, such as `/login`.
     let is_word = matches!(given[..], [only] if !only.contains(|c: char| c.is_ascii_digit()));
     if is_word && path.starts_with('/') && wanted.len() > 1 {
@@ -44,9 +38,7 @@ pub(crate) fn parameters(template: &str, location: &str) -> Vec<(String, String)
 
 /// Whether `template` has more than parameters, so that not every path matches it.
 pub(crate) fn has_fixed_segment(template: &str) -> bool {
-    template
-        .split('/')
-        .any(|segment| !segment.is_empty() && !segment.contains('{'))
+    segments(template).any(|segment| !segment.contains('{'))
 }
 
 /// The last step of the path in a header, or all of a header that holds no path.

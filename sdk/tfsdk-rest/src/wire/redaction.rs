@@ -5,7 +5,7 @@
 
 use crate::declaration::{Attribute, Kind};
 use crate::value::pointer;
-use crate::value::secrets::{MASK, Secrets};
+use crate::value::secrets::{Ending, MASK, Secrets};
 use http::header::{HeaderName, HeaderValue};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
@@ -23,19 +23,12 @@ pub(crate) fn body(bytes: &[u8], secrets: &Secrets) -> String {
         return format!("({} bytes that are not JSON)", bytes.len());
     };
     // A raw body has no property names to mask it by.
-    if secrets
-        .attributes()
-        .iter()
-        .any(|all| matches!(all, [only] if only.whole && only.sensitive))
-    {
+    let is_raw = |all: &&[Attribute]| matches!(all, [only] if only.whole && only.sensitive);
+    if secrets.attributes().iter().any(is_raw) {
         return MASK.to_owned();
     }
     mask_by_name(&mut json, secrets);
-    let text = secrets.mask_start(
-        &json.to_string(),
-        crate::value::secrets::Ending::Whole,
-        5 * LIMIT,
-    );
+    let text = secrets.mask_start(&json.to_string(), Ending::Whole, 5 * LIMIT);
     match text.char_indices().nth(LIMIT) {
         Some((end, _)) => format!("{}… ({} bytes)", &text[..end], bytes.len()),
         None => text,
@@ -86,10 +79,8 @@ fn collect_secret_names(attributes: &[Attribute], names: &mut BTreeSet<String>) 
         let is_likely = !matches!(attribute.kind, Kind::Boolean | Kind::Integer | Kind::Number)
             && secret::is_masked_attribute(attribute.name, attribute.doc);
         if attribute.sensitive || attribute.write_only || is_likely {
-            for pointer in [
-                pointer::of_attribute(attribute),
-                pointer::in_request(attribute),
-            ] {
+            for place in [pointer::of_attribute, pointer::in_request] {
+                let pointer = place(attribute);
                 let last = pointer.rsplit('/').next().unwrap_or_default();
                 names.insert(pointer::unescape(last));
             }

@@ -76,9 +76,8 @@ impl TokenSource {
         let request = format!("The token request {place}");
         let attempt = || self.attempt(&self.http, address, Some(token_request), settings);
         let response = with_retries(&request, attempt, settings, context).await?;
-        context
-            .logger()
-            .at(Level::Debug)
+        let entry = context.logger().at(Level::Debug);
+        entry
             .field("http_status", response.status)
             .emit("requested an access token");
         self.parse_response(&place, &response)
@@ -132,10 +131,8 @@ impl TokenSource {
             Ok(prepared) => prepared,
             Err(failure) => {
                 let cause = failure.to_string();
-                return Outcome::Permanent(format!(
-                    "was not sent: {}",
-                    cause.trim_end_matches('.')
-                ));
+                let cause = cause.trim_end_matches('.');
+                return Outcome::Permanent(format!("was not sent: {cause}"));
             }
         };
         let failed = |error: &reqwest::Error| {

@@ -28,11 +28,8 @@ pub(super) fn apply(scheme: &Authentication, values: &[String]) -> Result<Creden
 
 fn bearer(attribute: &'static str, text: &str) -> Result<Credentials, Failure> {
     let token = text.strip_prefix("Bearer ").unwrap_or(text).trim();
-    placed(
-        attribute,
-        Placement::Prefixed("Authorization", "Bearer "),
-        token,
-    )
+    let placement = Placement::Prefixed("Authorization", "Bearer ");
+    placed(attribute, placement, token)
 }
 
 /// Puts a key or token into a header, query parameter or cookie. Errors are reported at `attribute`.

@@ -90,12 +90,9 @@ fn split(text: &str) -> Option<Vec<String>> {
     let words: Vec<String> = match text.starts_with('[') {
         false => text.split_whitespace().map(str::to_owned).collect(),
         true => {
-            let Ok(Json::Array(elements)) = Json::parse_bytes(text.as_bytes()) else {
-                return None;
-            };
-            let words = elements
-                .iter()
-                .map(|element| element.as_str().map(str::to_owned));
+            let json = Json::parse_bytes(text.as_bytes()).ok()?;
+            let words = json.as_array()?.iter();
+            let words = words.map(|word| word.as_str().map(str::to_owned));
             words.collect::<Option<_>>()?
         }
     };

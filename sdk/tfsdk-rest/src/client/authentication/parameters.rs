@@ -105,9 +105,7 @@ fn of_grant(grant: &Grant, key_id: Option<Source>) -> Vec<Parameter> {
         }
         (Flow::Password | Flow::Login, Some(second)) => user(first, second).to_vec(),
         (Flow::Password | Flow::Login, None) => Vec::new(),
-        (Flow::RefreshToken, _) => {
-            vec![secret(first, "The OAuth 2 refresh token.")]
-        }
+        (Flow::RefreshToken, _) => vec![secret(first, "The OAuth 2 refresh token.")],
         (Flow::Command, _) => vec![Parameter {
             shape: Shape::Words,
             ..open(

@@ -217,13 +217,9 @@ impl TokenSource {
         settings: &Settings,
         context: &Context,
     ) -> Result<CachedToken, Failure> {
-        let TokenResponse {
-            token,
-            lifetime,
-            refresh,
-        } = self.obtain(state, settings, context).await?;
-        self.learned.add(&token);
-        for secret in refresh.iter() {
+        let obtained = self.obtain(state, settings, context).await?;
+        let (token, lifetime, refresh) = (obtained.token, obtained.lifetime, obtained.refresh);
+        for secret in [&token].into_iter().chain(&refresh) {
             self.learned.add(secret);
         }
         for spelling in self.secrets.spellings() {

@@ -18,10 +18,9 @@ pub(super) fn read(
     let mut pairs: Vec<(String, String)> = Vec::new();
     if let Value::Map(members) = given.value(attribute)? {
         let members = members.iter();
-        pairs.extend(members.filter_map(|(name, value)| {
-            let value = value.as_str()?;
-            Some((name.to_string(), value.to_owned()))
-        }));
+        pairs.extend(
+            members.filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned()))),
+        );
     } else {
         let text = (given.environment)(variable).unwrap_or_default();
         for line in text.lines().filter(|line| !line.trim().is_empty()) {

@@ -55,10 +55,8 @@ pub(crate) fn connections(
             (None, None) => None,
             (Some(text), Some(secret)) => {
                 let chain = certificates::read(certificate.0, &text)?;
-                Some((
-                    chain,
-                    private_key(key.0, &secret, &mut connections.secrets)?,
-                ))
+                let key = private_key(key.0, &secret, &mut connections.secrets)?;
+                Some((chain, key))
             }
             (Some(_), None) => return Err(missing_counterpart(certificate, key)),
             (None, Some(_)) => return Err(missing_counterpart(key, certificate)),
@@ -108,13 +106,7 @@ impl<'a> Given<'a> {
         let value = self.config.attribute(attribute).unwrap_or(&Value::Null);
         match value.is_wholly_known() {
             true => Ok(value),
-            false => Err(Failure::of_attribute(
-                attribute,
-                format!(
-                    "The provider cannot call the API yet: its `{attribute}` is known only after \
-                     apply. Apply the resources it depends on first (with -target)."
-                ),
-            )),
+            false => Err(super::known_after_apply(attribute)),
         }
     }
 

@@ -88,11 +88,7 @@ impl Servers<'_> {
 
     /// The errors in the known URL arguments.
     pub(crate) fn faults(&self) -> Vec<Failure> {
-        let names = self
-            .declaration
-            .servers
-            .iter()
-            .map(|server| server.attribute);
+        let names = self.declaration.servers.iter().map(|one| one.attribute);
         let endpoints = std::iter::once("endpoint").chain(names);
         let endpoints = endpoints.filter_map(|name| {
             let text = self.config.attribute(name).and_then(Value::as_str);
@@ -111,19 +107,11 @@ impl Servers<'_> {
     fn given(&self, attribute: &'static str, variable: &str) -> Result<Given, Failure> {
         let value = self.config.attribute(attribute).unwrap_or(&Value::Null);
         if value.is_unknown() {
-            return Err(Failure::of_attribute(
-                attribute,
-                format!(
-                    "The provider cannot call the API yet: its `{attribute}` is known only after \
-                     apply. Apply the resources it depends on first (with -target)."
-                ),
-            ));
+            return Err(super::known_after_apply(attribute));
         }
         if let Some(text) = value.as_str().filter(|text| !text.is_empty()) {
-            return Ok(Some((
-                text.to_owned(),
-                format!("The provider's `{attribute}`"),
-            )));
+            let origin = format!("The provider's `{attribute}`");
+            return Ok(Some((text.to_owned(), origin)));
         }
         let found = (self.environment)(variable).filter(|text| !text.is_empty());
         Ok(found.map(|text| (text, format!("The environment variable {variable}"))))
@@ -156,13 +144,8 @@ impl Servers<'_> {
     }
 
     fn variable(&self, variable: &Variable) -> Result<String, Failure> {
-        let Variable {
-            attribute,
-            environment,
-            default,
-            ..
-        } = *variable;
-        match (self.given(attribute, environment)?, default) {
+        let (attribute, environment) = (variable.attribute, variable.environment);
+        match (self.given(attribute, environment)?, variable.default) {
             (Some((text, origin)), _) => check_variable(variable, &text, &origin).map(|()| text),
             (None, Some(default)) => Ok(default.to_owned()),
             (None, None) => Err(Failure::of_attribute(
@@ -193,17 +176,13 @@ fn check_variable(variable: &Variable, text: &str, origin: &str) -> Result<(), F
     let attribute = variable.attribute;
     if !variable.values.is_empty() && !variable.values.contains(&text) {
         let values: Vec<_> = variable.values.iter().map(|v| format!("\"{v}\"")).collect();
-        return Err(Failure::of_attribute(
-            attribute,
-            format!("{origin} must be one of {}.", values.join(", ")),
-        ));
+        let text = format!("{origin} must be one of {}.", values.join(", "));
+        return Err(Failure::of_attribute(attribute, text));
     }
     let ends = |c: char| matches!(c, '?' | '#' | '@' | '\\' | '{' | '}') || c.is_whitespace();
     if text.contains(|c: char| ends(c) || c.is_control()) {
-        return Err(invalid_variable(
-            variable,
-            "contains a character that is not allowed there",
-        ));
+        let what = "contains a character that is not allowed there";
+        return Err(invalid_variable(variable, what));
     }
     Ok(())
 }

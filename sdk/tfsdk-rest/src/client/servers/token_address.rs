@@ -1,6 +1,7 @@
 //! Resolves the URL of a token endpoint.
 
 use super::Servers;
+use crate::client::endpoint::http_url;
 use crate::declaration::{Flow, Grant, Source};
 use crate::failure::Failure;
 use reqwest::Url;
@@ -90,20 +91,9 @@ impl Servers<'_> {
 }
 
 fn parse(attribute: &'static str, text: &str, origin: &str) -> Result<Url, Failure> {
-    let wrong = |what: &str| {
-        Failure::of_attribute(
-            attribute,
-            format!("{origin} {what}. Use a URL such as \"https://login.example.com/token\"."),
-        )
-    };
-    let url = Url::parse(text.trim()).map_err(|_| wrong("is not an absolute URL"))?;
-    match url.scheme() {
-        "http" | "https" if !url.has_host() => Err(wrong("has no host")),
-        "http" | "https" if !url.username().is_empty() || url.password().is_some() => Err(wrong(
-            "must not contain a username or password; set credentials in their own provider \
-             arguments",
-        )),
-        "http" | "https" => Ok(url),
-        _ => Err(wrong("must start with http:// or https://")),
-    }
+    http_url(text).map_err(|what| {
+        let text =
+            format!("{origin} {what}. Use a URL such as \"https://login.example.com/token\".");
+        Failure::of_attribute(attribute, text)
+    })
 }

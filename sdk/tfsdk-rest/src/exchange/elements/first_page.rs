@@ -5,6 +5,7 @@ use crate::exchange::{Accepted, Reply};
 use crate::failure::Failure;
 use crate::wire::request::Request;
 use crate::wire::response::Response;
+use tfsdk::value::json::Json;
 
 impl Elements<'_> {
     /// After the first page was rejected, starts over with the other number if the server accepts it.
@@ -16,11 +17,8 @@ impl Elements<'_> {
             return Ok(None);
         };
         // An empty page 0 proves nothing, and would turn a real error into an empty list.
-        if walk.starts_at_zero()
-            && !self
-                .parse(&accepted)
-                .is_ok_and(|(_, page)| !page.is_empty())
-        {
+        let has_elements = |(_, page): (Json, Vec<Json>)| !page.is_empty();
+        if walk.starts_at_zero() && !self.parse(&accepted).is_ok_and(has_elements) {
             return Ok(None);
         }
         self.walk = walk;

@@ -121,11 +121,8 @@ impl<'a> Elements<'a> {
                 let json = self.exchange.after_hooks(&json)?.unwrap_or(json);
                 return Ok(Found::Element(Element { json, at }));
             }
-            let Some(request) = self
-                .next
-                .take()
-                .filter(|_| self.probes || !self.walk.is_probing())
-            else {
+            let is_wanted = self.probes || !self.walk.is_probing();
+            let Some(request) = self.next.take().filter(|_| is_wanted) else {
                 return self.end(most);
             };
             if let Some(gone) = self.read_page(&request).await? {

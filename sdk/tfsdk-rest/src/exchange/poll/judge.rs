@@ -65,11 +65,9 @@ fn text_of(json: &Json) -> Option<String> {
         Json::Null => None,
         Json::Object(members) if members.is_empty() => None,
         Json::Array(elements) => elements.first().and_then(text_of),
-        Json::Object(members) => {
-            let known = ["message", "detail", "description", "code"];
-            let known = known
-                .iter()
-                .find_map(|name| members.get(*name)?.scalar_text());
+        Json::Object(_) => {
+            let mut known = ["message", "detail", "description", "code"].iter();
+            let known = known.find_map(|name| json.get(name)?.scalar_text());
             known.or_else(|| Some(json.to_string()))
         }
         other => other.scalar_text(),
@@ -91,11 +89,7 @@ pub(crate) fn at<'a>(json: &'a Json, place: &str) -> Vec<&'a Json> {
                 (Json::Array(elements), "*") => elements.iter().collect(),
                 (Json::Object(members), "*") => members.values().collect(),
                 (Json::Array(elements), _) => {
-                    let index = name.parse::<usize>().ok();
-                    index
-                        .and_then(|index| elements.get(index))
-                        .into_iter()
-                        .collect()
+                    Vec::from_iter(name.parse().ok().and_then(|at: usize| elements.get(at)))
                 }
                 (json, _) => json.get(name).into_iter().collect(),
             }

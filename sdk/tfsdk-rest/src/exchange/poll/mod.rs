@@ -131,10 +131,7 @@ pub(crate) async fn until<T, F: Future<Output = Polled<T>>>(
         }
         Err(error) => {
             let messages = Diagnostics::from(error);
-            let details: Vec<_> = messages
-                .iter()
-                .map(|message| message.detail.as_str())
-                .collect();
+            let details = Vec::from_iter(messages.iter().map(|one| one.detail.as_str()));
             Failure::new(details.join(" "))
         }
     };

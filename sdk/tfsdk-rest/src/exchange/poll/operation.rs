@@ -54,10 +54,7 @@ pub(crate) fn operation_urls(
                 rest = after;
             }
             // Relative to the endpoint, not to the host.
-            paths
-                .into_iter()
-                .map(|path| format!(".{path}{rest}"))
-                .collect()
+            Vec::from_iter(paths.into_iter().map(|path| format!(".{path}{rest}")))
         }
     }
 }

@@ -50,14 +50,10 @@ pub(crate) async fn track(
         };
         misses.store(0, Ordering::Relaxed);
         let json = response::parse_quietly(&accepted.response.body);
+        let is_object = |json| undeclared::is_object(exchange.attributes, json);
         let verdict = match has_usual_states {
             // A finished task may redirect to the object, whose status can be `running` for good.
-            true if json
-                .as_ref()
-                .is_some_and(|json| undeclared::is_object(exchange.attributes, json)) =>
-            {
-                Verdict::Done
-            }
+            true if json.as_ref().is_some_and(is_object) => Verdict::Done,
             true => undeclared::judge(accepted.response.status, json.as_ref()),
             false => judge::of_operation(wait, accepted.response.status, json.as_ref()),
         };
@@ -65,13 +61,8 @@ pub(crate) async fn track(
             Verdict::Done => Polled::Done(Some(json.unwrap_or(Json::Null))),
             Verdict::Pending(state) => {
                 if let Some(progress) = progress {
-                    report_progress(
-                        progress,
-                        &last_reported,
-                        &accepted.call,
-                        exchange.shown_text(&state),
-                    )
-                    .await;
+                    let state = exchange.shown_text(&state);
+                    report_progress(progress, &last_reported, &accepted.call, state).await;
                 }
                 Polled::Pending(state)
             }

@@ -3,6 +3,7 @@
 use super::judge::{Verdict, at};
 use crate::declaration::{Attribute, Wait, operation_in_header};
 use crate::wire::location;
+use crate::wire::response::decode;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::status::{TASK_COLLECTIONS, is_failed, is_pending};
 
@@ -22,49 +23,35 @@ pub(crate) fn task_url(
             || TASK_COLLECTIONS.iter().any(|word| name.starts_with(word))
     });
     let urls = named.filter_map(|(_, value)| {
-        value
-            .get("href")
-            .or(value.get("url"))
-            .unwrap_or(value)
-            .as_str()
+        let link = value.get("href").or(value.get("url"));
+        link.unwrap_or(value).as_str()
     });
-    location
-        .into_iter()
-        .chain(urls.map(str::to_owned))
-        .find(|url| {
-            let mut segments = url.trim_end_matches('/').rsplit('/').skip(1).take(2);
-            (url.starts_with('/') || url.starts_with("http"))
-                && segments.any(|segment| {
-                    !item.split('/').any(|own| own == segment)
-                        && TASK_COLLECTIONS.iter().any(|word| {
-                            segment == *word || segment.trim_end_matches('s').ends_with(word)
-                        })
-                })
-                && (!location::has_fixed_segment(item)
-                    || location::parameters(item, url).is_empty())
-        })
+    let is_of_tasks = |segment: &str| {
+        let names = |word: &&str| segment == *word || segment.trim_end_matches('s').ends_with(word);
+        !item.split('/').any(|own| own == segment) && TASK_COLLECTIONS.iter().any(names)
+    };
+    let mut urls = location.into_iter().chain(urls.map(str::to_owned));
+    urls.find(|url| {
+        let mut segments = url.trim_end_matches('/').rsplit('/').skip(1).take(2);
+        (url.starts_with('/') || url.starts_with("http"))
+            && segments.any(is_of_tasks)
+            && (!location::has_fixed_segment(item) || location::parameters(item, url).is_empty())
+    })
 }
 
 /// Whether `body` has every attribute of the object, its status among them.
 pub(crate) fn is_object(attributes: &'static [Attribute], body: &Json) -> bool {
-    attributes
-        .iter()
-        .any(|one| matches!(one.name, "status" | "state"))
-        && crate::wire::response::decode(attributes, body, "")
-            .lacks
-            .is_empty()
+    let is_status = |one: &Attribute| matches!(one.name, "status" | "state");
+    attributes.iter().any(is_status) && decode(attributes, body, "").lacks.is_empty()
 }
 
 /// Judges a poll of the task. An unknown status counts as done, so that the wait cannot last forever.
 pub(crate) fn judge(status: u16, body: Option<&Json>) -> Verdict {
     let text = |places: &[&str]| {
-        let found = places
-            .iter()
-            .flat_map(|place| body.map(|body| at(body, place)).unwrap_or_default());
-        found
-            .filter_map(Json::as_str)
-            .find(|text| !text.is_empty())
-            .map(str::to_owned)
+        let body = body?;
+        let found = places.iter().flat_map(|place| at(body, place));
+        let mut texts = found.filter_map(Json::as_str);
+        texts.find(|text| !text.is_empty()).map(str::to_owned)
     };
     let state = text(&[
         "status",
@@ -75,10 +62,8 @@ pub(crate) fn judge(status: u16, body: Option<&Json>) -> Verdict {
     ])
     .unwrap_or_default();
     if is_failed(&state) {
-        Verdict::Failed(
-            state,
-            text(&["error.message", "error.description", "error", "message"]),
-        )
+        let message = text(&["error.message", "error.description", "error", "message"]);
+        Verdict::Failed(state, message)
     } else if is_pending(&state) {
         Verdict::Pending(state)
     } else if status == 202 {

@@ -91,9 +91,8 @@ impl RestResource {
     ) -> bool {
         self.may_hide_absence(failure) && {
             let listed = self.listed(exchange, known).await;
-            self.sign_of_absence(exchange, known, listed)
-                .await
-                .is_some()
+            let sign = self.sign_of_absence(exchange, known, listed).await;
+            sign.is_some()
         }
     }
 
@@ -126,10 +125,8 @@ impl RestResource {
         match read.zip(failure.empty_status()) {
             Some((read, status)) if self.listed_in_refresh(exchange, known).await == Listed::No => {
                 let gone = gone_with(read, status, suggestion::Value::Null);
-                failure.suggest(
-                    self.declaration.type_name,
-                    Some(Observation::EmptyWhenUnlisted(gone)),
-                )
+                let observation = Observation::EmptyWhenUnlisted(gone);
+                failure.suggest(self.declaration.type_name, Some(observation))
             }
             _ => failure,
         }
@@ -172,10 +169,8 @@ impl RestResource {
         };
         // Either the read or the list may lag.
         if listed == Listed::Yes {
-            if let Some(found) = self
-                .fetch_again(exchange, self.read_retries(exchange), known)
-                .await?
-            {
+            let retries = self.read_retries(exchange);
+            if let Some(found) = self.fetch_again(exchange, retries, known).await? {
                 return Ok(Existence::Read(found));
             }
             if self.listed(exchange, known).await == Listed::No {

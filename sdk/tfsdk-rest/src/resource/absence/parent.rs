@@ -7,7 +7,7 @@ use crate::hooks::Known;
 use crate::resource::RestResource;
 use crate::resource::in_list::Listed;
 use crate::value::nothing;
-use crate::wire::request::Request;
+use crate::wire::request::{Request, path};
 use crate::wire::response::{is_deleted, parse_quietly, unwrap};
 use tfsdk::Value;
 
@@ -37,11 +37,8 @@ impl RestResource {
             let Some(parent) = parent_at(exchange, operation, &template[..length]) else {
                 continue;
             };
-            let slash = if parent.read.path.ends_with('/') {
-                "/"
-            } else {
-                ""
-            };
+            let has_slash = parent.read.path.ends_with('/');
+            let slash = if has_slash { "/" } else { "" };
             let probe = Request {
                 path: format!("/{}{slash}", filled[..length].join("/")),
                 query: item.query.clone(),
@@ -81,11 +78,8 @@ impl RestResource {
         let resource = Self::new(declaration, self.client.clone());
         let mut known = nothing(declaration.attributes);
         resource.take_ids_from_results(&mut known, &[probe.path.as_str().into()]);
-        let exchange = resource.exchange(
-            exchange.client,
-            exchange.context,
-            Known::nothing().prior(&known),
-        );
+        let prior = Known::nothing().prior(&known);
+        let exchange = resource.exchange(exchange.client, exchange.context, prior);
         resource.listed(&exchange, &known).await == Listed::Yes
     }
 }
@@ -122,6 +116,5 @@ fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> O
 }
 
 fn segments(path: &str) -> Vec<&str> {
-    let path = path.split('?').next().unwrap_or_default();
-    path.split('/').filter(|one| !one.is_empty()).collect()
+    path::segments(path.split('?').next().unwrap_or_default()).collect()
 }

@@ -82,20 +82,15 @@ impl RestResource {
         let create = create.filter(|create| create.server == operation.server);
         let create =
             create.filter_map(|create| Some(exchange.request(create, known, None).ok()?.path));
-        for path in ancestors(operation.path, &item.path)
-            .into_iter()
-            .chain(create)
-        {
+        let above = ancestors(operation.path, &item.path);
+        for path in above.into_iter().chain(create) {
             let is_tried = |probe: &Request| probe.path == path && probe.query.is_empty();
             if (path != item.path || item.method != Method::Get) && !probes.iter().any(is_tried) {
+                let mut headers = item.headers.clone();
+                headers.retain(|(name, _)| name != http::header::IF_MATCH);
                 probes.push(Request {
                     path,
-                    headers: item
-                        .headers
-                        .iter()
-                        .filter(|(name, _)| name != http::header::IF_MATCH)
-                        .cloned()
-                        .collect(),
+                    headers,
                     ..Request::get(operation)
                 });
             }

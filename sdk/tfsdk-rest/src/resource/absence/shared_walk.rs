@@ -58,12 +58,8 @@ impl SharedWalk {
 impl RestResource {
     /// The shared walk of the list that would contain `known`. It is valid until the next create, update or delete.
     pub(super) fn shared_walk(&self, exchange: &Exchange<'_>, known: &Value) -> Arc<SharedWalk> {
-        let request = self.collection().and_then(|list| {
-            exchange
-                .request(list, &self.without_filters(list, known), None)
-                .ok()
-        });
-        let Some(request) = request else {
+        let request = |list| exchange.request(list, &self.without_filters(list, known), None);
+        let Some(Ok(request)) = self.collection().map(request) else {
             return Arc::default();
         };
         let mut digest = DefaultHasher::new();

@@ -9,7 +9,8 @@ use crate::exchange::{check_types, warn_of_misfits};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::waiting::Done;
-use crate::value::{fill, look_up, put};
+use crate::value::{at, fill, put};
+use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
@@ -89,10 +90,8 @@ impl RestResource {
         diagnostics: &mut tfsdk::Diagnostics,
     ) -> Result<Option<Value>, Failure> {
         let (exchange, state) = (creation.exchange, &object.state);
-        let is_complete = object
-            .returned
-            .as_ref()
-            .is_some_and(|one| one.lacks.is_empty())
+        let has_all = |one: &Decoded| one.lacks.is_empty();
+        let is_complete = object.returned.as_ref().is_some_and(has_all)
             && !object.underway.has_operations()
             && self.findable(creation.request.plan).is_none()
             && !self.reads_must_agree();
@@ -124,11 +123,7 @@ impl RestResource {
         self.take_unusable_ids(&mut object);
         let identity = self.identity();
         for name in identity.iter().filter(|name| is_unknown_in(plan, name)) {
-            put(
-                &mut object,
-                name,
-                look_up(confirmed, name).cloned().unwrap_or_default(),
-            );
+            put(&mut object, name, at(confirmed, name).clone());
         }
         fill(&mut object, &identity, confirmed);
         object

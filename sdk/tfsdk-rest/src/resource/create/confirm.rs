@@ -9,7 +9,7 @@ use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use crate::resource::evidence::{Candidate, Evidence, Likeness, Source};
-use crate::value::{declared, look_up, put_into};
+use crate::value::{declared, look_up, member, put_into};
 use crate::wire::request::argument;
 use crate::wire::response::{Decoded, parse_quietly};
 use tfsdk::Value;
@@ -42,11 +42,8 @@ impl RestResource {
             }
         }
         if let Some(json) = parse_quietly(&response.body) {
-            let root = if response.status == 202 {
-                Source::Hint
-            } else {
-                Source::Id
-            };
+            let is_task = response.status == 202;
+            let root = if is_task { Source::Hint } else { Source::Id };
             evidence.add_body(&json, creation.operation.unwraps, root);
         }
         Some(evidence)
@@ -75,31 +72,15 @@ impl RestResource {
         let linked = link.and_then(|link| self.with_id(evidence, link, &object.state));
         response.created(linked.clone().unwrap_or_else(|| object.state.clone()));
         let expected = expected(creation, object);
-        let likeness = |read: &Decoded| {
-            Likeness::of(
-                self.declaration.attributes,
-                evidence.name,
-                &expected,
-                &read.value,
-            )
-        };
+        let (attributes, config) = (self.declaration.attributes, creation.request.config);
+        let likeness =
+            |read: &Decoded| Likeness::of(attributes, evidence.name, &expected, &read.value);
         let is_another = |read: &Decoded| {
-            let configured = Likeness::of(
-                self.declaration.attributes,
-                evidence.name,
-                creation.request.config,
-                &read.value,
-            );
             is_unknown_in(creation.request.plan, evidence.name)
                 && likeness(read).is_another()
-                && configured.is_another()
+                && Likeness::of(attributes, evidence.name, config, &read.value).is_another()
         };
-        let waits = self
-            .declaration
-            .binding
-            .waits
-            .iter()
-            .any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation());
+        let waits = self.polls_new_object();
         // After Ctrl-C, keep an id that no link contradicts. Tainting is no safer: the next apply would delete by it.
         let keeps_id_after_stop = || exchange.is_cut_short() && link.is_none();
         let mut retries = self.read_retries(exchange);
@@ -164,6 +145,12 @@ impl RestResource {
         }
     }
 
+    /// Whether a declared wait reads the object after its create.
+    pub(super) fn polls_new_object(&self) -> bool {
+        let mut waits = self.declaration.binding.waits.iter();
+        waits.any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation())
+    }
+
     /// Gives an object without an id the first candidate by which it can be read.
     pub(super) async fn take_candidate(
         &self,
@@ -200,20 +187,14 @@ impl RestResource {
         state: &Value,
         expected: &Value,
     ) -> Option<Confirmed<'e>> {
-        let candidates: Vec<_> = other_candidates(evidence, state)
-            .take(MAX_CANDIDATES)
-            .collect();
+        let attributes = self.declaration.attributes;
+        let candidates = Vec::from_iter(other_candidates(evidence, state).take(MAX_CANDIDATES));
         for candidate in candidates {
             // APIs refuse an id of the wrong format with all kinds of statuses.
             if let Some(state) = self.with_id(evidence, candidate, state)
                 && let Ok(Some(read)) = self.fetch_main(exchange, &state).await
-                && Likeness::of(
-                    self.declaration.attributes,
-                    evidence.name,
-                    expected,
-                    &read.value,
-                )
-                .confirms(candidate.source)
+                && Likeness::of(attributes, evidence.name, expected, &read.value)
+                    .confirms(candidate.source)
             {
                 return Some(Confirmed {
                     candidate,
@@ -226,13 +207,8 @@ impl RestResource {
     }
 
     fn with_id(&self, evidence: &Evidence, id: &Candidate, state: &Value) -> Option<Value> {
-        let mut state = state.clone();
-        put_into(
-            self.declaration.attributes,
-            &mut state,
-            evidence.name,
-            evidence.value(id)?,
-        );
+        let (mut state, id) = (state.clone(), evidence.value(id)?);
+        put_into(self.declaration.attributes, &mut state, evidence.name, id);
         Some(state)
     }
 
@@ -302,18 +278,13 @@ impl RestResource {
     /// A configured value by which a person can find the object, formatted for messages, such as `name` = "Tea".
     pub(super) fn label(&self, creation: &Creation<'_>) -> String {
         let attributes = self.declaration.attributes;
-        let names = tfsdk_conventions::id::TITLES
-            .iter()
-            .copied()
-            .chain(attributes.iter().map(|one| one.name));
+        let titles = tfsdk_conventions::id::TITLES.iter().copied();
+        let names = titles.chain(attributes.iter().map(|one| one.name));
         let mut shown =
             names.filter(|name| declared(attributes, name).is_some_and(|one| !one.sensitive));
         let label = shown.find_map(|name| {
-            let value = creation
-                .request
-                .plan
-                .attribute(name)
-                .filter(|value| value.as_str().is_some())?;
+            let value = member(creation.request.plan, name);
+            value.as_str()?;
             Some(format!(" (`{name}` = {})", creation.exchange.shown(value)))
         });
         label.unwrap_or_default()
@@ -326,10 +297,8 @@ fn other_candidates<'e>(
     state: &Value,
 ) -> impl Iterator<Item = &'e Candidate> + use<'e> {
     let id = look_up(state, evidence.name).and_then(argument);
-    evidence
-        .candidates
-        .iter()
-        .filter(move |one| Some(&one.text) != id.as_ref())
+    let candidates = evidence.candidates.iter();
+    candidates.filter(move |one| Some(&one.text) != id.as_ref())
 }
 
 /// Whether the id is certain: the mapping says where it is, or it comes from a link to the object.

@@ -5,7 +5,7 @@ use super::Creation;
 use super::confirm::expected;
 use super::identify::NewObject;
 use super::response::is_unknown_in;
-use crate::declaration::{Operation, Step};
+use crate::declaration::Operation;
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
 use crate::value::{look_up, put_into};
@@ -15,10 +15,7 @@ impl RestResource {
     /// The id attribute and the `find` operation, if the server assigns the id and there is also a read.
     pub(super) fn findable(&self, plan: &Value) -> Option<(&'static str, &'static Operation)> {
         let binding = self.declaration.binding;
-        let name = self
-            .identity()
-            .pop()
-            .filter(|name| is_unknown_in(plan, name))?;
+        let name = self.identity().pop().filter(|id| is_unknown_in(plan, id))?;
         Some((name, binding.find.filter(|_| binding.read.is_some())?))
     }
 
@@ -33,8 +30,7 @@ impl RestResource {
             return false;
         };
         let (attributes, expected) = (self.declaration.attributes, expected(creation, object));
-        let mut waits = self.declaration.binding.waits.iter();
-        let is_awaited = waits.any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation());
+        let is_awaited = self.polls_new_object();
         let mut retries = self.read_retries(exchange);
         loop {
             let read = self.fetch_main(exchange, &object.state).await;

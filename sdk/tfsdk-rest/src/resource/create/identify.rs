@@ -32,11 +32,10 @@ pub(super) struct NewObject {
 impl NewObject {
     /// The latest response that had the object, and not its operation.
     pub(super) fn last_seen(&self) -> Option<&Decoded> {
-        let returned = self
-            .returned
+        let is_object = !self.underway.has_operations();
+        self.read
             .as_ref()
-            .filter(|_| !self.underway.has_operations());
-        self.read.as_ref().or(returned)
+            .or(self.returned.as_ref().filter(|_| is_object))
     }
 }
 
@@ -97,12 +96,8 @@ impl RestResource {
         creation: &Creation<'_>,
         evidence: Option<&Evidence>,
     ) -> (NewObject, Unusable) {
-        let Creation {
-            exchange,
-            operation,
-            accepted,
-            ..
-        } = creation;
+        let (exchange, operation) = (creation.exchange, creation.operation);
+        let accepted = &creation.accepted;
         let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
         let plan = creation.request.plan;
         let underway = self.underway(Step::Create, exchange, accepted, plan);
@@ -129,15 +124,13 @@ impl RestResource {
         if operation.path.contains('{') || binding.element.is_some() {
             fill(&mut state, &self.identity(), plan);
         }
-        (
-            NewObject {
-                state,
-                returned,
-                read: None,
-                underway,
-            },
-            Unusable { body, ids },
-        )
+        let object = NewObject {
+            state,
+            returned,
+            read: None,
+            underway,
+        };
+        (object, Unusable { body, ids })
     }
 
     /// Whether the response describes an asynchronous task, whose `id` would address an unrelated object.
@@ -170,20 +163,14 @@ impl RestResource {
         let is_missing = |object: &NewObject| !self.missing_identity(&object.state).is_empty();
         let mut finished = Vec::new();
         if object.underway.has_operations() {
+            let (underway, state) = (&mut object.underway, &mut object.state);
             finished = self
-                .identified_by_operation(
-                    exchange,
-                    &mut object.underway,
-                    &mut object.state,
-                    response,
-                )
+                .identified_by_operation(exchange, underway, state, response)
                 .await?;
         }
         let find = self.declaration.binding.find;
-        if let Some(evidence) = evidence
-            .as_mut()
-            .filter(|_| is_missing(object) && creation.operation.told.is_none())
-        {
+        let is_sought = is_missing(object) && creation.operation.told.is_none();
+        if let Some(evidence) = evidence.as_mut().filter(|_| is_sought) {
             for operation in &finished {
                 evidence.add_body(operation, "", Source::Hint);
             }
@@ -236,10 +223,8 @@ impl RestResource {
             }
         }
         let ids = |of: for<'v> fn(&'v (&'static str, Value, Value)) -> &'v Value| {
-            let ids = other
-                .iter()
-                .map(|id| format!("`{}` = {}", id.0, exchange.shown(of(id))));
-            ids.collect::<Vec<_>>().join(" and ")
+            let shown = |id: &(_, _, _)| format!("`{}` = {}", id.0, exchange.shown(of(id)));
+            Vec::from_iter(other.iter().map(shown)).join(" and ")
         };
         let (planned, answered) = (ids(|id| &id.1), ids(|id| &id.2));
         let fate = match self.fetch_new(exchange, &with_returned_ids).await? {
@@ -275,14 +260,9 @@ impl RestResource {
         unusable: Unusable,
         id_elsewhere: Option<Observation>,
     ) -> Failure {
-        let Creation {
-            exchange, accepted, ..
-        } = creation;
-        let answered = format!(
-            "{} returned {}",
-            accepted.call,
-            accepted.response.status_text()
-        );
+        let (exchange, accepted) = (creation.exchange, &creation.accepted);
+        let status = accepted.response.status_text();
+        let answered = format!("{} returned {status}", accepted.call);
         let which = self.label(creation);
         if let Some(why) = unusable.body {
             return Failure::new(format!(
@@ -291,16 +271,11 @@ impl RestResource {
                  {ORPHAN_ADVICE}. {why}"
             ));
         }
-        let names: Vec<_> = self
-            .missing_identity(state)
-            .iter()
-            .map(|name| format!("`{name}`"))
-            .collect();
+        let missing = self.missing_identity(state);
+        let names = Vec::from_iter(missing.iter().map(|name| format!("`{name}`")));
         let found = unusable.ids.iter().map(|(name, id)| {
-            format!(
-                " (`{name}` is {}, which is not a usable ID)",
-                exchange.shown(id)
-            )
+            let id = exchange.shown(id);
+            format!(" (`{name}` is {id}, which is not a usable ID)")
         });
         let failure = Failure::new(format!(
             "{answered}, but the response lacks {}{}, which the provider needs to read the \
@@ -309,10 +284,8 @@ impl RestResource {
             names.join(" and "),
             found.collect::<String>()
         ));
-        self.with_id_advice(
-            failure,
-            id_elsewhere.or_else(|| self.suggest_id_source(creation)),
-        )
+        let observation = id_elsewhere.or_else(|| self.suggest_id_source(creation));
+        self.with_id_advice(failure, observation)
     }
 }
 

@@ -48,16 +48,12 @@ impl RestResource {
         context: &'a Context,
         known: Known<'a>,
     ) -> Exchange<'a> {
-        Exchange::new(
-            client,
-            context,
-            self.declaration.attributes,
-            self.declaration.binding.path_parameters,
-            &known.values(),
-        )
-        .for_resource(self.declaration, self.private.clone())
-        .among_siblings(self.writing())
-        .with_hooks(Owner::Resource(self.declaration), known)
+        let (attributes, binding) = (self.declaration.attributes, self.declaration.binding);
+        let (parameters, values) = (binding.path_parameters, known.values());
+        Exchange::new(client, context, attributes, parameters, &values)
+            .for_resource(self.declaration, self.private.clone())
+            .among_siblings(self.writing())
+            .with_hooks(Owner::Resource(self.declaration), known)
     }
 
     /// Runs the steps of a create. Sets the state in `response` once the id is known, so a later error only taints it.
@@ -73,11 +69,8 @@ impl RestResource {
                  instead.",
             ));
         };
-        let exchange = self.exchange(
-            self.client()?,
-            request.context,
-            Known::nothing().config(request.config).plan(request.plan),
-        );
+        let known = Known::nothing().config(request.config).plan(request.plan);
+        let exchange = self.exchange(self.client()?, request.context, known);
         let _locks = self.lock(request.context, &[request.plan]).await?;
         let content = Content::create(request.config, request.plan);
         self.remember_endpoint();
@@ -97,10 +90,8 @@ impl RestResource {
         else {
             return Ok(());
         };
-        exchange
-            .writes()
-            .accepted
-            .push((create, Phase::Create, Vec::new()));
+        let write = (create, Phase::Create, Vec::new());
+        exchange.writes().accepted.push(write);
         let creation = Creation {
             exchange: &exchange,
             request: &request,
@@ -115,10 +106,8 @@ impl RestResource {
         response.created(object.state.clone());
         let completed = self.complete_created(&creation, object, response).await;
         if let Some(origin_warning) = origin_warning {
-            origin_warning.report(
-                completed.as_deref().unwrap_or_default(),
-                &mut response.diagnostics,
-            );
+            let enforced = completed.as_deref().unwrap_or_default();
+            origin_warning.report(enforced, &mut response.diagnostics);
         }
         completed.map(drop)
     }

@@ -95,11 +95,9 @@ impl RestResource {
             };
             let place = format!("/{}", pointer::escape(name));
             let mut attributes = self.declaration.attributes.iter();
+            let mut candidates = tried.iter().flat_map(|one| &one.candidates);
             let is_new = !attributes.any(|one| pointer::of_attribute(one) == place)
-                && !tried
-                    .iter()
-                    .flat_map(|one| &one.candidates)
-                    .any(|one| one.text == text)
+                && !candidates.any(|one| one.text == text)
                 && !text.contains(' ')
                 && !tfsdk_conventions::secret::is_conceivable(name)
                 && creation.exchange.shown_text(&place).as_str() == place;
@@ -110,12 +108,9 @@ impl RestResource {
         (guesses.candidates.len() <= MAX_GUESSES).then_some(())?;
         let found =
             self.first_confirmed(creation.exchange, &guesses, state, creation.request.config);
-        let place = found.await?.candidate.selector.clone();
-        Some(Observation::ReadByOtherId(self.place(
-            creation.operation,
-            "",
-            place,
-        )))
+        let path = found.await?.candidate.selector.clone();
+        let place = self.place(creation.operation, "", path);
+        Some(Observation::ReadByOtherId(place))
     }
 
     /// The suggestion for an object that could be read by `found`, but not by the configured id.
@@ -133,10 +128,7 @@ impl RestResource {
                 .then(|| Observation::Attribute(evidence.name.to_owned(), Trait::AssignedId));
         }
         let path = creation.exchange.shown_text(&found.selector).to_string();
-        Some(Observation::ReadByOtherId(self.place(
-            create,
-            create.unwraps,
-            path,
-        )))
+        let place = self.place(create, create.unwraps, path);
+        Some(Observation::ReadByOtherId(place))
     }
 }

@@ -28,12 +28,10 @@ impl RestResource {
         let (late, sent): (Vec<&Attribute>, Vec<_>) =
             configured.partition(|one| one.sent == Sent::OnUpdate);
         let is_followed = !late.is_empty() || !self.declaration.binding.then.is_empty();
+        let is_lacking = |one: &&Attribute| one.sent != Sent::Never && lacks.contains(&one.name);
         is_unknown_in(creation.request.plan, evidence.name)
             && !lacks.is_empty()
-            && (!is_followed
-                || sent
-                    .iter()
-                    .any(|one| one.sent != Sent::Never && lacks.contains(&one.name)))
+            && (!is_followed || sent.iter().any(is_lacking))
     }
 
     /// Replaces a wrong returned id with the id of the only listed object that has the configured values.
@@ -49,24 +47,17 @@ impl RestResource {
         let mut found =
             Box::pin(self.look_alikes(exchange, &expected(creation, object), Likeness::is_match))
                 .await;
-        found.retain(|one| {
-            !creation
-                .before
-                .namesake()
-                .is_some_and(|other| self.has_same_id(other, one))
-        });
+        if let Some(namesake) = creation.before.namesake() {
+            found.retain(|one| !self.has_same_id(namesake, one));
+        }
         let [found] = <[Value; 1]>::try_from(found).ok()?;
         // A match that is older than the request existed before it.
         if self.has_same_id(&found, &object.state) || creation.is_older(&found) {
             return None;
         }
         let returned = self.shown_ids(exchange, &object.state);
-        put_into(
-            self.declaration.attributes,
-            &mut object.state,
-            evidence.name,
-            look_up(&found, evidence.name)?.clone(),
-        );
+        let (attributes, id) = (self.declaration.attributes, look_up(&found, evidence.name)?);
+        put_into(attributes, &mut object.state, evidence.name, id.clone());
         (object.returned, object.read) = (None, None);
         // With `find`, an earlier object with these values was looked for before the create.
         if self.declaration.binding.find.is_some() {
@@ -79,13 +70,9 @@ impl RestResource {
             self.shown_ids(exchange, &object.state)
         ));
         let note = self.with_id_advice(note, self.suggest_id_source(creation));
-        response.diagnostics.warning(
-            format!(
-                "{} was identified by its values",
-                self.declaration.type_name
-            ),
-            note.to_string(),
-        );
+        let type_name = self.declaration.type_name;
+        let summary = format!("{type_name} was identified by its values");
+        response.diagnostics.warning(summary, note.to_string());
         Some(())
     }
 }

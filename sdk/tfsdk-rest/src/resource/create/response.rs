@@ -49,9 +49,8 @@ impl RestResource {
             return Ok(Some(object));
         };
         let objects = elements.iter().enumerate().filter_map(|(index, element)| {
-            let object = element
-                .pointer(rest)
-                .filter(|one| one.as_object().is_some())?;
+            let object = element.pointer(rest)?;
+            object.as_object()?;
             let base = format!("{}/{index}{rest}", pointer::of(list));
             Some(exchange.decoded(self.declaration.attributes, object, &base))
         });
@@ -77,16 +76,11 @@ impl RestResource {
     /// Whether no value of a returned object contradicts the plan.
     fn agrees_with_plan(&self, plan: &Value, object: &Value) -> bool {
         self.declaration.attributes.iter().all(|attribute| {
-            let planned = plan.attribute(attribute.name);
-            let planned = planned.filter(|value| value.is_wholly_known() && !value.is_null());
-            let returned = object.attribute(attribute.name);
-            match (planned, returned.filter(|value| !value.is_null())) {
-                (Some(planned), Some(returned)) => {
-                    let equality = attribute.sameness();
-                    equal(&attribute.kind, equality, planned, returned, View::Returned)
-                }
-                _ => true,
-            }
+            let (planned, returned) =
+                (member(plan, attribute.name), member(object, attribute.name));
+            let is_open = !planned.is_wholly_known() || planned.is_null() || returned.is_null();
+            let equality = attribute.sameness();
+            is_open || equal(&attribute.kind, equality, planned, returned, View::Returned)
         })
     }
 
@@ -124,10 +118,8 @@ impl RestResource {
                     Err(_) => single_word(&accepted.response.body).filter(|_| at.is_empty()),
                 };
                 if let Some(told) = told {
-                    let in_link = self
-                        .evidence()
-                        .filter(|id| !id.attribute.returned)
-                        .and_then(|id| id.id_in(&told));
+                    let evidence = self.evidence().filter(|id| !id.attribute.returned);
+                    let in_link = evidence.and_then(|id| id.id_in(&told));
                     self.fill_own_id(object, &in_link.unwrap_or(told), plan);
                 }
             }
@@ -192,11 +184,7 @@ impl RestResource {
 
     /// Clears the id that was decoded from the body, because the mapping says that the id is elsewhere.
     fn clear_own_id(&self, object: &mut Value, plan: &Value) {
-        if let Some(name) = self
-            .identity()
-            .last()
-            .filter(|name| is_unknown_in(plan, name))
-        {
+        if let Some(name) = self.identity().pop().filter(|id| is_unknown_in(plan, id)) {
             put(object, name, Value::Null);
         }
     }

@@ -122,27 +122,21 @@ impl Drop for Creating<'_> {
 #[async_trait]
 impl Resource for WithDefaults {
     async fn validate(&self, request: ValidateRequest<'_>) -> Diagnostics {
-        let config = self.split.declared_config(request.config, &Value::Null);
-        self.inner
-            .validate(ValidateRequest {
-                config: &config,
-                ..request
-            })
-            .await
+        let config = &self.split.declared_config(request.config, &Value::Null);
+        let declared = ValidateRequest { config, ..request };
+        self.inner.validate(declared).await
     }
 
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
         let split = &self.split;
         let presented = [request.config, request.prior];
-        let (config, prior) = (
-            split.declared_config(request.config, request.prior),
-            split.declared_state(request.prior),
-        );
+        let config = &split.declared_config(request.config, request.prior);
+        let prior = &split.declared_state(request.prior);
         let proposed = take(&mut response.plan);
         response.plan = split.declared_proposal(&proposed, presented);
         let declared = ModifyPlanRequest {
-            config: &config,
-            prior: &prior,
+            config,
+            prior,
             ..request
         };
         self.inner.modify_plan(declared, response).await;
@@ -155,10 +149,8 @@ impl Resource for WithDefaults {
 
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
         let split = &self.split;
-        let (config, plan) = (
-            split.declared_config(request.config, &Value::Null),
-            split.declared_plan(request.plan),
-        );
+        let config = split.declared_config(request.config, &Value::Null);
+        let plan = split.declared_plan(request.plan);
         let creating = Creating {
             split,
             plan: request.plan,
@@ -174,29 +166,18 @@ impl Resource for WithDefaults {
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
-        let prior = self.split.declared_state(request.prior);
+        let prior = &self.split.declared_state(request.prior);
         response.state = Some(prior.clone());
-        self.inner
-            .read(
-                ReadRequest {
-                    prior: &prior,
-                    ..request
-                },
-                response,
-            )
-            .await;
-        response.state = response
-            .state
-            .take()
-            .map(|state| self.split.presented(state, request.prior));
+        let declared = ReadRequest { prior, ..request };
+        self.inner.read(declared, response).await;
+        let presented = |state| self.split.presented(state, request.prior);
+        response.state = response.state.take().map(presented);
     }
 
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
         let split = &self.split;
-        let (config, plan) = (
-            split.declared_config(request.config, request.prior),
-            split.declared_plan(request.plan),
-        );
+        let config = split.declared_config(request.config, request.prior);
+        let plan = split.declared_plan(request.plan);
         let prior = split.declared_state(request.prior);
         // The presented prior state stays in `response` if the update is dropped or panics.
         let mut result = UpdateResponse {
@@ -221,24 +202,16 @@ impl Resource for WithDefaults {
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
-        let prior = self.split.declared_state(request.prior);
-        self.inner
-            .delete(
-                DeleteRequest {
-                    prior: &prior,
-                    ..request
-                },
-                response,
-            )
-            .await;
+        let prior = &self.split.declared_state(request.prior);
+        let declared = DeleteRequest { prior, ..request };
+        self.inner.delete(declared, response).await;
     }
 
     async fn import_state(&self, request: ImportRequest<'_>, response: &mut ImportResponse) {
         response.state = self.split.declared_state(&response.state);
         self.inner.import_state(request, response).await;
-        response.state = self
-            .split
-            .presented(take(&mut response.state), &Value::Null);
+        let imported = take(&mut response.state);
+        response.state = self.split.presented(imported, &Value::Null);
     }
 
     async fn upgrade_state(

@@ -4,7 +4,7 @@
 
 use super::entries::Entries;
 use crate::client::Client;
-use crate::declaration::{Attribute, Presence};
+use crate::declaration::Attribute;
 use crate::value::{at, declared, is_zero, member, planned_at, put, put_into};
 use tfsdk::Value;
 use tfsdk_conventions::default_values::all_name;
@@ -204,8 +204,5 @@ impl Split {
 }
 
 fn is_computed(attribute: &Attribute) -> bool {
-    matches!(
-        attribute.presence,
-        Presence::Computed | Presence::OptionalComputed
-    ) || attribute.provider_default().is_some()
+    attribute.may_be_computed() || attribute.provider_default().is_some()
 }

@@ -42,10 +42,7 @@ impl Blocks {
         if let Some(attribute) = attribute {
             node.wraps = nesting != Nesting::Single && matches!(attribute.kind, Kind::Object(_));
             node.is_read_only = attribute.presence == Presence::Computed;
-            node.is_computed = matches!(
-                attribute.presence,
-                Presence::Computed | Presence::OptionalComputed
-            );
+            node.is_computed = attribute.may_be_computed();
         }
     }
 

@@ -98,11 +98,9 @@ impl Translator {
     }
 
     fn present_paths(&self, diagnostics: &mut Diagnostics) {
-        let presented = |diagnostic: Diagnostic| Diagnostic {
-            path: diagnostic
-                .path
-                .map(|path| self.blocks.presented_path(&path)),
-            ..diagnostic
+        let presented = |mut diagnostic: Diagnostic| {
+            diagnostic.path = diagnostic.path.map(|at| self.blocks.presented_path(&at));
+            diagnostic
         };
         *diagnostics = take(diagnostics).into_iter().map(presented).collect();
     }
@@ -155,9 +153,8 @@ impl Resource for LaidOut {
         }
         if translator.stores_zeros() {
             let objects = [&prior, &response.plan];
-            response
-                .requires_replace
-                .retain(|path| !stays_empty(path, objects));
+            let paths = &mut response.requires_replace;
+            paths.retain(|path| !stays_empty(path, objects));
         }
         let declared = ModifyPlanRequest {
             config: &config,
@@ -165,12 +162,8 @@ impl Resource for LaidOut {
             ..request
         };
         self.inner.modify_plan(declared, response).await;
-        hooks::plan_attributes(
-            translator.layout.plan_modifiers,
-            [&config, &prior],
-            &declared_proposal,
-            response,
-        );
+        let modifiers = translator.layout.plan_modifiers;
+        hooks::plan_attributes(modifiers, [&config, &prior], &declared_proposal, response);
 
         let mut plan = translator.presented(take(&mut response.plan), request.prior);
         restore(&translator.blocks, Known::Proposal, &proposed, &mut plan);
@@ -204,16 +197,13 @@ impl Resource for LaidOut {
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
         let translator = &self.translator;
-        let prior = translator.declared(request.prior);
-        if let Err(failure) = translator.check_derived(request.prior, &prior) {
+        let prior = &translator.declared(request.prior);
+        if let Err(failure) = translator.check_derived(request.prior, prior) {
             let summary = format!("Cannot read {}", translator.resource.type_name);
             return failure.report(summary, &mut response.diagnostics);
         }
         response.state = Some(prior.clone());
-        let declared = ReadRequest {
-            prior: &prior,
-            ..request
-        };
+        let declared = ReadRequest { prior, ..request };
         self.inner.read(declared, response).await;
         if let Some(state) = response.state.take() {
             let mut state = translator.presented(state, request.prior);
@@ -232,11 +222,8 @@ impl Resource for LaidOut {
         let [config, mut plan, mut prior] =
             [request.config, &plan, request.prior].map(|one| translator.declared(one));
         if translator.stores_zeros() {
-            takeover::drop_zeros(
-                translator.resource.attributes,
-                &config,
-                [&mut prior, &mut plan],
-            );
+            let attributes = translator.resource.attributes;
+            takeover::drop_zeros(attributes, &config, [&mut prior, &mut plan]);
         }
         // The presented prior state stays in `response` if the update is dropped or panics.
         let mut result = UpdateResponse {
@@ -262,11 +249,8 @@ impl Resource for LaidOut {
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
-        let prior = self.translator.declared(request.prior);
-        let declared = DeleteRequest {
-            prior: &prior,
-            ..request
-        };
+        let prior = &self.translator.declared(request.prior);
+        let declared = DeleteRequest { prior, ..request };
         self.inner.delete(declared, response).await;
         self.translator.present_paths(&mut response.diagnostics);
     }

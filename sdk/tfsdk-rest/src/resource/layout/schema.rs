@@ -4,7 +4,7 @@
 use super::Translator;
 use super::blocks::{Blocks, Node};
 use crate::declaration::Nesting;
-use crate::value::member;
+use crate::value::{elements, member};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -54,10 +54,8 @@ fn extract_blocks(parent: &mut Block, blocks: &Blocks) {
 }
 
 fn nested_block(attribute: Attribute, nesting: Nesting, node: &Node) -> NestedBlock {
-    let (replaces, keys) = (
-        attribute.follows(PlanRule::RequiresReplace),
-        attribute.keys().to_vec(),
-    );
+    let replaces = attribute.follows(PlanRule::RequiresReplace);
+    let keys = attribute.keys().to_vec();
     let mut contents = Block {
         description: attribute.description,
         deprecation: attribute.deprecation,
@@ -166,25 +164,16 @@ impl Equality for Covers {
                 // Terraform passes an omitted nested block as an empty collection.
                 let prior = member(prior, name);
                 let is_omitted = one.as_elements().is_some_and(<[Value]>::is_empty)
-                    && prior
-                        .as_elements()
-                        .unwrap_or_default()
-                        .iter()
-                        .all(|one| one.as_object().is_some());
+                    && elements(prior).iter().all(|one| one.as_object().is_some());
                 is_omitted || self.equal(prior, one)
             }),
             (Value::List(priors), Value::List(all)) => {
-                priors.len() == all.len()
-                    && priors
-                        .iter()
-                        .zip(all)
-                        .all(|(prior, one)| self.equal(prior, one))
+                let mut pairs = priors.iter().zip(all);
+                priors.len() == all.len() && pairs.all(|(prior, one)| self.equal(prior, one))
             }
             (Value::Set(priors), Value::Set(all)) => {
-                priors.len() == all.len()
-                    && all
-                        .iter()
-                        .all(|one| priors.iter().any(|prior| self.equal(prior, one)))
+                let is_covered = |one| priors.iter().any(|prior| self.equal(prior, one));
+                priors.len() == all.len() && all.iter().all(is_covered)
             }
             _ => prior == configured,
         }

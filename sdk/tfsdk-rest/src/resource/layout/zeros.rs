@@ -51,12 +51,8 @@ impl Restorer {
             (Value::Object(_), Value::Object(members)) => {
                 for (name, value) in members {
                     let node = blocks.and_then(|blocks| blocks.get(name));
-                    self.value(
-                        node,
-                        node.map(|node| &node.inside),
-                        member(known, name),
-                        value,
-                    );
+                    let inside = node.map(|node| &node.inside);
+                    self.value(node, inside, member(known, name), value);
                 }
             }
             (Value::Map(entries), Value::Map(results)) => {

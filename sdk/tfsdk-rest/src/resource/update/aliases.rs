@@ -28,12 +28,9 @@ impl RestResource {
         // A read that merely lags would make every property look like an alias.
         let mut retries = self.read_retries(exchange);
         while !self.suspects(exchange, content, &stored).is_empty() && retries.pause().await {
-            stored = self
-                .fetch(exchange, known)
-                .await
-                .ok()
-                .flatten()
-                .unwrap_or(stored);
+            if let Ok(Some(found)) = self.fetch(exchange, known).await {
+                stored = found;
+            }
         }
         let write = async || -> Result<Decoded, Failure> {
             let reply = self.send_planned(exchange, update, known, content).await?;
@@ -48,10 +45,8 @@ impl RestResource {
             }
             exchange.writes().kept.retain(|one| *one != suspect);
             let Ok(found) = Box::pin(write()).await else {
-                exchange
-                    .writes()
-                    .withheld
-                    .extend(to_restore.into_iter().chain([suspect]));
+                let withheld = to_restore.into_iter().chain([suspect]);
+                exchange.writes().withheld.extend(withheld);
                 return stored;
             };
             let is_alias = self.ignored_changes(content, &found.value).len() < ignored;

@@ -103,11 +103,8 @@ impl RestResource {
         let plan = self.with_removals(content);
         let attributes = self.declaration.attributes.iter();
         let changing = attributes.filter(move |one| {
-            changed(
-                one,
-                member(&plan, one.name),
-                member(content.prior, one.name),
-            )
+            let prior = member(content.prior, one.name);
+            changed(one, member(&plan, one.name), prior)
         });
         changing.map(|one| one.name)
     }

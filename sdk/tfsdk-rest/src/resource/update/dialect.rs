@@ -45,10 +45,8 @@ impl RestResource {
             match &reply {
                 Reply::Accepted(_) => {
                     let sent = self.sent_by(update, content);
-                    exchange
-                        .writes()
-                        .accepted
-                        .push((update, Phase::Update, sent));
+                    let write = (update, Phase::Update, sent);
+                    exchange.writes().accepted.push(write);
                 }
                 Reply::Refused(failure, Refusal::Other)
                     if self.adapt_to_rejection(exchange, update, content, failure) =>
@@ -79,10 +77,8 @@ impl RestResource {
         content: Content<'_>,
         failure: &Failure,
     ) -> bool {
-        let is_named = self
-            .unsent(update, content)
-            .into_iter()
-            .any(|one| is_named(exchange, one));
+        let unsent = self.unsent(update, content);
+        let is_named = unsent.into_iter().any(|one| is_named(exchange, one));
         let mut writes = exchange.writes();
         exchange.is_main(update) && writes.withhold_named()
             || is_named
@@ -121,10 +117,8 @@ impl RestResource {
             return false;
         };
         let found = pointers.into_iter().filter_map(|pointer| {
-            let value = current
-                .pointer(&pointer)
-                .filter(|one| !one.is_null())?
-                .clone();
+            let value = current.pointer(&pointer).filter(|one| !one.is_null())?;
+            let value = value.clone();
             Some(Kept {
                 pointer,
                 value,

@@ -23,22 +23,15 @@ impl RestResource {
             .read_before_write(exchange, update, arguments, content)
             .await?;
         // A conditional update notices other changes by itself.
-        let attributes = self
-            .declaration
-            .attributes
-            .iter()
-            .filter(|_| update.if_match.is_none());
+        let attributes = self.declaration.attributes.iter();
+        let attributes = attributes.filter(|_| update.if_match.is_none());
         let left_to_server: Vec<_> = attributes
             .filter(|one| leaves_to_server(one, [content.plan, content.prior], true))
             .collect();
         if current.is_none() && !left_to_server.is_empty() {
             // A failed read is ignored: the update may still succeed.
-            current = self
-                .read_whole(exchange, arguments)
-                .await
-                .ok()
-                .flatten()
-                .map(|(value, _)| value);
+            let read = self.read_whole(exchange, arguments).await;
+            current = read.ok().flatten().map(|(value, _)| value);
         }
         if let Some(current) = current.filter(|_| !left_to_server.is_empty()) {
             self.mark_contested(exchange, left_to_server, content.prior, current);

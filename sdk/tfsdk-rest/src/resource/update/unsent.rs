@@ -27,13 +27,8 @@ impl RestResource {
         let (exchange, content) = (written.exchange, written.content);
         let mut unsent = Vec::new();
         let objects = [content.config, content.prior];
-        collect_unsent(
-            self.declaration.attributes,
-            &AttributePath::root(),
-            objects,
-            true,
-            &mut unsent,
-        );
+        let (attributes, root) = (self.declaration.attributes, AttributePath::root());
+        collect_unsent(attributes, &root, objects, true, &mut unsent);
         let is_sent =
             |one: &Unsent<'_>| self.was_sent(exchange, &chain(self.declaration, &one.path));
         unsent.retain(|one| one.attribute.replaces || !is_sent(one));
@@ -46,8 +41,7 @@ impl RestResource {
             return;
         };
         for one in &unsent {
-            let Some((place, shown)) = contradiction(self.declaration.attributes, one, &object)
-            else {
+            let Some((place, shown)) = contradiction(attributes, one, &object) else {
                 continue;
             };
             let detail = format!(
@@ -59,11 +53,8 @@ impl RestResource {
                 exchange.shown(&decode_quietly(&Kind::Dynamic, shown)),
                 exchange.shown_text(&place),
             );
-            diagnostics.attribute_warning(
-                one.path.clone(),
-                "The object has another value than the configuration",
-                detail,
-            );
+            let summary = "The object has another value than the configuration";
+            diagnostics.attribute_warning(one.path.clone(), summary, detail);
         }
     }
 }
@@ -143,10 +134,8 @@ fn may_be_at(attributes: &[Attribute], unsent: &Unsent<'_>, place: &str) -> bool
 fn stem(name: &str) -> String {
     let name = fold(name.strip_prefix("is_").unwrap_or(name));
     let name = name.strip_suffix('s').unwrap_or(&name);
-    name.strip_suffix("name")
-        .filter(|rest| !rest.is_empty())
-        .unwrap_or(name)
-        .to_owned()
+    let owner = name.strip_suffix("name").filter(|rest| !rest.is_empty());
+    owner.unwrap_or(name).to_owned()
 }
 
 /// Collects the properties with one of `names`. A nested object with an id is a different object, so only the reference

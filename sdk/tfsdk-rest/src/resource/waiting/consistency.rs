@@ -79,22 +79,14 @@ impl RestResource {
 
     pub(in crate::resource) fn read_retries<'a>(&self, exchange: &'a Exchange<'a>) -> Retries<'a> {
         let consistency = self.declaration.binding.consistency;
-        Retries::new(
-            exchange,
-            consistency.map(|consistency| consistency.read_retry),
-        )
+        Retries::new(exchange, consistency.map(|own| own.read_retry))
     }
 
     /// How long after a create the object may not be found: 15 seconds, unless the mapping allows more.
     pub(in crate::resource) fn lag(&self, exchange: &Exchange<'_>) -> Duration {
-        let mapped = self
-            .declaration
-            .binding
-            .consistency
-            .map(|consistency| consistency.read_retry);
-        mapped
-            .unwrap_or_default()
-            .max(exchange.client.first_pause() * 30)
+        let consistency = self.declaration.binding.consistency;
+        let mapped = consistency.map_or(Duration::ZERO, |own| own.read_retry);
+        mapped.max(exchange.client.first_pause() * 30)
     }
 
     /// The rest of that time, for an object that no refresh has found yet.
@@ -132,11 +124,8 @@ impl RestResource {
             && started.elapsed() < PATIENCE
             && !exchange.read_context().is_cancelled()
         {
-            let pause = exchange.client.first_pause();
-            exchange
-                .client
-                .pause_for(exchange.read_context(), pause)
-                .await;
+            let (client, context) = (exchange.client, exchange.read_context());
+            client.pause_for(context, client.first_pause()).await;
             match self.fetch(exchange, known).await? {
                 Some(next) if next.value == last.value => alike += 1,
                 Some(next) => {

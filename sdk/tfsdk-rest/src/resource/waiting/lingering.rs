@@ -33,9 +33,8 @@ impl RestResource {
         let deleted = exchange.client.deletions.of(self.declaration.type_name);
         // The delete has succeeded, so a failure of this read is ignored.
         let read = || async {
-            Box::pin(self.deletion(exchange, known))
-                .await
-                .unwrap_or_default()
+            let seen = Box::pin(self.deletion(exchange, known)).await;
+            seen.unwrap_or_default()
         };
         let mut first = None;
         let sample = async {
@@ -87,17 +86,16 @@ impl RestResource {
         let json = |value| untyped::json(value).unwrap_or_default();
         let id = self.identity().pop().unwrap_or_default();
         let likeness = Likeness::of(self.declaration.attributes, id, known, &found.value);
-        Ok(
-            match Deletion::of(&object.unwrap_or_else(|| json(&found.value))) {
-                // A new object has taken the id, or the delete has reset a setting.
-                Deletion::Unmarked if likeness.is_another() => None,
-                // The failure of an earlier attempt says nothing about this one.
-                failed @ Deletion::Failed(_) if failed == Deletion::of(&json(known)) => {
-                    Some(Deletion::Unmarked)
-                }
-                seen => Some(seen),
-            },
-        )
+        let object = object.unwrap_or_else(|| json(&found.value));
+        Ok(match Deletion::of(&object) {
+            // A new object has taken the id, or the delete has reset a setting.
+            Deletion::Unmarked if likeness.is_another() => None,
+            // The failure of an earlier attempt says nothing about this one.
+            failed @ Deletion::Failed(_) if failed == Deletion::of(&json(known)) => {
+                Some(Deletion::Unmarked)
+            }
+            seen => Some(seen),
+        })
     }
 
     fn item_is_read(&self) -> bool {

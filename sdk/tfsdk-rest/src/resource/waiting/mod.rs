@@ -62,9 +62,8 @@ impl RestResource {
 
     /// The wait with this index: the declared ones come first, then the built-in ones.
     fn wait_of(&self, index: usize) -> Option<&'static Wait> {
-        let waits = self.declaration.binding.waits;
-        waits
-            .iter()
+        let declared = self.declaration.binding.waits.iter();
+        declared
             .chain(STANDARD)
             .chain([&undeclared::TASK])
             .nth(index)
@@ -73,12 +72,11 @@ impl RestResource {
     /// Whether the create's response is an asynchronous operation, and only its result identifies the object.
     pub(super) fn is_identified_by_operation(&self, underway: &Underway) -> bool {
         let waits = self.declaration.binding.waits;
-        let mut operations = underway.operations.iter();
-        operations.any(|(index, _)| {
-            waits
-                .get(*index)
-                .is_some_and(|wait| !wait.result.is_empty())
-        })
+        let mut awaited = underway
+            .operations
+            .iter()
+            .filter_map(|(index, _)| waits.get(*index));
+        awaited.any(|wait| !wait.result.is_empty())
     }
 
     /// Whether the declaration or the response names something to wait for.
@@ -145,16 +143,10 @@ impl RestResource {
             return Ok(done);
         }
         let mut retry_after = underway.retry_after.filter(|_| !underway.has_operations());
-        for (_, wait) in self
-            .waits(underway.step)
-            .filter(|(_, wait)| !wait.is_of_operation())
-        {
-            let waiter = waiter(
-                self.describe_wait(wait, underway.step),
-                wait,
-                exchange,
-                retry_after.take(),
-            );
+        let waits = self.waits(underway.step);
+        for (_, wait) in waits.filter(|(_, wait)| !wait.is_of_operation()) {
+            let what = self.describe_wait(wait, underway.step);
+            let waiter = waiter(what, wait, exchange, retry_after.take());
             let condition = Condition {
                 wait,
                 step: underway.step,
@@ -186,11 +178,9 @@ impl RestResource {
             let waiter = waiter(what, wait, exchange, retry_after.take());
             let last = track(exchange, waiter, wait, (call, address), None).await?;
             done.presumed |= last.is_none();
-            let result = last
-                .as_ref()
-                .and_then(|last| at(last, wait.result).into_iter().next());
-            done.results
-                .extend(result.filter(|result| !result.is_null()).cloned());
+            let result = last.iter().flat_map(|last| at(last, wait.result)).next();
+            let result = result.filter(|result| !result.is_null());
+            done.results.extend(result.cloned());
             done.finished.extend(last);
         }
         Ok(done)

@@ -37,10 +37,8 @@ impl RestResource {
         first: &mut Value,
         response: &mut CreateResponse,
     ) -> Result<Vec<Json>, Failure> {
-        match self
-            .wait_for_operations(&exchange.confirming(), underway)
-            .await
-        {
+        let confirming = exchange.confirming();
+        match self.wait_for_operations(&confirming, underway).await {
             Ok(done) => {
                 self.take_ids_from_results(first, &done.results);
                 underway.operations.clear();
@@ -191,10 +189,8 @@ impl RestResource {
  with `terraform state rm`. The object may exist: {ORPHAN_ADVICE}.")));
             }
             Err(error) => {
-                let summary = format!(
-                    "An earlier operation on {} did not complete",
-                    self.declaration.type_name
-                );
+                let type_name = self.declaration.type_name;
+                let summary = format!("An earlier operation on {type_name} did not complete");
                 let text = error.failure().advise(
                     "The provider refreshes the state from the API. \
                     Review the plan before you apply.",
@@ -240,10 +236,8 @@ impl RestResource {
 
     /// Fills in a missing id from any candidate in the responses of the finished operations.
     async fn take_from_finished(&self, exchange: &Exchange<'_>, done: &Done, known: &mut Value) {
-        let Some(mut evidence) = self
-            .evidence()
-            .filter(|_| !self.missing_identity(known).is_empty())
-        else {
+        let is_missing = !self.missing_identity(known).is_empty();
+        let Some(mut evidence) = self.evidence().filter(|_| is_missing) else {
             return;
         };
         for operation in &done.finished {

@@ -37,11 +37,8 @@ fn sorted(json: Json) -> Json {
     match json {
         Json::Array(elements) => elements.into_iter().map(sorted).collect(),
         Json::Object(members) => {
-            let members: BTreeMap<_, _> = members
-                .into_iter()
-                .map(|(name, member)| (name, sorted(member)))
-                .collect();
-            members.into_iter().collect()
+            let members = members.into_iter().map(|(name, one)| (name, sorted(one)));
+            BTreeMap::from_iter(members).into_iter().collect()
         }
         single => single,
     }
@@ -88,23 +85,16 @@ pub(crate) fn stated_part(kind: &Kind, expected: &Value, stored: &Value) -> Opti
 /// Whether the document `stored` still has a member of `prior`, with the same value, that `planned` lacks.
 pub(crate) fn keeps_removed(kind: &Kind, [planned, prior, stored]: [&Value; 3]) -> bool {
     fn keeps([planned, prior, stored]: [&Json; 3]) -> bool {
-        let mut members = prior
-            .as_object()
-            .filter(|_| planned.as_object().is_some())
-            .into_iter()
-            .flatten();
+        let before = prior.as_object().filter(|_| planned.as_object().is_some());
+        let mut members = before.into_iter().flatten();
         members.any(|(name, old)| match (planned.get(name), stored.get(name)) {
             (None, Some(now)) => !now.is_null() && part(old, now.clone()) == *old,
             (Some(new), Some(now)) => keeps([new, old, now]),
             (_, None) => false,
         })
     }
-    !prior.is_null()
-        && keeps(
-            [planned, prior, stored]
-                .map(|one| document(kind, one).unwrap_or_default())
-                .each_ref(),
-        )
+    let parsed = |one| document(kind, one).unwrap_or_default();
+    !prior.is_null() && keeps([planned, prior, stored].map(parsed).each_ref())
 }
 
 fn document(kind: &Kind, value: &Value) -> Option<Json> {

@@ -27,11 +27,7 @@ impl View {
         match self {
             View::Whole => true,
             View::Configured => attribute.presence != Presence::Computed && !attribute.write_only,
-            View::Returned => {
-                attribute.presence != Presence::Computed
-                    && !attribute.write_only
-                    && attribute.returned
-            }
+            View::Returned => View::Configured.counts(attribute) && attribute.returned,
         }
     }
 }
@@ -48,34 +44,22 @@ pub(crate) fn equal(
 
 /// The canonical form of `value`, which all values equal to it share.
 pub(crate) fn canonical(kind: &Kind, equality: Equality, value: &Value, view: View) -> Value {
+    let inner = |element, value| canonical(element, of_elements(equality), value, view);
     let canonical = match (kind, value) {
-        (Kind::List(element), Value::List(elements)) => {
-            let of_elements = of_elements(equality);
-            let mut elements: Vec<_> = elements
-                .iter()
-                .map(|value| canonical(element, of_elements, value, view))
-                .collect();
+        (Kind::List(element), Value::List(all)) => {
+            let mut elements = Vec::from_iter(all.iter().map(|one| inner(element, one)));
             if matches!(equality, Equality::Unordered | Equality::KeyedBy(_)) {
                 elements.sort();
             }
             Value::List(elements)
         }
-        (Kind::Set(element), Value::Set(elements)) => {
-            let of_elements = of_elements(equality);
-            Value::set(
-                elements
-                    .iter()
-                    .map(|value| canonical(element, of_elements, value, view)),
-            )
+        (Kind::Set(element), Value::Set(all)) => {
+            Value::set(all.iter().map(|one| inner(element, one)))
         }
-        (Kind::Map(element), Value::Map(members)) => {
-            let of_elements = of_elements(equality);
-            Value::map(
-                members.iter().map(|(key, value)| {
-                    (key.clone(), canonical(element, of_elements, value, view))
-                }),
-            )
-        }
+        (Kind::Map(element), Value::Map(all)) => Value::map(
+            all.iter()
+                .map(|(key, one)| (key.clone(), inner(element, one))),
+        ),
         (Kind::Object(attributes), Value::Object(members)) => of_members(attributes, members, view),
         (Kind::Dynamic, value) => match untyped::json(value) {
             Ok(json) => json_text::canonical(json, equality),
@@ -156,13 +140,10 @@ fn of_format(equality: Equality, value: &Value) -> Value {
 
 /// Empty unless the attribute is an enum.
 pub(crate) fn enum_members(attribute: &Attribute) -> &'static [&'static str] {
-    let members = attribute
-        .validators
-        .iter()
-        .find_map(|validator| match validator {
-            Validator::OneOf(members) => Some(*members),
-            _ => None,
-        });
+    let members = attribute.validators.iter().find_map(|rule| match rule {
+        Validator::OneOf(members) => Some(*members),
+        _ => None,
+    });
     members.unwrap_or_default()
 }
 

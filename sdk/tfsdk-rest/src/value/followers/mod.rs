@@ -131,9 +131,8 @@ impl Changes {
     /// Whether `text`, or the last segment of its path, is the old value in any spelling.
     fn ends_in(&self, old: &OldValue, text: &str) -> bool {
         let key = letters(&old.text);
-        let is_last = segments(text)
-            .last()
-            .is_some_and(|last| letters(last) == key);
+        let last = segments(text).last();
+        let is_last = last.is_some_and(|last| letters(last) == key);
         old.has_letters()
             && (letters(text) == key && !self.unchanged.contains(&key)
                 || is_last && self.has_segment(old, text))
@@ -163,9 +162,8 @@ impl OldValue {
 fn is_serial(type_name: &str, id: &str) -> bool {
     let all = letters(segments(id).last().unwrap_or(id));
     let prefix = all.trim_end_matches(|sign: char| sign.is_ascii_digit());
-    let mut nouns = type_name
-        .match_indices('_')
-        .map(|(at, _)| letters(&type_name[at..]));
+    let underscores = type_name.match_indices('_');
+    let mut nouns = underscores.map(|(at, _)| letters(&type_name[at..]));
     prefix != all && nouns.any(|noun| noun.starts_with(prefix))
 }
 
@@ -214,10 +212,8 @@ fn describes_target(name: &str) -> bool {
 
 fn is_name(name: &str) -> bool {
     let name = name.to_lowercase();
-    id::UNIQUE
-        .iter()
-        .chain(id::DISPLAYED)
-        .any(|word| name.ends_with(word))
+    let mut words = id::UNIQUE.iter().chain(id::DISPLAYED);
+    words.any(|word| name.ends_with(word))
 }
 
 /// Whether `link`, a member of `object`, is the URL of the target that a sibling names by its id.
@@ -226,10 +222,8 @@ pub(crate) fn is_link_of_reference(
     link: &Attribute,
     object: &Value,
 ) -> bool {
-    let Some((_, last)) = member(object, link.name)
-        .as_str()
-        .and_then(|url| url.trim_end_matches('/').rsplit_once('/'))
-    else {
+    let url = member(object, link.name).as_str().unwrap_or_default();
+    let Some((_, last)) = url.trim_end_matches('/').rsplit_once('/') else {
         return false;
     };
     members.iter().filter(|one| one.is_argument()).any(|one| {
@@ -237,10 +231,8 @@ pub(crate) fn is_link_of_reference(
             Value::Number(id) => id.to_string() == last,
             id => id.as_str() == Some(last),
         };
-        has_id
-            && id_stem(one.name)
-                .and_then(|stem| link.name.strip_prefix(stem))
-                .is_some_and(id::is_self_link)
+        let rest = || link.name.strip_prefix(id_stem(one.name)?);
+        has_id && rest().is_some_and(id::is_self_link)
     })
 }
 
@@ -248,10 +240,8 @@ pub(crate) fn is_link_of_reference(
 fn words(text: &str) -> String {
     let text = text.to_lowercase().replace("%20", " ");
     let words = text.split(|one: char| !one.is_alphanumeric());
-    format!(
-        " {} ",
-        Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
-    )
+    let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
+    format!(" {} ", words.join(" "))
 }
 
 #[cfg(test)]

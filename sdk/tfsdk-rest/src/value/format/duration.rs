@@ -26,9 +26,8 @@ fn decimal(nanoseconds: Nanoseconds) -> String {
 }
 
 fn of_go(text: &str) -> Option<Nanoseconds> {
-    tfsdk::custom::Duration::parse(text)
-        .ok()
-        .map(|duration| duration.nanoseconds().into())
+    let duration = tfsdk::custom::Duration::parse(text).ok()?;
+    Some(duration.nanoseconds().into())
 }
 
 /// `P[n]Y[n]M[n]W[n]DT[n]H[n]M[n]S`, only the last with a fraction.

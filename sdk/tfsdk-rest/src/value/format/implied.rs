@@ -19,24 +19,19 @@ pub(crate) fn is_certainly_same(left: &str, right: &str) -> bool {
     ];
     let pair = [left, right];
     let document = |text| {
-        Some(json_text::canonical(
-            json_text::parse_document(text)?,
-            Equality::Json,
-        ))
+        json_text::parse_document(text).map(|json| json_text::canonical(json, Equality::Json))
     };
     // `500m` may be minutes or metres, and `Gi` is only ever a quantity.
-    let is_binary = pair
-        .iter()
-        .any(|text| text.trim_end_matches('B').ends_with('i'));
-    UNAMBIGUOUS
-        .iter()
-        .any(|form| agree(pair, |text| in_form(*form, text)))
+    let has_binary_unit = |text: &str| text.trim_end_matches('B').ends_with('i');
+    let is_binary = pair.into_iter().any(has_binary_unit);
+    let agree_in = |form| agree(pair, |text| in_form(form, text));
+    UNAMBIGUOUS.into_iter().any(agree_in)
         || agree(pair, duration)
         || agree(pair, document)
         || agree(pair, public_key)
         || is_same_pem(pair)
         || is_binary && agree(pair, quantity)
-        || left.contains("://") && agree(pair, |text| in_form(Form::Url, text))
+        || left.contains("://") && agree_in(Form::Url)
 }
 
 /// The parts in which the syntax gives letter case a meaning: a document, a key, a path, and a URL apart from its
@@ -58,10 +53,8 @@ pub(crate) fn cased_parts(text: &str) -> Vec<String> {
         let (authority, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let user = authority.rsplit_once('@').map_or("", |(user, _)| user);
         // The digits of an escape have no case.
-        Some(format!(
-            "{user}{}",
-            percent_decode_str(path).decode_utf8_lossy()
-        ))
+        let path = percent_decode_str(path).decode_utf8_lossy();
+        Some(format!("{user}{path}"))
     };
     text.split_whitespace().filter_map(cased).collect()
 }
@@ -69,12 +62,8 @@ pub(crate) fn cased_parts(text: &str) -> Vec<String> {
 /// Whether they are one value if a missing unit is seconds, a missing zone UTC, or a suffix a decimal one.
 pub(crate) fn is_possibly_same(left: &str, right: &str) -> bool {
     let second = |text| {
-        Some(
-            time::loose_moment(text)?
-                .duration_since(UNIX_EPOCH)
-                .ok()?
-                .as_secs(),
-        )
+        let since = time::loose_moment(text)?.duration_since(UNIX_EPOCH);
+        Some(since.ok()?.as_secs())
     };
     let with_unit = |text| duration(text).or_else(|| duration(&format!("{text}s")));
     let pair = [left, right];
@@ -117,14 +106,11 @@ fn public_key(text: &str) -> Option<[&str; 2]> {
 
 /// The same base64 with other line breaks, or once without the `BEGIN` and `END` lines around it.
 fn is_same_pem(pair: [&str; 2]) -> bool {
-    let armoured = pair
-        .iter()
-        .filter(|text| text.starts_with("-----BEGIN "))
-        .count();
+    let is_armoured = |text: &&str| text.starts_with("-----BEGIN ");
+    let armoured = pair.into_iter().filter(is_armoured).count();
     let content = |text: &str| {
-        let lines = text
-            .lines()
-            .filter(|line| armoured == 2 || !line.starts_with("-----"));
+        let counts = |line: &&str| armoured == 2 || !line.starts_with("-----");
+        let lines = text.lines().filter(counts);
         Some(String::from_iter(lines.flat_map(str::split_whitespace)))
     };
     armoured > 0 && agree(pair, content)

@@ -97,25 +97,18 @@ fn uuid(text: &str) -> Option<String> {
     if bare.len() == 32 && bare.bytes().all(|byte| byte.is_ascii_hexdigit()) {
         return Some(bare.to_owned());
     }
-    TextKind::Uuid
-        .canonical(bare)
-        .map(|text| text.replace('-', ""))
+    Some(TextKind::Uuid.canonical(bare)?.replace('-', ""))
 }
 
 /// A single address is a range of one.
 fn range(kind: TextKind, text: &str) -> Option<String> {
-    let single = |bits| format!("{text}/{bits}");
+    let single = |family: TextKind, bits: u8| {
+        family.canonical(text)?;
+        kind.canonical(&format!("{text}/{bits}"))
+    };
     kind.canonical(text)
-        .or_else(|| {
-            TextKind::Ipv4
-                .canonical(text)
-                .and_then(|_| kind.canonical(&single(32)))
-        })
-        .or_else(|| {
-            TextKind::Ipv6
-                .canonical(text)
-                .and_then(|_| kind.canonical(&single(128)))
-        })
+        .or_else(|| single(TextKind::Ipv4, 32))
+        .or_else(|| single(TextKind::Ipv6, 128))
 }
 
 const LENIENT: GeneralPurposeConfig = GeneralPurposeConfig::new()

@@ -30,10 +30,8 @@ pub(crate) fn lowercase_outside_units(text: &str) -> String {
 /// A range of letters in brackets, or an escape such as `\d` or `\p{`. One before a word is part of a Windows path.
 fn has_character_class(text: &str) -> bool {
     let is_range = |signs: &[u8]| matches!(signs, [from, b'-', to] if from.is_ascii_alphabetic() && to.is_ascii_alphabetic() && from < to);
-    let mut bracketed = text
-        .split('[')
-        .skip(1)
-        .filter_map(|rest| rest.split_once(']'));
+    let opened = text.split('[').skip(1);
+    let mut bracketed = opened.filter_map(|rest| rest.split_once(']'));
     let mut escapes = text.split('\\').skip(1).map(str::to_ascii_lowercase);
     bracketed.any(|(inside, _)| inside.as_bytes().windows(3).any(is_range))
         || escapes.any(|rest| {

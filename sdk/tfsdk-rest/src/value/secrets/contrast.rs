@@ -14,9 +14,8 @@ impl Secrets {
     /// Formats both values with secrets masked. Long ones are shown as JSON from just before their first difference.
     pub(crate) fn shown_pair(&self, values: [&Value; 2], limit: usize) -> [Shown; 2] {
         let masked = values.map(|value| self.masked_value(&without_credentials(value)));
-        let whole = masked
-            .each_ref()
-            .map(|one| self.shown(&one.describe(), limit));
+        let describe = |one: &Value| self.shown(&one.describe(), limit);
+        let whole = masked.each_ref().map(describe);
         if !whole.iter().any(|one| one.as_str().contains('…')) {
             return whole;
         }
@@ -37,10 +36,8 @@ fn without_credentials(value: &Value) -> Value {
     let entry = |(name, one): (&String, &Value)| {
         let is_secret = one.as_str().is_some() && secret::mentions_credential(name);
         let shown = is_secret.then(|| Value::string(MASK));
-        (
-            name.clone(),
-            shown.unwrap_or_else(|| without_credentials(one)),
-        )
+        let shown = shown.unwrap_or_else(|| without_credentials(one));
+        (name.clone(), shown)
     };
     match value.undynamic() {
         Value::List(all) | Value::Set(all) => Value::list(all.iter().map(without_credentials)),

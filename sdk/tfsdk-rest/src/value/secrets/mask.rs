@@ -9,10 +9,8 @@ pub(crate) fn covers(response: &str, secret: &str) -> bool {
     let [first, middle @ .., last] = pieces.as_slice() else {
         return false;
     };
-    let Some(rest) = secret.strip_prefix(first) else {
-        return false;
-    };
-    let Some(mut rest) = rest.strip_suffix(last) else {
+    let inner = secret.strip_prefix(first);
+    let Some(mut rest) = inner.and_then(|rest| rest.strip_suffix(last)) else {
         return false;
     };
     for piece in middle {
@@ -79,14 +77,10 @@ pub(crate) fn abbreviates(shown: &str, secret: &str) -> bool {
         };
     let rest = &shown[same(&mut shown.chars(), &mut secret.chars())..];
     let middle = &rest[..rest.len() - same(&mut rest.chars().rev(), &mut secret.chars().rev())];
+    let is_filler = |one| "*xX.#-_ \u{2026}\u{2022}".contains(one);
     let hides = match middle.len() {
         0 => shown.len() < secret.len(),
-        length => {
-            length >= 3
-                && middle
-                    .chars()
-                    .all(|one| "*xX.#-_ \u{2026}\u{2022}".contains(one))
-        }
+        length => length >= 3 && middle.chars().all(is_filler),
     };
     let word = shown.trim_matches(|one: char| !one.is_alphabetic());
     hides || covers(shown, secret) || is_word(&format!("<{word}>"))

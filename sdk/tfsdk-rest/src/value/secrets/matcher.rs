@@ -87,12 +87,9 @@ fn length_at(secret: &str, text: &str, before: Option<char>, ending: Ending) -> 
 /// Adds the offset after each spelling of `character` at the start of `text`, which is at the offset `start`.
 fn push_ends(character: char, text: &str, start: usize, ends: &mut Vec<usize>) {
     if character != ' ' {
-        ends.extend(
-            spellings(text)
-                .into_iter()
-                .filter(|(found, _)| is_same(character, *found))
-                .map(|(_, length)| start + length),
-        );
+        let all = spellings(text).into_iter();
+        let same = all.filter(|(found, _)| is_same(character, *found));
+        ends.extend(same.map(|(_, length)| start + length));
         return;
     }
     let mut at = 0;

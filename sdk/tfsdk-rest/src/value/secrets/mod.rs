@@ -102,18 +102,14 @@ impl Secrets {
     ) {
         if let Kind::Object(attributes) = kind {
             for attribute in *attributes {
+                let value = member(value, attribute.name);
                 match is_secret(attribute) {
-                    true => self.add_all(member(value, attribute.name)),
-                    false => {
-                        self.add_inside(&attribute.kind, member(value, attribute.name), is_secret)
-                    }
+                    true => self.add_all(value),
+                    false => self.add_inside(&attribute.kind, value, is_secret),
                 }
             }
         } else if let Some(element) = kind.element() {
-            let entries = value
-                .as_map()
-                .into_iter()
-                .flat_map(|entries| entries.values());
+            let entries = value.as_map().into_iter().flat_map(|all| all.values());
             for one in entries.chain(elements(value)) {
                 self.add_inside(element, one, is_secret);
             }
@@ -152,14 +148,9 @@ impl Secrets {
     pub(crate) fn shown_until(&self, text: &str, ending: Ending, limit: usize) -> Shown {
         let masked = self.mask_start(text, ending, limit.saturating_add(SPACE));
         let line = one_line(&masked, usize::MAX);
-        Shown(one_line(
-            &self.mask_start(
-                &line,
-                Ending::Whole,
-                limit.saturating_add(2).saturating_mul(4),
-            ),
-            limit,
-        ))
+        let most = limit.saturating_add(2).saturating_mul(4);
+        let masked = self.mask_start(&line, Ending::Whole, most);
+        Shown(one_line(&masked, limit))
     }
 
     /// `value` masked and shortened, for messages.
@@ -269,15 +260,14 @@ pub(crate) fn is_sensitive(attribute: &Attribute) -> bool {
 
 /// Whether the attribute is sensitive, or one that `gen` reports as a likely secret (G307).
 pub(crate) fn may_be_secret(attribute: &Attribute) -> bool {
-    let (name, kind) = (
-        attribute.name,
+    let name = attribute.name;
+    let is_text = matches!(
         attribute.kind.element().unwrap_or(&attribute.kind),
+        Kind::String | Kind::Scalar(_) | Kind::Json | Kind::Dynamic
     );
     is_sensitive(attribute)
-        || matches!(
-            kind,
-            Kind::String | Kind::Scalar(_) | Kind::Json | Kind::Dynamic
-        ) && enum_members(attribute).is_empty()
+        || is_text
+            && enum_members(attribute).is_empty()
             && (secret::is_likely(name) || secret::is_described(name, attribute.doc))
 }
 #[cfg(test)]

@@ -67,10 +67,8 @@ fn collect<'a>(json: &'a Json, depth: usize, texts: &mut Vec<&'a str>) {
 fn is_sentence(text: &str) -> bool {
     let is_word = |word: &&str| {
         let letters = word.trim_matches(|sign: char| !sign.is_alphanumeric());
-        !letters.is_empty()
-            && letters
-                .chars()
-                .all(|sign| sign.is_alphabetic() || sign == '\'')
+        let is_letter = |sign: char| sign.is_alphabetic() || sign == '\'';
+        !letters.is_empty() && letters.chars().all(is_letter)
     };
     let words = text.split_whitespace().filter(is_word).count();
     let is_unspaced = |sign: &char| sign.is_alphabetic() && *sign > '\u{0e00}';

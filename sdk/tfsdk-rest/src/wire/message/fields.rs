@@ -31,9 +31,8 @@ fn collect(name: &str, json: &Json, found: &mut Vec<Vec<String>>) {
     // `details` with strings describes the object, as in a Kubernetes Status.
     let is_by_field = is_list(name, json) && !name.starts_with("detail") && !is_one_error(json);
     for (key, value) in members {
-        let has_messages = value
-            .as_array()
-            .is_some_and(|all| all.iter().any(|one| one.as_str().is_some()));
+        let listed = value.as_array().unwrap_or_default();
+        let has_messages = listed.iter().any(|one| one.as_str().is_some());
         match (is_by_field || has_messages) && !is_list(key, value) {
             true => found.push(steps(key)),
             false => collect(key, value, found),

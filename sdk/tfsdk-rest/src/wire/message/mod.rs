@@ -158,11 +158,8 @@ fn in_element(json: &Json) -> Option<String> {
     let Some(place) = place(json, PLACES).or_else(|| place(json, LISTED_PLACES)) else {
         return in_json(json);
     };
-    let said = in_object(json).or_else(|| {
-        ["messages", "code"]
-            .iter()
-            .find_map(|name| in_json(json.get(name)?))
-    });
+    let member = |name| in_json(json.get(name)?);
+    let said = in_object(json).or_else(|| ["messages", "code"].into_iter().find_map(member));
     Some(placed(Some(place), said?))
 }
 
@@ -170,12 +167,7 @@ fn in_element(json: &Json) -> Option<String> {
 fn in_object(json: &Json) -> Option<String> {
     let members = json.as_object()?;
     // Each member is visited once, or nesting would take exponential time.
-    let text = |name: &&str| {
-        members
-            .get(*name)
-            .filter(|value| !is_list(name, value))
-            .and_then(in_json)
-    };
+    let text = |name: &&str| in_json(members.get(*name).filter(|one| !is_list(name, one))?);
     let string = |name| json.get(name)?.as_str().filter(|text| !text.is_empty());
     let said = match (string("title"), string("detail")) {
         (Some(title), Some(detail)) => Some(format!("{title}: {detail}")),
@@ -234,10 +226,7 @@ fn place(json: &Json, pointers: &[&str]) -> Option<String> {
         let place = match json.pointer(pointer)? {
             Json::Array(steps) => {
                 let steps = steps.iter().filter_map(Json::scalar_text);
-                steps
-                    .filter(|step| step != "body")
-                    .collect::<Vec<_>>()
-                    .join(".")
+                Vec::from_iter(steps.filter(|step| step != "body")).join(".")
             }
             other => other.as_str()?.to_owned(),
         };
@@ -248,13 +237,11 @@ fn place(json: &Json, pointers: &[&str]) -> Option<String> {
 /// The title of an HTML page, or its text without tags; of other text, the first line.
 fn in_text(content_type: &str, text: &str) -> String {
     let start = text.trim_start();
-    let is_html = content_type.contains("html")
-        || start
-            .get(..9)
-            .is_some_and(|s| s.eq_ignore_ascii_case("<!doctype"))
-        || start
-            .get(..5)
-            .is_some_and(|s| s.eq_ignore_ascii_case("<html"));
+    let begins_with = |tag: &str| {
+        let first = start.get(..tag.len());
+        first.is_some_and(|first| first.eq_ignore_ascii_case(tag))
+    };
+    let is_html = content_type.contains("html") || begins_with("<!doctype") || begins_with("<html");
     if !is_html {
         return start.lines().next().unwrap_or_default().to_owned();
     }

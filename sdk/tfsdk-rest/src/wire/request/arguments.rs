@@ -89,10 +89,8 @@ pub(super) fn headers(
             cookies.extend(styled::cookies(cookie, &json, style));
         }
     }
-    let cookies: Vec<_> = cookies
-        .iter()
-        .map(|(name, text)| format!("{name}={text}"))
-        .collect();
+    let pair = |(name, text): &(String, String)| format!("{name}={text}");
+    let cookies = Vec::from_iter(cookies.iter().map(pair));
     // Percent-encoded text is always a valid header value.
     if let Ok(value) = HeaderValue::try_from(cookies.join("; "))
         && !cookies.is_empty()
@@ -119,24 +117,21 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
         None | Some(Value::Null | Value::Unknown(_)) => return Ok(None),
         Some(value) => value,
     };
-    let declared = declared(source.attributes, name);
-    let json = match declared {
-        Some(attribute) => encode::json(&attribute.kind, value, Phase::Create).map_err(|what| {
-            Failure::new(format!(
-                "The value of `{name}` {what}. Correct it in the configuration."
-            ))
-        }),
+    let Some(attribute) = declared(source.attributes, name) else {
         // The element that a request adds to a set, or removes.
-        None => argument(value).map(Json::from).ok_or_else(|| {
+        let element = argument(value).ok_or_else(|| {
             Failure::new(format!(
                 "`{name}` cannot be sent in a query or header: only strings, numbers and \
                  booleans can. Report this to the provider's maintainer."
             ))
-        }),
+        })?;
+        return Ok(Some((Json::from(element), style)));
     };
-    let json = match declared {
-        Some(attribute) => wire_form::encode(attribute, json?),
-        None => Some(json?),
-    };
+    let json = encode::json(&attribute.kind, value, Phase::Create).map_err(|what| {
+        Failure::new(format!(
+            "The value of `{name}` {what}. Correct it in the configuration."
+        ))
+    })?;
+    let json = wire_form::encode(attribute, json);
     Ok(json.map(|json| (json, style)))
 }

@@ -14,11 +14,8 @@ pub(super) fn url_encoded(json: &Json, brackets: bool) -> String {
     for (name, value) in members(json) {
         add(name.clone(), value, brackets, &mut pairs);
     }
-    let pairs: Vec<String> = pairs
-        .into_iter()
-        .map(|(name, text)| format!("{}={}", encode(&name), encode(&text)))
-        .collect();
-    pairs.join("&")
+    let encoded = |(name, text): (String, String)| format!("{}={}", encode(&name), encode(&text));
+    Vec::from_iter(pairs.into_iter().map(encoded)).join("&")
 }
 
 /// Joins each nested field into one string, where `parts` declare that.
@@ -28,11 +25,9 @@ pub(super) fn flatten(json: &mut Json, parts: &[(&str, Part)]) {
             continue;
         };
         *field = Json::String(match (part, &*field) {
-            (Part::Joined(separator), Json::Array(elements)) => elements
-                .iter()
-                .map(text)
-                .collect::<Vec<_>>()
-                .join(separator),
+            (Part::Joined(separator), Json::Array(elements)) => {
+                Vec::from_iter(elements.iter().map(text)).join(separator)
+            }
             (Part::Typed(_), value) => text(value),
             _ => continue,
         });

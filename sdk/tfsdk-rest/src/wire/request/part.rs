@@ -3,7 +3,7 @@
 use super::{Phase, encode};
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
-use crate::value::{member, wire_form};
+use crate::value::{declared, member, wire_form};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -49,10 +49,9 @@ fn inside(
     let missing = || format!("has nothing at `{step}`");
     match (kind, value.undynamic()) {
         (_, Value::Null | Value::Unknown(_)) => Ok(None),
-        _ if steps.is_empty() => Ok(wire_form::encode(
-            owner,
-            encode::json(kind, value, Phase::Create)?,
-        )),
+        _ if steps.is_empty() => {
+            encode::json(kind, value, Phase::Create).map(|json| wire_form::encode(owner, json))
+        }
         (Kind::Json | Kind::Dynamic, _) => {
             let whole = encode::json(kind, value, Phase::Create)?;
             let found = whole.pointer(&format!("/{}", steps.replace('.', "/")));
@@ -72,10 +71,7 @@ fn inside(
             inside(owner, element, all.get(step).ok_or_else(missing)?, rest)
         }
         (Kind::Object(members), _) => {
-            let inner = members
-                .iter()
-                .find(|one| one.name == step)
-                .ok_or_else(missing)?;
+            let inner = declared(members, step).ok_or_else(missing)?;
             inside(inner, &inner.kind, member(value, step), rest)
         }
         _ => Err(missing()),

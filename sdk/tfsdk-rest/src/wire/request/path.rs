@@ -33,7 +33,7 @@ pub(crate) fn expand(
     };
     let mut path = String::new();
     let mut final_slash = template.ends_with('/');
-    for segment in template.split('/').filter(|segment| !segment.is_empty()) {
+    for segment in segments(template) {
         let is_catch_all = segment.ends_with("+}");
         let expanded = expand_segment(segment, &mut |name| {
             let text = value(name)?;
@@ -51,6 +51,11 @@ pub(crate) fn expand(
         path.push('/');
     }
     Ok((path, query))
+}
+
+/// The segments of `path` that are not empty.
+pub(crate) fn segments(path: &str) -> impl Iterator<Item = &str> {
+    path.split('/').filter(|segment| !segment.is_empty())
 }
 
 /// Whether `text` is a URL or an absolute path.
@@ -131,10 +136,7 @@ fn name(parameter: &str) -> &str {
 /// Encodes a value that may span several segments.
 fn encode_segments(name: &str, text: &str) -> Result<String, Failure> {
     let segments: Vec<&str> = text.trim_matches('/').split('/').collect();
-    if segments
-        .iter()
-        .any(|segment| matches!(*segment, "" | "." | ".."))
-    {
+    if segments.iter().any(|one| matches!(*one, "" | "." | "..")) {
         return Err(Failure::new(format!(
             "The value of `{name}` cannot be used in the request path. Remove its empty, `.` and \
              `..` segments, which would address a different URL."

@@ -117,11 +117,7 @@ fn members(name: &str, json: &Json, pairs: &mut Pairs) {
 fn flat(json: &Json) -> Vec<String> {
     match json {
         Json::Null => Vec::new(),
-        Json::Array(elements) => elements
-            .iter()
-            .filter(|element| !element.is_null())
-            .map(text)
-            .collect(),
+        Json::Array(all) => all.iter().filter(|one| !one.is_null()).map(text).collect(),
         Json::Object(members) => members
             .iter()
             .filter(|(_, member)| !member.is_null())

@@ -41,10 +41,9 @@ pub(super) fn decoded(name: &str, text: &str) -> Result<Vec<u8>, Failure> {
 /// The body should be text, but is not UTF-8.
 pub(crate) fn text(whole: Whole, body: &[u8]) -> Result<String, &'static str> {
     match whole {
-        Whole::Text(_) => match std::str::from_utf8(body) {
-            Ok(text) => Ok(text.to_owned()),
-            Err(_) => Err("should be text, but is not UTF-8"),
-        },
+        Whole::Text(_) => std::str::from_utf8(body)
+            .map(str::to_owned)
+            .or(Err("should be text, but is not UTF-8")),
         Whole::Bytes(_) => Ok(BASE64_STANDARD.encode(body)),
     }
 }

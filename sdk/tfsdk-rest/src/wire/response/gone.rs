@@ -54,10 +54,8 @@ pub(crate) fn lacks_object(read: &Operation, status: u16, json: &Json) -> bool {
 /// Whether a successful response has null or an empty list in place of the object, or of its envelope.
 pub(crate) fn has_nothing(read: &Operation, json: &Json) -> bool {
     let place = crate::value::pointer::of(read.unwraps);
-    let ends = place
-        .match_indices('/')
-        .map(|(at, _)| at)
-        .chain([place.len()]);
+    let slashes = place.match_indices('/').map(|(at, _)| at);
+    let ends = slashes.chain([place.len()]);
     let mut values = ends.filter_map(|end| json.pointer(&place[..end]));
     values.any(|one| one.is_null() || one.as_array().is_some_and(<[Json]>::is_empty))
         && !super::reports_error(json)
@@ -71,12 +69,8 @@ fn selects(step: &str) -> bool {
 fn has_no_element(json: &Json, unwraps: &str) -> bool {
     let (mut place, mut steps) = (json, unwraps.split('/').skip(1).peekable());
     while let Some(step) = steps.next() {
-        match (
-            place
-                .pointer(&format!("/{step}"))
-                .filter(|one| !one.is_null()),
-            place,
-        ) {
+        let inner = place.pointer(&format!("/{step}"));
+        match (inner.filter(|one| !one.is_null()), place) {
             (Some(inner), _) => place = inner,
             (None, Json::Array(elements)) => return selects(step) && elements.is_empty(),
             (None, Json::Object(members)) if selects(step) => {
@@ -142,11 +136,8 @@ fn has(json: &Json, wanted: &Json) -> bool {
 
 /// The pointer of a property that seems to mark `object` as deleted, and its value if it is a status.
 pub(crate) fn deletion_mark(object: &Json) -> Option<(String, Option<String>)> {
-    let is_time = |name: &str| {
-        ["at", "on", "time", "date"]
-            .iter()
-            .any(|end| name.ends_with(end))
-    };
+    const TIME_ENDINGS: [&str; 4] = ["at", "on", "time", "date"];
+    let is_time = |name: &str| TIME_ENDINGS.iter().any(|end| name.ends_with(end));
     object.as_object()?.iter().find_map(|(name, value)| {
         let (folded, place) = (fold(name), crate::value::pointer::escape(name));
         let is_status = folded.ends_with("status") || folded.ends_with("state");

@@ -68,30 +68,22 @@ pub(crate) fn reports_error(json: &Json) -> bool {
         Json::Object(members) => !members.is_empty(),
     };
     // `{"code": 500, "msg": "…", "data": null}` and JSend. An object with a status has more members.
-    let text = |name| {
-        json.get(name)
-            .and_then(Json::scalar_text)
-            .unwrap_or_default()
+    let text = |name| json.get(name).and_then(Json::scalar_text);
+    let has = |names: [&str; 2], fits: fn(&Json) -> bool| {
+        names.iter().any(|name| json.get(name).is_some_and(fits))
     };
     let is_report = json.as_object().is_some_and(|members| {
         members.iter().all(|(name, value)| {
             value.is_null()
                 || ["code", "status", "msg", "message", "timestamp"].contains(&name.as_str())
         })
-    }) && ["msg", "message"]
-        .iter()
-        .any(|name| json.get(name).is_some());
+    }) && has(["msg", "message"], |_| true);
+    let code = || text("code")?.parse::<i64>().ok();
     is_report
-        && (text("code")
-            .parse::<i64>()
-            .is_ok_and(|code| !(0..400).contains(&code))
-            || matches!(&*text("status"), "error" | "fail"))
-        || ["error", "errors"]
-            .iter()
-            .any(|name| json.get(name).is_some_and(is_set))
-        || ["ok", "success"]
-            .iter()
-            .any(|name| json.get(name) == Some(&Json::Bool(false)))
+        && (code().is_some_and(|code| !(0..400).contains(&code))
+            || matches!(text("status").as_deref(), Some("error" | "fail")))
+        || has(["error", "errors"], is_set)
+        || has(["ok", "success"], |flag| *flag == Json::Bool(false))
 }
 
 /// Whether `body` has an error and none of the attributes that were `decoded` from it.
@@ -144,13 +136,10 @@ pub(crate) fn undocumented_envelope<'a>(
             .iter()
             .any(|one| pointer::of_attribute(one).split('/').nth(1) == Some(&token))
     };
-    let members = json
-        .as_object()?
-        .iter()
-        .filter(|(name, _)| !is_attribute(name));
-    let mut counted: Vec<_> = members
-        .map(|(name, one)| (present(one).count(), name.as_str(), one))
-        .collect();
+    let members = json.as_object()?.iter();
+    let members = members.filter(|(name, _)| !is_attribute(name));
+    let counted = members.map(|(name, one)| (present(one).count(), name.as_str(), one));
+    let mut counted = Vec::from_iter(counted);
     counted.sort_by_key(|(count, ..)| *count);
     let (most, name, object) = counted.pop()?;
     let arguments = present(object).filter(|one| one.is_argument()).count();
@@ -185,20 +174,15 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
     if attributes.iter().any(Attribute::is_form) {
         decode::knows_variant(attributes, json, &root, base, &mut misfits);
     }
-    for constant in attributes
-        .iter()
-        .filter(|one| !one.is_shown() && one.returned)
-    {
-        let pointer = pointer::of_attribute(constant);
-        if differs(constant, json) {
-            misfits.push(Misfit {
-                scalar: None,
-                path: root.clone(),
-                pointer: format!("{base}{pointer}"),
-                what: "has a type that this resource does not manage".to_owned(),
-                weight: Weight::OtherVariant,
-            });
-        }
+    let constants = attributes.iter().filter(|a| !a.is_shown() && a.returned);
+    for constant in constants.filter(|one| differs(one, json)) {
+        misfits.push(Misfit {
+            scalar: None,
+            path: root.clone(),
+            pointer: format!("{base}{}", pointer::of_attribute(constant)),
+            what: "has a type that this resource does not manage".to_owned(),
+            weight: Weight::OtherVariant,
+        });
     }
     let lacks = attributes
         .iter()

@@ -129,11 +129,8 @@ impl Metadata {
         let (more, total) = paging.map_or(("", ""), |paging| (paging.more, paging.total));
         let declared = |pointer: &str| json.pointer(pointer).filter(|_| !pointer.is_empty());
         let count = |names| Some(find(json, names, &number, DEPTH)?.1);
-        let header = |names: &[&str]| {
-            names
-                .iter()
-                .find_map(|name| response.header(name)?.parse().ok())
-        };
+        let counted = |name: &&str| response.header(name)?.parse().ok();
+        let header = |names: &[&str]| names.iter().find_map(counted);
         Self {
             more: declared(more)
                 .and_then(is_true)
@@ -223,12 +220,9 @@ fn link_in(header: &str) -> Option<String> {
             let Some((name, relations)) = parameter.split_once('=') else {
                 return false;
             };
+            let mut relations = relations.trim().trim_matches('"').split_whitespace();
             name.trim().eq_ignore_ascii_case("rel")
-                && relations
-                    .trim()
-                    .trim_matches('"')
-                    .split_whitespace()
-                    .any(|relation| relation.eq_ignore_ascii_case("next"))
+                && relations.any(|one| one.eq_ignore_ascii_case("next"))
         });
         // Sentry always links a next page, and marks the one past the end.
         if is_next && !parameters.contains(r#"results="false""#) && !target.trim().is_empty() {
@@ -246,31 +240,17 @@ pub(super) fn next_address(json: &Json) -> Option<String> {
 
 /// The URL of the next page in one of the usual properties.
 pub(super) fn address_in(json: &Json) -> Option<String> {
-    let is_address = |text: &String| {
-        ["/", "?", "https://", "http://"]
-            .iter()
-            .any(|start| text.starts_with(start))
-    };
-    Some(
-        find(
-            json,
-            POINTERS,
-            &|value| next_address(value).filter(is_address),
-            DEPTH,
-        )?
-        .1,
-    )
+    const STARTS: [&str; 4] = ["/", "?", "https://", "http://"];
+    let is_address = |text: &String| STARTS.iter().any(|start| text.starts_with(start));
+    let address = |value: &Json| next_address(value).filter(is_address);
+    Some(find(json, POINTERS, &address, DEPTH)?.1)
 }
 
 /// Parses a boolean, or the string `true` or `false`.
 pub(super) fn is_true(json: &Json) -> Option<bool> {
     match json {
         Json::Bool(value) => Some(*value),
-        Json::String(text) => match text.as_str() {
-            "true" => Some(true),
-            "false" => Some(false),
-            _ => None,
-        },
+        Json::String(text) => text.parse().ok(),
         _ => None,
     }
 }

@@ -77,9 +77,8 @@ fn delay(text: &str, now: SystemTime) -> Option<Duration> {
         return Duration::try_from_secs_f64(seconds).ok();
     }
     if let Ok(duration) = tfsdk::custom::Duration::parse(text) {
-        return u64::try_from(duration.nanoseconds())
-            .ok()
-            .map(Duration::from_nanos);
+        let nanoseconds = u64::try_from(duration.nanoseconds()).ok()?;
+        return Some(Duration::from_nanos(nanoseconds));
     }
     Some(moment(text)?.duration_since(now).unwrap_or_default())
 }

@@ -71,10 +71,8 @@ impl Response {
 
     /// The pause that `Retry-After` asks for.
     pub(crate) fn asked_pause(&self) -> Option<Duration> {
-        rate_limit::retry_after(
-            self.retry_after.as_deref()?,
-            rate_limit::server_time(&self.headers),
-        )
+        let text = self.retry_after.as_deref()?;
+        rate_limit::retry_after(text, rate_limit::server_time(&self.headers))
     }
 
     /// The time until an exhausted rate limit resets.
@@ -90,10 +88,8 @@ impl Response {
 
     /// `404 Not Found`
     pub(crate) fn status_text(&self) -> String {
-        let reason = http::StatusCode::from_u16(self.status)
-            .ok()
-            .and_then(|status| status.canonical_reason());
-        match reason {
+        let code = http::StatusCode::from_u16(self.status).ok();
+        match code.and_then(|code| code.canonical_reason()) {
             Some(reason) => format!("{} {reason}", self.status),
             None => self.status.to_string(),
         }

@@ -155,12 +155,8 @@ impl Challenge {
     }
 
     fn response(&self, message: &Message<'_>) -> String {
-        let Message {
-            method,
-            target,
-            client_nonce,
-            ..
-        } = message;
+        let (method, target) = (&message.method, &message.target);
+        let client_nonce = &message.client_nonce;
         let mut secret = self.hash(&[&message.username, &self.realm, &message.password]);
         if self.session {
             secret = self.hash(&[&secret, &self.nonce, client_nonce]);

@@ -1,7 +1,8 @@
 //! Builds the token request of an OAuth 2 grant or a login, and reads the token in its response. Pure.
 
 use crate::declaration::{Flow, Grant};
-use crate::value::secrets::{Secrets, Shown};
+use crate::value::secrets::{Ending, Secrets, Shown};
+use crate::wire::message;
 use crate::wire::request::path::encode;
 use base64::Engine;
 use http::HeaderMap;
@@ -42,14 +43,9 @@ pub(super) fn request(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
     let mut members: Vec<(&str, &str)> = Vec::new();
     let mut client = inputs.client;
     match (grant.flow, inputs.refresh) {
-        (_, Some(refresh)) => {
+        (_, Some(_)) | (Flow::RefreshToken, None) => {
+            let refresh = inputs.refresh.unwrap_or(inputs.first);
             members.extend([("grant_type", "refresh_token"), ("refresh_token", refresh)]);
-        }
-        (Flow::RefreshToken, None) => {
-            members.extend([
-                ("grant_type", "refresh_token"),
-                ("refresh_token", inputs.first),
-            ]);
         }
         (Flow::Password, None) => members.extend([
             ("grant_type", "password"),
@@ -84,10 +80,8 @@ pub(super) fn request(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
 }
 
 fn login(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
-    let mut members = vec![
-        (grant.names.0, inputs.first),
-        (grant.names.1, inputs.second),
-    ];
+    let (first, second) = grant.names;
+    let mut members = vec![(first, inputs.first), (second, inputs.second)];
     members.extend(grant.fields);
     if grant.form {
         return TokenRequest {
@@ -135,10 +129,7 @@ pub(super) fn token(
         None => in_body(grant, json.as_ref().map_err(|_| "is not JSON")?)?,
     };
     let json = json.unwrap_or_default();
-    let text = |name: &str| {
-        let text = json.get(name).and_then(Json::as_str);
-        text.map(str::to_owned)
-    };
+    let text = |name: &str| json.get(name)?.as_str().map(str::to_owned);
     let lifetime = json.get("expires_in").and_then(|json| {
         let digits = match json {
             Json::String(text) => text.trim().to_owned(),
@@ -161,12 +152,11 @@ fn in_header(name: &str, headers: &HeaderMap) -> Result<String, String> {
         return Err(format!("has no token in the header `{name}`"));
     };
     // The header may have the prefix that requests use.
-    let bare = value
-        .get(..7)
-        .filter(|word| word.eq_ignore_ascii_case("bearer "));
-    Ok(bare
-        .map_or(value, |word| value[word.len()..].trim())
-        .to_owned())
+    let bare = match value.split_at_checked(7) {
+        Some((word, rest)) if word.eq_ignore_ascii_case("bearer ") => rest.trim(),
+        _ => value,
+    };
+    Ok(bare.to_owned())
 }
 
 fn in_body(grant: &Grant, json: &Json) -> Result<String, String> {
@@ -192,12 +182,7 @@ pub(super) fn refusal(content_type: &str, body: &[u8], secrets: &Secrets) -> Opt
             Some(secrets.shown(&format!("{error}: {description}"), 400))
         }
         (Some(error), None) => Some(secrets.shown(error, 400)),
-        _ => crate::wire::message::of_server(
-            content_type,
-            body,
-            crate::value::secrets::Ending::Whole,
-            secrets,
-        ),
+        _ => message::of_server(content_type, body, Ending::Whole, secrets),
     }
 }
 

@@ -93,11 +93,8 @@ pub(super) fn is_v1(certificate: &[u8]) -> bool {
 }
 
 fn check_validity(certificate: &[u8], time: UnixTime) -> Result<(), CertificateError> {
-    let x509::Fields {
-        not_before,
-        not_after,
-        ..
-    } = x509::parse(certificate).map_err(|_| CertificateError::BadEncoding)?;
+    let fields = x509::parse(certificate).map_err(|_| CertificateError::BadEncoding)?;
+    let (not_before, not_after) = (fields.not_before, fields.not_after);
     if time < not_before {
         return Err(CertificateError::NotValidYetContext { time, not_before });
     }

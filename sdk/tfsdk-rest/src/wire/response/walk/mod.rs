@@ -106,11 +106,8 @@ impl Walk {
 
     /// The pagination parameters of the first page.
     pub(crate) fn first(&self) -> Vec<(&'static str, Json)> {
-        let Some(paging) = self.paging else {
-            return Vec::new();
-        };
-        let start = match paging.pages {
-            Pages::Number { parameter, .. } | Pages::Offset { parameter, .. } => {
+        let start = match self.paging.map(|paging| paging.pages) {
+            Some(Pages::Number { parameter, .. } | Pages::Offset { parameter, .. }) => {
                 Some((parameter, number_of(self.start)))
             }
             _ => None,
@@ -120,9 +117,8 @@ impl Walk {
 
     /// The page size parameter and its value.
     pub(crate) fn size(&self) -> Option<(&'static str, Json)> {
-        self.paging?
-            .size
-            .map(|(name, length)| (name, number_of(length)))
+        let (name, length) = self.paging?.size?;
+        Some((name, number_of(length)))
     }
 
     /// A new walk that numbers pages from 0 instead of 1, or the reverse.
@@ -177,10 +173,8 @@ impl Walk {
         json: &Json,
         elements: &mut Vec<Json>,
     ) -> Result<Next, Stuck> {
-        self.count(
-            elements.len() as u64,
-            Metadata::of(self.paging, response, json),
-        );
+        let metadata = Metadata::of(self.paging, response, json);
+        self.count(elements.len() as u64, metadata);
         let next = self.next(response, json, elements);
         if self.pages > 1 || next != Next::End || self.is_numbered() {
             self.seen.retain_new(elements);
@@ -212,24 +206,20 @@ impl Walk {
         self.metadata = metadata;
         self.had_next |= metadata.has_next;
         let is_trusted = self.paging.is_none() || self.is_positional();
-        let total = metadata
-            .total
-            .or(metadata.likely_total.filter(|_| is_trusted));
+        let likely = metadata.likely_total.filter(|_| is_trusted);
+        let total = metadata.total.or(likely);
         // A page past the end often reports a total of 0.
         let total = total.filter(|total| *total > 0);
         self.expected = self.expected.into_iter().chain(total).min();
-        self.expected_pages = metadata
-            .page_count
-            .or(metadata.last_page)
-            .or(self.expected_pages);
+        let pages = metadata.page_count.or(metadata.last_page);
+        self.expected_pages = pages.or(self.expected_pages);
     }
 
     /// Where the next page would be.
     fn next(&self, response: &Response, json: &Json, elements: &[Json]) -> Next {
         let undeclared = || {
-            link(response)
-                .or_else(|| address_in(json))
-                .map_or(Next::End, Next::Perhaps)
+            let address = link(response).or_else(|| address_in(json));
+            address.map_or(Next::End, Next::Perhaps)
         };
         let Some(paging) = self.paging else {
             return undeclared();
@@ -331,12 +321,8 @@ impl Walk {
 
     /// The metadata, in words, which shows that a list that has ended is incomplete.
     pub(crate) fn claims_more(&self) -> Option<String> {
-        let (flag, total) = self
-            .paging
-            .map_or(("", ""), |paging| (paging.more, paging.total));
-        let is_whole = self
-            .paging
-            .is_some_and(|paging| paging.pages == Pages::Whole);
+        let (flag, total) = self.paging.map_or(("", ""), |own| (own.more, own.total));
+        let is_whole = self.paging.is_some_and(|own| own.pages == Pages::Whole);
         match flag {
             _ if self.metadata.more != Some(true) => {}
             "" if is_whole => {}
@@ -352,10 +338,8 @@ impl Walk {
                 self.read
             ));
         }
-        let pages = self
-            .expected_pages
-            .filter(|pages| *pages > self.pages.max(1))?;
-        Some(format!("a total of {pages} pages"))
+        let pages = self.expected_pages?;
+        (pages > self.pages.max(1)).then(|| format!("a total of {pages} pages"))
     }
 
     /// Whether any response was recorded, even an empty page 0 that does not count as a page.
