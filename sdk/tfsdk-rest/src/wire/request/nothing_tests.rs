@@ -112,6 +112,7 @@ fn sent(
         config: &plan,
         plan: &plan,
         prior: &prior,
+        unchanged: &[],
     };
     let request = Request::build(operation, source, Some(content)).unwrap();
     String::from_utf8(request.body.unwrap_or_default().to_vec()).unwrap()
