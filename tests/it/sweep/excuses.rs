@@ -8,7 +8,7 @@ use super::steps::{Step, Transition};
 pub enum Excuse {
     /// No request removes a create-only value, and a replacement would destroy an object that releases have kept.
     CreateOnlyRemoved,
-    /// An import cannot read the value and the configuration lacks it, so a write of its object may clear it.
+    /// An import shows no value for a secret and the configuration lacks it, so a write of its object may clear it.
     UnreadAfterImport,
     /// No update takes the value, and after an import nothing proves that it has changed.
     UnprovenAfterImport,
@@ -49,7 +49,8 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
         let is_create_only = draw.is_create_only(field);
         let is_written_along =
             field.is_nested || draw.update.is_full() || draw.merge == Merge::Replace;
-        let changes_holder = before.label != after.label
+        let sends_holder = before.label != after.label
+            || matches!(draw.update, Update::Names | Update::Template)
             || (draw.fields.iter().enumerate())
                 .any(|(other, one)| other != index && one.is_nested && transition.changes(other));
         let all = [
@@ -59,7 +60,10 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
             ),
             (
                 Excuse::UnreadAfterImport,
-                after.is_imported && field.is_hidden() && !is_set && is_written_along,
+                after.is_imported
+                    && (field.is_hidden() || field.is_secret())
+                    && !is_set
+                    && is_written_along,
             ),
             (
                 Excuse::UnprovenAfterImport,
@@ -76,7 +80,7 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
                     && field.has_configured_version()
                     && !draw.update.is_full()
                     && field.is_nested
-                    && (changes_holder || field.has(Key::Ephemeral)),
+                    && (sends_holder || field.has(Key::Ephemeral)),
             ),
             (Excuse::HiddenValuesOfOthers, is_shared(draw, field)),
         ];

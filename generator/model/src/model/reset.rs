@@ -23,8 +23,8 @@ impl Attribute {
             self.presence,
             Presence::Optional | Presence::OptionalComputed
         );
-        let applies =
-            is_optional && self.default.is_none() && !self.write_only && self.sent != Sent::Never;
+        let is_sent = self.sent != Sent::Never || self.is(super::Fact::ResetByFollowUp);
+        let applies = is_optional && self.default.is_none() && !self.write_only && is_sent;
         self.reset.as_ref().filter(|_| applies)
     }
 

@@ -158,15 +158,23 @@ fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
             && is_subset(&attribute.kind, plan, prior)
 }
 
-/// Reduces the imported `state` to what an update to `plan` may change: the further members of a subset are others'.
-pub(crate) fn own_part_of_import(
+/// Reduces `state` to what an update to `plan` may change. If a subset was imported or not configured, its further
+/// members are others'.
+pub(crate) fn own_part(
     attributes: &'static [Attribute],
+    memory: &Memory,
     plan: &Value,
     state: &mut Value,
 ) {
     let root = Peers::root(plan, &Value::Null);
     visit(attributes, state, &root, &mut |attribute, value, peers| {
-        if is_in_import(attribute, peers.prior, value) {
+        let is_unconfigured = attribute.sameness() == Equality::Subset
+            && attribute.presence == Presence::OptionalComputed
+            && attribute.is_reset()
+            && !memory.has(&peers.key, Fact::Configured);
+        if !is_unconfigured && !memory.is_imported() {
+            return value != peers.prior;
+        } else if is_in_import(attribute, peers.prior, value) {
             value.clone_from(peers.prior);
         } else if attribute.sameness() == Equality::Subset
             && let Some(part) = json_text::stated_part(&attribute.kind, peers.prior, value)

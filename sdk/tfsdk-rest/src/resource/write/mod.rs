@@ -5,7 +5,7 @@ mod check;
 
 use super::RestResource;
 use super::replacement::is_already_stored;
-use crate::convergence::{own_part_of_import, removal};
+use crate::convergence::{own_part, removal};
 use crate::declaration::{Attribute, Body, Kind, Operation, Plan, Sent, When};
 use crate::value::{at, configured, member, put};
 use crate::wire::request::{Content, Decision, Phase, carries, carries_nested, kind};
@@ -27,13 +27,11 @@ pub(super) struct Requests {
 
 impl RestResource {
     /// The plan and the prior state from which all requests of an update are built. The plan has null for each removed
-    /// argument. The prior state lacks what an import has read of others, and has what the server is known to have.
+    /// argument. The prior state lacks what belongs to others, and has what the server is known to have.
     pub(super) fn decide(&self, planned: Content<'_>) -> [Value; 2] {
         let (attributes, memory) = (self.declaration.attributes, self.memory());
         let mut prior = planned.prior.clone();
-        if memory.is_imported() {
-            own_part_of_import(attributes, planned.plan, &mut prior);
-        }
+        own_part(attributes, &memory, planned.plan, &mut prior);
         let (objects, mut plan) = ([planned.plan, planned.prior], self.with_removals(planned));
         for one in attributes {
             let [new, old] = objects.map(|object| member(object, one.name));

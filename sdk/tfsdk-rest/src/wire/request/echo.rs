@@ -15,17 +15,21 @@ use tfsdk_conventions::secret;
 /// The decision applied to `current`, from which the caller has stripped what reads only [mask](super::Masks).
 pub(super) fn of(decision: &Decision<'_>, current: &Json) -> Result<Json, Failure> {
     let (attributes, content, mut json) = (decision.attributes, decision.content, current.clone());
-    merge(&mut json, attributes, decision.root())?;
-    // A changed list or document is replaced, but others' members of it stay.
-    for one in kept::of(attributes, content, current) {
-        if one.can_be_sent(attributes, content) {
-            one.add_to(&mut json, "", true);
-        }
-    }
+    let mut kept = kept::of(attributes, content, current);
+    kept.retain(|one| one.can_be_sent(attributes, content));
+    merge(&mut json, attributes, decision.root(), (&kept, ""))?;
     Ok(json)
 }
 
-fn merge(object: &mut Json, attributes: &[Attribute], step: Transition<'_>) -> Result<(), Failure> {
+/// What others have in the object, and the pointer to a part of it, with the plan's order of elements.
+type Place<'a> = (&'a [kept::Kept], &'a str);
+
+fn merge(
+    object: &mut Json,
+    attributes: &[Attribute],
+    step: Transition<'_>,
+    (kept, at): Place<'_>,
+) -> Result<(), Failure> {
     let sendable = attributes
         .iter()
         .filter(|one| encode::is_sendable(one, step.phase));
@@ -48,16 +52,21 @@ fn merge(object: &mut Json, attributes: &[Attribute], step: Transition<'_>) -> R
             let gone = prior.keys().filter(|key| part.of(key).wanted.is_null());
             gone.for_each(|key| remove(object, &pointer::of(key)));
         }
+        let (at, is_kept) = (format!("{at}{place}"), effect == Effect::Keep);
         if let Some(current) = object.pointer_mut(&place)
-            && merge_inside(current, &attribute.kind, part, effect == Effect::Keep)?
+            && merge_inside(current, &attribute.kind, part, is_kept, (kept, &at))?
         {
             continue;
         }
         let shown = object.pointer(&place).unwrap_or(&Json::Null);
         match encode::defaulted(attribute, part, View::Whole)? {
-            Some(value) if effect == Effect::Keep && !is_hidden(attribute, &value, shown) => {}
+            Some(value) if is_kept && !is_hidden(attribute, &value, shown) => continue,
             Some(value) => encode::put(object, attribute, value),
             None => remove(object, &place),
+        }
+        // A changed list or document is replaced, but others' members of it stay.
+        if let Some(replaced) = object.pointer_mut(&place) {
+            kept.iter().for_each(|one| one.add_to(replaced, &at, true));
         }
     }
     Ok(())
@@ -69,25 +78,28 @@ fn merge_inside(
     kind: &Kind,
     step: Transition<'_>,
     is_kept: bool,
+    (kept, at): Place<'_>,
 ) -> Result<bool, Failure> {
     match (kind, &mut *json, step.wanted, step.prior) {
         (Kind::Object(members), Json::Object(_), Value::Object(_), Value::Object(_)) => {
-            merge(json, members, step)?;
+            merge(json, members, step, (kept, at))?;
         }
         _ if !is_kept || kind.members().is_empty() || kind.members().iter().any(moves) => {
             return Ok(false);
         }
         (Kind::Map(element), Json::Object(entries), ..) => {
             for (key, entry) in entries {
-                merge_inside(entry, element, step.of(key), true)?;
+                let at = format!("{at}/{}", pointer::escape(key));
+                merge_inside(entry, element, step.of(key), true, (kept, &at))?;
             }
         }
         (Kind::List(element) | Kind::Set(element), Json::Array(all), ..) => {
             let stored = Vec::from_iter(all.iter().map(|one| decode_quietly(element, one)));
             let partners = pair(elements(step.wanted), &stored);
-            for (one, at) in step.elements(element).into_iter().zip(partners) {
-                if let Some(at) = at {
-                    merge_inside(&mut all[at], element, one, true)?;
+            for (index, one) in step.elements(element).into_iter().enumerate() {
+                if let Some(read) = partners[index] {
+                    let at = format!("{at}/{index}");
+                    merge_inside(&mut all[read], element, one, true, (kept, &at))?;
                 }
             }
         }

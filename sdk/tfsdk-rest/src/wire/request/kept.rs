@@ -32,6 +32,8 @@ pub(crate) enum Reason {
     Unset,
     /// The provider cannot read it, so what the body has in its place is at best a part of it.
     Unreadable,
+    /// It is inside an attribute that only a follow-up request sends, and belongs in no other body.
+    FollowUp,
     /// The server has rejected a partial body without it.
     Demanded,
 }
@@ -65,6 +67,7 @@ impl Kept {
         let is_sent = match self.reason {
             Reason::Unset => is_replaced && !has(pointer),
             Reason::Unreadable => is_replaced || has(pointer),
+            Reason::FollowUp => has(parent) && !has(pointer),
             Reason::Demanded => json.pointer(pointer).is_none(),
         };
         if is_sent {
@@ -78,7 +81,7 @@ impl Kept {
         attributes: &'static [Attribute],
         content: Content<'_>,
     ) -> bool {
-        if self.reason != Reason::Unset {
+        if matches!(self.reason, Reason::Unreadable | Reason::Demanded) {
             return false;
         }
         let tie =
@@ -219,6 +222,16 @@ impl Finder {
                         true => self.add_unreadable(at, json),
                         false => self.inside(&own.kind, json, &at, values),
                     }
+                }
+                Claim::Attribute(own) if own.is_argument() && !own.replaces && !own.inline => {
+                    let start = self.found.len();
+                    self.inside(
+                        &own.kind,
+                        json,
+                        &at,
+                        values.map(|one| member(one, own.name)),
+                    );
+                    (self.found[start..].iter_mut()).for_each(|one| one.reason = Reason::FollowUp);
                 }
                 _ => {}
             }
