@@ -168,15 +168,10 @@ pub(crate) fn own_part(
 ) {
     let root = Peers::root(plan, &Value::Null);
     visit(attributes, state, &root, &mut |attribute, value, peers| {
-        let is_unconfigured = attribute.sameness() == Equality::Subset
-            && attribute.presence == Presence::OptionalComputed
-            && attribute.is_reset()
-            && !memory.has(&peers.key, Fact::Configured);
-        if !is_unconfigured && !memory.is_imported() {
-            return value != peers.prior;
-        } else if is_in_import(attribute, peers.prior, value) {
+        if memory.is_imported() && is_in_import(attribute, peers.prior, value) {
             value.clone_from(peers.prior);
         } else if attribute.sameness() == Equality::Subset
+            && memory.has_read_subset(attribute, &peers.key)
             && let Some(part) = json_text::stated_part(&attribute.kind, peers.prior, value)
         {
             *value = part;

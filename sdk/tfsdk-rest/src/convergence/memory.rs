@@ -2,7 +2,7 @@
 //! no order". Writes save it in the private state, so that reads and plans do not take those rewrites for drift.
 
 use super::visit::attribute_key;
-use crate::declaration::{Attribute, Equality, Kind};
+use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::{View, canonical, decode_quietly, digest, untyped};
 use std::collections::BTreeMap;
 use tfsdk::Value;
@@ -89,6 +89,15 @@ impl Memory {
     /// Whether the provider has not seen the result of the last write.
     pub(super) fn has_missed_write(&self) -> bool {
         self.is_imported() || self.has("", Fact::Unexplained)
+    }
+
+    /// Whether the state has a subset as the server returned it, with the members of others, and not as configured.
+    pub(super) fn has_read_subset(&self, attribute: &Attribute, key: &str) -> bool {
+        let is_unconfigured = attribute.presence == Presence::OptionalComputed
+            && attribute.kind.element().is_none()
+            && attribute.is_reset()
+            && !self.has(key, Fact::Configured);
+        self.is_imported() || is_unconfigured && !self.has_missed_write()
     }
 
     pub(crate) fn mark_missed_write(&mut self) {

@@ -47,9 +47,12 @@ impl Comparison<'_> {
             && node.role != Role::OneSidedEntry
             && let Some(part) = json_text::stated_part(node.kind, node.expected, node.stored)
         {
-            // After an import, the prior state also has the members of others.
+            let key = node.keys.as_ref().map(|keys| keys.old.as_str());
+            let is_read = key.map_or(self.memory.is_imported(), |key| {
+                self.memory.has_read_subset(node.attribute, key)
+            });
             let values = [node.expected, node.prior, node.stored];
-            return match !self.memory.is_imported() && json_text::keeps_removed(node.kind, values) {
+            return match !is_read && json_text::keeps_removed(node.kind, values) {
                 true => Verdict::Drift,
                 false => Verdict::Subset(part),
             };
