@@ -144,7 +144,7 @@ async fn removing_a_document_stores_no_null_members() {
         body.as_object_mut()
             .into_iter()
             .for_each(|all| all.retain(|_, one| !one.is_null()));
-        store.respond(line, &body)
+        store.respond(&line.replace("PUT", "PATCH"), &body)
     })
     .await;
     api.converges(&json!({"name": "a", "layout": r#"{"columns":2}"#}))
@@ -190,7 +190,8 @@ async fn a_secret_that_a_follow_up_renews_reaches_the_state() {
         );
         let call = format!("{} /widgets/{{id}}/part", method.to_uppercase());
         let entry = format!(
-            "{{then: [{{when: update, call: '{call}'}}], attributes: {{secret: {{stable: true}}}}}}"
+            "{{then: [{{when: update, call: '{call}'}}], attributes: {{secret: {{stable: {}}}}}}}",
+            !is_expected
         );
         let mut api = api(&document, &mapping(&entry), |store, line, body| {
             let is_renewal = line.ends_with("/part");

@@ -9,13 +9,14 @@
 //! | An object leaves the state only on evidence that it is gone | `absence`, `in_list` |
 //! | A deleted object that is still readable is waited for | `waiting::lingering` |
 //! | No delete hits the object of another instance | `instances` |
+//! | A request carries each planned change, or the plan or the apply says so | `write` |
 //! | A write preserves unconfigured and unreadable values | `keeping`, `update::aliases` |
 //! | Only a proven change replaces an object | `plan`, `replacement`, `headers` |
 //! | A shared list never reports a change or an absence | `from_list` |
 //! | A list is complete, or an error | `exchange::elements` |
 //! | A removed argument is cleared by no value that the plan did not show | `convergence::removal` |
 //! | A value derived from a changed argument is not sent back | `convergence::followers` |
-//! | A value that is not proven equal warns once, unless it is a secret | `convergence::comparison` |
+//! | A value that is not proven equal stays a diff, or warns in every plan | `convergence::comparison` |
 //! | The memory learns only about values that a write has sent | `update::carried` |
 //! | A state from another branch is upgraded or refused | `other_history` |
 //! | A value that was not stored is sent again once, or reported | `settle`, `update::repair` |

@@ -14,6 +14,7 @@ use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
 use crate::model::{Attribute, AttributeMap, Equality, Fact, Kind, Presence, Sent};
 use crate::source::Position;
 use std::rc::Rc;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// Applies the entries of `attributes` of one resource.
 pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, sink: &mut Sink) {
@@ -368,10 +369,11 @@ fn warn_of_computed_members(
         let message = format!(
             "`{address}` of `{resource}` becomes an argument, but its members stay read-only"
         );
+        let line = Suggestion::attribute(resource, address).set("undocumented", true);
         sink.push(
             Diagnostic::warning(Code::MappingContradiction, message)
                 .at(&entry.position, "")
-                .help("add `undocumented: true` if requests accept it, or set `optional` on each member that they accept"),
+                .help(format!("write {line} if requests accept it, or set `optional` on each member that they accept")),
         );
     }
 }

@@ -38,7 +38,7 @@ fn an_added_element_is_not_taken_for_one_that_is_returned_unchanged() {
     assert_eq!(written.differences, []);
     assert_eq!(
         written.learned.encode().unwrap().to_string(),
-        r#"{"/rules/-":{"sent":null,"stored":[{"name":"a","note":"added"}]}}"#
+        r#"{"/rules/-":{"added":true,"sent":null,"stored":[{"name":"a","note":"added"}]}}"#
     );
     assert_eq!(
         compare_read(SET, &written.learned, &config, &stored),

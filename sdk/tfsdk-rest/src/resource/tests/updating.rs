@@ -70,20 +70,19 @@ async fn a_put_sends_what_is_planned() {
 
 #[tokio::test]
 async fn only_what_was_sent_can_be_refused_silently() {
-    let answered = TEA.replace("auto", "manual");
-    let mock = Mock::start(move |_| answer(200, answered.clone())).await;
-    let front = Front::new(&BY_PATCH, &mock).await;
-    let response = change(&front).await;
-    assert_eq!(
-        text(&response.diagnostics),
-        "The API did not store a value as planned: `name` was planned as \"Coffee\", but the API \
+    let refused = "The API did not store a value as planned: `name` was planned as \"Coffee\", but the API \
          returns \"Tea\". Check the value in the API. If the next plan shows a diff, configure a value \
          that the API keeps, or report this to the provider's maintainer. Use `ignore_changes` only \
-         if the difference is harmless.\n\
-         The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
+         if the difference is harmless.";
+    let unsent = "The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
          returns \"manual\". The request did not include the value, so the API or someone else has set \
-         it. Run `terraform apply -refresh-only` to record the API's value."
-    );
+         it. Run `terraform apply -refresh-only` to record the API's value.";
+    let changed = TEA.replace("Tea", "Coffee").replace("auto", "manual");
+    for (answered, warning) in [(TEA.to_owned(), refused), (changed, unsent)] {
+        let mock = Mock::start(move |_| answer(200, answered.clone())).await;
+        let response = change(&Front::new(&BY_PATCH, &mock).await).await;
+        assert_eq!(text(&response.diagnostics), warning);
+    }
 }
 
 #[tokio::test]

@@ -16,7 +16,7 @@ use super::{RestResource, versions};
 use crate::convergence::{keep_secrets, renew_secrets};
 use crate::declaration::{Operation, Presence, Sent, Step};
 use crate::exchange::{Accepted, Exchange, check_types, warn_of_misfits};
-use crate::failure::Failure;
+use crate::failure::{Failure, Observation, Trait};
 use crate::hooks::Known;
 use crate::value::{at, fill, look_up, member, put};
 use crate::wire::request::Content;
@@ -114,15 +114,16 @@ impl RestResource {
             .confirm_update(written, content, progress, response)
             .await?;
         self.warn_of_uncarried(&exchange, content, &mut response.diagnostics);
-        match issued.as_slice() {
-            [] => Ok(()),
-            names => Err(Failure::new(format!(
-                "The update was accepted and renewed `{}`, which the plan showed as unchanged. The state has the new \
-                 value. Apply again to update the resources that refer to it.",
-                names.join("`, `")
-            ))
-            .for_maintainer("set `volatile: true` for such an attribute.")),
-        }
+        let Some(first) = issued.first() else {
+            return Ok(());
+        };
+        let names = issued.join("`, `");
+        let failure = Failure::new(format!(
+            "The update was accepted and renewed `{names}`, which the plan showed as unchanged. The \
+             state has the new value. Apply again to update the resources that refer to it."
+        ));
+        let observed = Observation::Attribute(first.to_string(), Trait::ComputedChanged);
+        Err(failure.suggest(self.declaration.type_name, Some(observed)))
     }
 
     /// Sends the main request and the follow-up ones, and waits for each. `None` if Ctrl-C ends the last wait.

@@ -3,7 +3,7 @@
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
-use crate::convergence::{Against, compare, restore_blanked, restore_filled};
+use crate::convergence::{Against, compare, own_part, restore_blanked, restore_filled};
 use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
@@ -103,21 +103,21 @@ impl RestResource {
             was_blanked: false,
             may_need_nulls: false,
         };
+        let mut prior = content.prior.clone();
+        own_part(attributes, &memory, content.plan, &mut prior);
         for attribute in attributes
             .iter()
             .filter(|one| !one.replaces && carries(update, one, Phase::Update))
         {
             let name = attribute.name;
-            // A refresh hides the members of a subset that the plan lacks. After an import, they are others'.
-            let stored = match (is_subset(attribute) || attribute.kind.has(is_subset))
-                && !memory.is_imported()
-            {
+            // A refresh hides the members of a subset that the plan lacks.
+            let stored = match is_subset(attribute) || attribute.kind.has(is_subset) {
                 true => &observed.stored,
                 false => &refreshed,
             };
             repair.clear_again(
                 attribute,
-                [&first, content.prior, stored].map(|one| member(one, name)),
+                [&first, &prior, stored].map(|one| member(one, name)),
             );
             let has = |mismatch| {
                 differences

@@ -88,7 +88,7 @@ fn what_was_removed_is_sent_as_declared() {
         ),
         (
             &FULL,
-            r#"{"meta":{"name":"Chai"},"owner":{},"kind":"drink","empty":"","tags":null}"#,
+            r#"{"meta":{"name":"Chai"},"empty":"","tags":null,"owner":{},"kind":"drink"}"#,
         ),
         (
             &COMMANDS,
@@ -146,7 +146,7 @@ fn a_partial_body_has_what_the_api_demands_of_each() {
     static UNCHANGED: Operation = patch("/d").always(&["kind", "owner"]);
     assert_eq!(
         sent(&PATCH, None).1,
-        r#"{"meta":{"name":"Chai"},"note":null,"empty":"","tags":null,"owner":{},"id":"d"}"#
+        r#"{"id":"d","meta":{"name":"Chai"},"note":null,"empty":"","tags":null,"owner":{}}"#
     );
     // What changes is there once, as it changes.
     assert_eq!(

@@ -337,7 +337,7 @@ fn follow_observed(facts: &Facts, decided: &mut Decided) {
     let is_withheld = decided.sensitive || facts.schema.write_only;
     if facts.is_observed && facts.read_back == ReadBack::Never && !is_withheld {
         decided.returned = Returned::Always;
-        let because = "`read: always` on a value that contains it applies to it too";
+        let because = "the mapping always reads a value that contains it";
         decided
             .reasons
             .push(infer::reason("returned.observed", because));
