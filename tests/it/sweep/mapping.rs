@@ -140,7 +140,12 @@ fn operations(draw: &Draw) -> Json {
             true => json!(call),
             false => json!({"call": call, "body": [name]}),
         });
-        reads.push(json!(format!("GET /widgets/{{id}}/{name}")));
+        let call = format!("GET /widgets/{{id}}/{name}");
+        // Without `into`, an object under the name of its path is an envelope.
+        reads.push(match name {
+            "login" => json!({"call": call, "into": name}),
+            _ => json!(call),
+        });
     }
     match draw.update {
         Update::Missing => {}

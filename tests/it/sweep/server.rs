@@ -245,7 +245,7 @@ impl Server {
         let is_refused = match self.refusal {
             Some(Refusal::FirstWrite) => is_write,
             Some(Refusal::SecondWrite) => is_write && self.writes == 1,
-            Some(Refusal::ReadAfterWrite) => !is_write && self.writes > 0,
+            Some(Refusal::FinalRead) => !is_write && self.writes > 0,
             None => false,
         };
         self.writes += usize::from(is_write);
@@ -254,7 +254,7 @@ impl Server {
             (self.refusal, self.refused) = (None, Some(operation.clone()));
         }
         let response = if self.refused == Some(operation) {
-            let status = if is_write && self.revision % 2 == 0 {
+            let status = if is_write && self.revision.is_multiple_of(2) {
                 422
             } else {
                 403

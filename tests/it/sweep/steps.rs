@@ -12,7 +12,7 @@ const MAY_WARN: u64 = 33;
 pub enum Refusal {
     FirstWrite,
     SecondWrite,
-    ReadAfterWrite,
+    FinalRead,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,7 +104,7 @@ fn steps(dice: &mut Dice, draw: &Draw) -> Vec<Step> {
         || !draw.update.exists()
         || draw.fields.iter().any(|field| draw.is_apart(field));
     let refusal = match dice.below(4) {
-        0 => Refusal::ReadAfterWrite,
+        0 => Refusal::FinalRead,
         1 | 2 if has_several_writes => Refusal::SecondWrite,
         _ => Refusal::FirstWrite,
     };

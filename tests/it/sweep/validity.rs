@@ -111,10 +111,10 @@ impl Draw {
             }
             Key::Reset => is_clearable && !field.is_hidden(),
             Key::Default | Key::DocumentDefault | Key::Const | Key::HiddenConst => {
+                let is_undescribed = key == Key::DocumentDefault && field.has(Key::Undocumented);
+                let is_excluded = field.is_secret() || field.has(Key::Type) || is_undescribed;
                 is_scalar
-                    && !field.is_secret()
-                    && !field.has(Key::Type)
-                    && !(key == Key::DocumentDefault && field.has(Key::Undocumented))
+                    && !is_excluded
                     && (!field.is_const() || is_plain && field.key_of(Group::Route).is_none())
             }
             // One keeps the configured elements, and the other removes them.

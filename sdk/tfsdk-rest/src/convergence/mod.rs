@@ -36,4 +36,6 @@ pub(crate) use import::{
 };
 pub(crate) use memory::{Memory, typed};
 pub(crate) use restore::{restore_blanked, restore_filled};
-pub(crate) use secrets::{drop_masks, expect_new_secrets, is_unread, keep_secrets, renew_secrets};
+pub(crate) use secrets::{
+    drop_masks, expect_new_secrets, is_unread, keep_open_secrets, keep_secrets, renew_secrets,
+};

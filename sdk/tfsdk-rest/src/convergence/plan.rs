@@ -57,6 +57,10 @@ fn reset_value(attribute: &Attribute, memory: &Memory, peers: &Peers<'_>) -> Opt
     match (observed.or_else(|| attribute.server_default()), peers.prior) {
         (Some(default), prior) if !changed(attribute, &default, prior) => None,
         (Some(default), prior) if !was_configured && is_respelled(&default, prior) => None,
+        // A server that merges ignores an empty document, so this is a removal like the first.
+        (Some(default), _) if was_configured && default.as_str() == Some("{}") => {
+            Some(Value::unknown())
+        }
         (Some(default), _) if attribute.kind.members().is_empty() => Some(default),
         (_, Value::Bool(true)) if attribute.clear != Clear::Null => Some(Value::Bool(false)),
         _ => was_configured.then(Value::unknown),

@@ -1,7 +1,7 @@
 //! Keeps a secret that the API returned once, when later responses omit or mask it, until a request renews it.
 
 use super::visit::{Peers, visit};
-use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{is_empty, member};
 use crate::wire::identity;
@@ -41,7 +41,8 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
         &Peers::root(known, &Value::Null),
         &mut |attribute, value, peers| {
             let known = peers.prior;
-            if value == known || is_empty(known) {
+            let is_cleared = attribute.sensitive && attribute.is_reset() && is_empty(value);
+            if value == known || is_empty(known) || is_cleared {
                 return false;
             }
             let is_hidden = is_hidden(attribute, value, known);
@@ -51,6 +52,24 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
             !is_hidden
         },
     );
+}
+
+/// Gives the secrets that `plan` leaves unknown their `prior` values, which stay valid until a request renews them.
+pub(crate) fn keep_open_secrets(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
+    let root = Peers::root(prior, prior);
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        let is_unread = attribute.is_argument() && !attribute.returned;
+        let is_kept = attribute.plan == Plan::KeepsPriorValue || is_unread;
+        if value.is_unknown()
+            && attribute.sensitive
+            && is_kept
+            && !peers.guessed
+            && !peers.prior.is_null()
+        {
+            value.clone_from(peers.prior);
+        }
+        value != peers.prior
+    });
 }
 
 /// Copies into `state` each generated secret that `response`, the response to a follow-up request, shows.

@@ -34,14 +34,15 @@ pub(crate) async fn complete(
     for read in of(resource) {
         let arguments = arguments(known, &object.value);
         // Without hooks, which expect the main response.
-        let exchange = Exchange::new(
+        let plain = Exchange::new(
             exchange.client,
             exchange.context,
             resource.attributes,
             resource.binding.path_parameters,
             &[&arguments],
         );
-        let json = fetch(&exchange, read, &arguments).await?;
+        let json = fetch(&plain, read, &arguments).await?;
+        exchange.capture_part(&json, supplied(read));
         let part = response::decode(resource.attributes, &json, "");
         merge(object, part, supplied(read));
     }

@@ -27,6 +27,8 @@ pub(crate) struct Writes {
     pub has_failed: bool,
     /// Whether `kept` and `withheld` come from a read.
     pub has_read: bool,
+    /// Whether a request replaces an object that only a further read returns.
+    pub replaces_part: bool,
     /// Whether the server erases what a partial body lacks.
     pub blanks_omitted: bool,
     /// Whether a partial update also sends the unchanged arguments.
@@ -96,6 +98,21 @@ impl Exchange<'_> {
     pub(crate) fn capture_object(&self, object: &Json) {
         if let Some(wanted) = &mut self.writes().object {
             wanted.clone_from(object);
+        }
+    }
+
+    /// Adds the attributes `names` of a further read to the kept JSON, if a write replaces one of its parts.
+    pub(super) fn capture_part(&self, part: &Json, names: &[&str]) {
+        let writes = &mut *self.writes();
+        let Some(object) = writes.object.as_mut().filter(|_| writes.replaces_part) else {
+            return;
+        };
+        let supplied = self
+            .attributes
+            .iter()
+            .filter(|one| names.contains(&one.name));
+        for place in supplied.map(crate::value::pointer::of_attribute) {
+            object.insert(&place, part.pointer(&place).cloned().unwrap_or_default());
         }
     }
 

@@ -3,7 +3,7 @@
 
 use super::RestResource;
 use crate::declaration::{Attribute, Body, Kind, Operation};
-use crate::exchange::{Exchange, Retries};
+use crate::exchange::{Exchange, Retries, further_reads};
 use crate::failure::Failure;
 use crate::value::{decode_quietly, is_zero, pointer};
 use crate::wire::request::kept::{self, Kept, Reason};
@@ -40,6 +40,15 @@ impl RestResource {
         let is_read = self.declaration.binding.element.is_some()
             || content.phase == Phase::Update && !self.shared_in(write, content).is_empty();
         exchange.writes().blanks_omitted |= blanks_omitted;
+        let is_part = |one: &Attribute| {
+            let mut reads = further_reads::of(self.declaration);
+            reads.any(|read| further_reads::supplied(read).contains(&one.name))
+        };
+        if self.has_further_reads() && is_json_object(write) {
+            let mut changes = Vec::from_iter(self.decision(content).changes());
+            changes.retain(|one| is_shared(one) && !self.has_members(one));
+            exchange.writes().replaces_part |= changes.into_iter().any(is_part);
+        }
         if !replaces_any || !is_json_object(write) || is_read {
             return Ok(None);
         }
@@ -70,7 +79,7 @@ impl RestResource {
         writes.has_read = true;
     }
 
-    /// The object without further reads, and its JSON.
+    /// The object and its JSON, with the further reads only if a request replaces what they return.
     pub(super) async fn read_whole(
         &self,
         exchange: &Exchange<'_>,
@@ -79,7 +88,11 @@ impl RestResource {
         // Keep the ETag from the plan: this read may find a newer version than the state has.
         let planned = self.private.etag();
         exchange.writes().object = Some(Json::Null);
-        let found = self.fetch_main(exchange, known).await;
+        let replaces_part = exchange.writes().replaces_part;
+        let found = match replaces_part {
+            true => Box::pin(self.fetch(exchange, known)).await,
+            false => self.fetch_main(exchange, known).await,
+        };
         if planned.is_some() {
             self.private.get().etag = planned;
         }

@@ -5,7 +5,7 @@ use super::RestResource;
 use crate::convergence::observations::chain;
 use crate::declaration::Resource;
 use crate::private_state::Record;
-use crate::value::{at, declared, digest, put, untyped};
+use crate::value::{at, digest, put, untyped};
 use std::collections::BTreeMap;
 use tfsdk::collect::IntoMap as _;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -39,8 +39,9 @@ impl RestResource {
                 } else {
                     !prior.is_null()
                 };
-            let is_create_only =
-                declared(resource.attributes, version).is_some_and(|one| one.replaces);
+            let is_create_only = chain(resource, &path(version))
+                .iter()
+                .any(|one| one.replaces);
             let planned = match text(value) {
                 _ if !stated.is_null() => stated.clone(),
                 _ if is_create_only && !is_new && !is_known => prior.clone(),

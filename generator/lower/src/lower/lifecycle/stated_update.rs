@@ -5,7 +5,8 @@ use crate::lower::context::Subject;
 use crate::lower::overrides::renaming;
 use crate::mapping::version::Rule;
 use crate::model::{
-    Attribute, AttributeMap, Clear, Kind, PlanRule, Presence, Resource, Sent, Topic,
+    Attribute, AttributeMap, Body, Clear, Kind, PlanRule, Presence, Resource, Sent, Topic,
+    mentioned,
 };
 
 /// Applies `replace: false` and `clear: omit`. Attributes that the mapping sends as parameters of the update stop
@@ -43,8 +44,13 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
                 (attribute.presence, attribute.plan) = (Presence::Optional, PlanRule::AsConfigured);
             }
         }
-        if entry.replace == Some(false) && attribute.sent == Sent::OnCreate && update.sends_object()
-        {
+        // The template's schema has the attribute under its own name, and not where `to` looks for it.
+        let is_in_template = entry.to.is_some()
+            && entry.replace.is_none()
+            && matches!(&update.body, Body::Fixed(text) if mentioned(text).contains(&&*address));
+        attribute.replaces &= !is_in_template;
+        let is_stated = entry.replace == Some(false) && update.sends_object();
+        if (is_stated || is_in_template) && attribute.sent == Sent::OnCreate {
             attribute.sent = Sent::Always;
             Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut attribute.reasons);
             make_members_updatable(attribute);

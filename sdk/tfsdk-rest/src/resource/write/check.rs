@@ -8,7 +8,7 @@ use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::{RestResource, versions};
 use crate::value::secrets::may_be_secret;
-use crate::value::{at, member};
+use crate::value::{at, is_zero, member};
 use crate::wire::request::{Content, Phase, address};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Diagnostics};
@@ -190,6 +190,7 @@ impl RestResource {
                 let is_imported = record.imported || record.memory.is_imported();
                 // The plan has found that a create-only value does not really change, and cannot see a write-only one.
                 chain.iter().any(|one| one.replaces || one.write_only)
+                    || step.wanted.is_null() && is_zero(step.prior)
                     || !record.created && step.prior.is_null() && is_unread(chain)
                     || is_imported && convergence::is_unread(attribute, step.prior, step.wanted)
             };

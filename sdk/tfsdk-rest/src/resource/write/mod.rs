@@ -5,8 +5,8 @@ mod check;
 
 use super::RestResource;
 use super::replacement::is_already_stored;
-use crate::convergence::{own_part, removal};
-use crate::declaration::{Attribute, Body, Kind, Operation, Plan, Sent, When};
+use crate::convergence::{keep_open_secrets, own_part, removal};
+use crate::declaration::{Attribute, Body, Kind, Operation, Sent, When};
 use crate::value::{at, configured, member, put};
 use crate::wire::request::{Content, Decision, Phase, carries, carries_nested, kind};
 use crate::wire::request::{parameter_attribute, path};
@@ -41,15 +41,8 @@ impl RestResource {
             {
                 put(&mut prior, one.name, new.clone());
             }
-            // A secret that a follow-up request may renew stays valid until then.
-            if one.sensitive
-                && one.plan == Plan::KeepsPriorValue
-                && member(&plan, one.name).is_unknown()
-                && member(planned.config, one.name).is_null()
-            {
-                put(&mut plan, one.name, old.clone());
-            }
         }
+        keep_open_secrets(attributes, planned.prior, &mut plan);
         [plan, prior]
     }
 

@@ -303,8 +303,9 @@ impl Finder {
                 let [planned, prior, stored] = values.map(elements);
                 let partners = pair(planned, prior).into_iter().zip(pair(planned, stored));
                 for (index, partners) in partners.enumerate() {
-                    if let (Some(old), Some(read)) = partners {
-                        let values = [&planned[index], &prior[old], &stored[read]];
+                    if let (old, Some(read)) = partners {
+                        let old = old.map_or(&Value::Null, |old| &prior[old]);
+                        let values = [&planned[index], old, &stored[read]];
                         self.subsets(element, &format!("{at}/{index}"), values);
                     }
                 }
