@@ -28,6 +28,8 @@ impl Draw {
             Feature::Mask => matches!(self.update, Patch | Full) && self.merge == Merge::Top,
             Feature::Wrap => is_object && !is_stated,
             Feature::Parameters | Feature::Etag => is_own && self.update.exists(),
+            // Both set `etag`.
+            Feature::EtagField if self.has(Feature::Etag) => false,
             Feature::EtagField => is_object && !matches!(self.update, Template | Names),
             Feature::Unwrap | Feature::Rotation | Feature::Wait => is_own,
             Feature::Ignore => true,
@@ -110,6 +112,8 @@ impl Draw {
                     && self.merge == Merge::Replace
             }
             Key::Reset => is_clearable && !field.is_hidden(),
+            // `gen` rejects a visible constant that neither an update nor a replacement could change.
+            Key::Const if !self.update.exists() => false,
             Key::Default | Key::DocumentDefault | Key::Const | Key::HiddenConst => {
                 let is_undescribed = key == Key::DocumentDefault && field.has(Key::Undocumented);
                 let is_excluded = field.is_secret() || field.has(Key::Type) || is_undescribed;

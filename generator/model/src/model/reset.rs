@@ -23,7 +23,8 @@ impl Attribute {
             self.presence,
             Presence::Optional | Presence::OptionalComputed
         );
-        let is_sent = self.sent != Sent::Never || self.is(super::Fact::ResetByFollowUp);
+        let is_sent = self.sent != Sent::Never
+            || self.presence == Presence::OptionalComputed && self.is(super::Fact::ResetByFollowUp);
         let applies = is_optional && self.default.is_none() && !self.write_only && is_sent;
         self.reset.as_ref().filter(|_| applies)
     }

@@ -150,7 +150,7 @@ pub(crate) fn hide_added(
 
 /// Whether the imported value `prior` differs from `plan` only in ways that an import cannot avoid: it leaves out the
 /// null members of a JSON document, and cannot know which members of a subset the configuration will have.
-fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
+pub(crate) fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
     let lean = json_text::without_added_nulls(&attribute.kind, prior, plan);
     lean.is_some_and(|lean| !changed(attribute, &lean, prior))
         || attribute.sameness() == Equality::Subset

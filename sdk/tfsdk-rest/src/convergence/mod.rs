@@ -31,7 +31,7 @@ pub(crate) use comparison::{
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
 pub(crate) use import::{
-    hide_added, hide_unconfigured, is_unchanged_import, make_configurable, own_part,
+    hide_added, hide_unconfigured, is_in_import, is_unchanged_import, make_configurable, own_part,
     presume_defaults, unconfigured_changes,
 };
 pub(crate) use memory::{Memory, typed};

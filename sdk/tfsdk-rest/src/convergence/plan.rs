@@ -62,6 +62,7 @@ fn reset_value(attribute: &Attribute, memory: &Memory, peers: &Peers<'_>) -> Opt
             Some(Value::unknown())
         }
         (Some(default), _) if attribute.kind.members().is_empty() => Some(default),
+        (_, Value::Bool(false)) if !attribute.returned => None,
         (_, Value::Bool(true)) if attribute.clear != Clear::Null => Some(Value::Bool(false)),
         _ => was_configured.then(Value::unknown),
     }

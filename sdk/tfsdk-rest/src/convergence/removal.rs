@@ -89,6 +89,9 @@ impl Removal<'_> {
     pub(crate) fn after_rejection(self, plan: &Value) -> Vec<Value> {
         let without_nulls = self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
             let first = self.first_value(attribute, peers, is_top);
+            if first == Some(explicit_null()) {
+                return None;
+            }
             let unchanged = || is_zero(peers.prior).then(|| peers.prior.clone());
             first
                 .or_else(|| self.second_value(attribute, peers, is_top))
@@ -148,8 +151,17 @@ impl Removal<'_> {
 
     /// The value to send first for a removed `attribute`. With `None`, the body omits it or has null, by its style.
     fn first_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
-        if !attribute.is_reset() || attribute.clear != Clear::ByBody {
+        if attribute.clear != Clear::ByBody {
             return None;
+        }
+        if !attribute.is_reset() {
+            // No read would show that a server that merges has kept it. Lists are replaced whole.
+            let is_in_list = peers
+                .key
+                .split('/')
+                .any(|step| step.parse::<usize>().is_ok());
+            let may_stay = !is_top && !is_in_list && may_be_merged(self.update);
+            return (may_stay && !attribute.returned).then(explicit_null);
         }
         // Null would also remove the members of others.
         if attribute.sameness() == Equality::Subset

@@ -5,9 +5,11 @@ use super::RestResource;
 use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::exchange::{Exchange, Retries, further_reads};
 use crate::failure::Failure;
-use crate::value::{decode_quietly, is_zero, pointer};
+use crate::value::{at, decode_quietly, is_zero, pointer};
 use crate::wire::request::kept::{self, Kept, Reason};
-use crate::wire::request::{Content, Effect, Masks, Phase, View, carries, is_json_object, kind};
+use crate::wire::request::{
+    Content, Effect, Masks, Phase, View, address, carries, is_json_object, kind,
+};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
@@ -187,8 +189,14 @@ impl RestResource {
 
     /// Takes the properties that the write removes, and their members, out of `names`.
     fn forget_removed(&self, content: Content<'_>, names: &mut BTreeSet<String>) {
-        self.decision(content).walk(&mut |attribute, _, step| {
-            if step.effect(attribute) == Effect::Remove {
+        self.decision(content).walk(&mut |attribute, chain, step| {
+            // The version of a write-only value that is no longer configured stays in the state.
+            let mut versions = self.declaration.binding.versions.iter();
+            let was_sent = versions.any(|(secret, version)| {
+                *secret == address(chain) && !at(content.prior, version).is_null()
+            });
+            let is_dropped = was_sent && at(content.config, &address(chain)).is_null();
+            if is_dropped || step.effect(attribute) == Effect::Remove {
                 for place in attribute
                     .kind
                     .members()

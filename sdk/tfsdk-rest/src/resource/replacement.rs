@@ -2,8 +2,8 @@
 //! computed members, in values that an import could not read, or in a value that the server has already.
 
 use crate::convergence::{
-    Against, Memory, compare, has_same_letters, is_proven_equal, is_respelled, is_unread,
-    settles_after_create, substitutes,
+    Against, Memory, compare, has_same_letters, is_in_import, is_proven_equal, is_respelled,
+    is_unread, settles_after_create, substitutes,
 };
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::private_state::Record;
@@ -37,6 +37,8 @@ struct StateGaps {
     hides_unreturned: bool,
     /// Secrets that the document lists in responses.
     hides_secrets: bool,
+    /// Which members of a document the configuration states.
+    hides_subsets: bool,
 }
 
 impl StateGaps {
@@ -44,6 +46,7 @@ impl StateGaps {
         Self {
             hides_unreturned: !record.created,
             hides_secrets: record.imported || record.memory.is_imported(),
+            hides_subsets: record.memory.is_imported(),
         }
     }
 }
@@ -62,6 +65,14 @@ pub(super) fn is_already_stored(
 /// Whether the imported object already has what is planned at `address`. An import cannot know which part of a
 /// value the configuration will state.
 fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&Value; 2]) -> bool {
+    // An import shows no element of a shared collection.
+    let is_in_shared = resource.binding.owns_listed.iter().any(|name| {
+        let rest = address.strip_prefix(name);
+        rest.is_some_and(|rest| rest.starts_with('[')) && at(objects[1], name).is_null()
+    });
+    if is_in_shared {
+        return memory.is_imported();
+    }
     let Some(attribute) = declared(resource.attributes, address).filter(|_| memory.is_imported())
     else {
         return false;
@@ -126,7 +137,8 @@ fn changes(attribute: &Attribute, values: Values<'_>, gaps: StateGaps) -> bool {
     let [config, prior, plan] = values;
     let is_computed = config.is_null() && plan.is_unknown();
     let was_unread = gaps.hides_unreturned && prior.is_null() && is_unreadable(attribute)
-        || gaps.hides_secrets && is_unread(attribute, prior, plan);
+        || gaps.hides_secrets && is_unread(attribute, prior, plan)
+        || gaps.hides_subsets && is_in_import(attribute, plan, prior);
     !is_computed && !was_unread && differs(&attribute.kind, values, gaps)
 }
 

@@ -386,11 +386,15 @@ fn make_configurable<'a>(
 /// A value that only the create takes is kept when it is removed. One that a follow-up updates is reset like `updated`,
 /// the same attribute in that request.
 fn take_removal(attribute: &mut Attribute, updated: &Attribute) {
-    let is_kept = attribute.presence == Presence::OptionalComputed
-        && attribute.effective_reset().is_none()
-        && attribute.default.is_none();
-    if is_kept && updated.reset.is_some() {
-        attribute.reset.get_or_insert(Reset::Server);
+    let is_kept = attribute.effective_reset().is_none() && attribute.default.is_none();
+    let is_optional = matches!(
+        attribute.presence,
+        Presence::Optional | Presence::OptionalComputed
+    );
+    if is_kept && is_optional && updated.reset.is_some() {
+        if attribute.presence == Presence::OptionalComputed {
+            attribute.reset.get_or_insert(Reset::Server);
+        }
         let because = "a follow-up request updates it, so removing it resets it";
         attribute
             .reasons

@@ -42,7 +42,7 @@ fn an_added_element_is_not_taken_for_one_that_is_returned_unchanged() {
     );
     assert_eq!(
         compare_read(SET, &written.learned, &config, &stored),
-        config
+        stored
     );
 }
 

@@ -14,7 +14,9 @@ use crate::declaration::{Clear, Equality, Kind, Presence};
 use crate::value::equality::json_text;
 use crate::value::followers::is_link_of_reference;
 use crate::value::secrets::mask;
-use crate::value::{Resemblance, View, elements, enum_members, equal, is_empty, is_zero, member};
+use crate::value::{
+    Resemblance, View, changed, elements, enum_members, equal, is_empty, is_zero, member,
+};
 use tfsdk::Value;
 use tfsdk_conventions::stamp;
 
@@ -56,6 +58,15 @@ impl Comparison<'_> {
                 true => Verdict::Drift,
                 false => Verdict::Subset(part),
             };
+        }
+        // With the members of others, a removed document differs from the prior one although it has stayed.
+        if node.equality == Equality::Subset
+            && node.expected.is_null()
+            && json_text::stated_part(node.kind, node.prior, node.stored)
+                .is_some_and(|part| !changed(node.attribute, &part, node.prior))
+            && node.prior.as_str() != Some("{}")
+        {
+            return Verdict::Drift;
         }
         if let Some(part) = self.without_added_nulls(node) {
             return Verdict::Subset(part);

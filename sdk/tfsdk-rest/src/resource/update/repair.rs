@@ -9,7 +9,7 @@ use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
-use crate::value::{changed, elements, is_zero, member, put};
+use crate::value::{at, changed, elements, is_zero, member, put};
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
     Content, Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls,
@@ -87,11 +87,18 @@ impl RestResource {
         }
         let differences = compare(attributes, &target, &refreshed, Against::Plan).differences;
         let removal = self.removal(update, &memory, content.prior);
-        let plan = removal.second(&restored, &refreshed);
+        let mut wanted = restored.clone();
+        // Null for a shared map would also remove the keys of others.
+        for name in binding.owns_listed {
+            if at(&wanted, name).is_null() && at(content.prior, name).as_map().is_some() {
+                put(&mut wanted, name, Value::Map(Default::default()));
+            }
+        }
+        let plan = removal.second(&wanted, &refreshed);
         let first = if is_second {
             plan.clone()
         } else {
-            removal.first(&restored)
+            removal.first(&wanted)
         };
         let drifted = self.changed_by_others(written, [&target, &refreshed], restored != target);
         let mut repair = Repair {

@@ -2,7 +2,7 @@
 //! body: undocumented ones, those that the provider cannot read, and arguments that only the server has a value for.
 
 use super::{Content, Phase, encode};
-use crate::declaration::{Attribute, Equality, Kind, Presence, Validator};
+use crate::declaration::{Attribute, Equality, Kind, Presence, Validator, Wire};
 use crate::value::followers::{Changes, Tie};
 use crate::value::secrets::mask;
 use crate::value::undocumented::{Claim, claim};
@@ -199,6 +199,7 @@ impl Finder {
         values: [&Value; 2],
     ) {
         let has_unknown_variant = path.is_empty() && has_unknown_variant(attributes, json, values);
+        let is_new = values[1].is_null() && self.phase == Phase::Update;
         for (name, json) in json.as_object().into_iter().flatten() {
             let (path, at) = (
                 [path, &[name]].concat(),
@@ -218,8 +219,13 @@ impl Finder {
                     if own.is_argument() && encode::is_sendable(own, self.phase) =>
                 {
                     let values = values.map(|object| member(object, own.name));
+                    // The state lacks the entry of a shared map that the plan takes over.
+                    let is_open = values[0].is_unknown() && is_new && !json.is_null();
                     match is_unreadable(own, json, values) {
                         true => self.add_unreadable(at, json),
+                        false if is_open && !matches!(own.wire, Wire::Different(_)) => {
+                            self.add(at, json.clone())
+                        }
                         false => self.inside(&own.kind, json, &at, values),
                     }
                 }
