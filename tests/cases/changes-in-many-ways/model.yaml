@@ -139,6 +139,8 @@ resources:
           because: the server derives it or adds the creator, so removing it lets the server choose again
         - rule: mapping.then
           because: '`PUT /pools/{poolId}/depth` sets it'
+        - rule: removal.follow_up
+          because: a follow-up request updates it, so removing it resets it
       id:
         wire: id
         kind: string
