@@ -154,6 +154,24 @@ async fn removing_a_document_stores_no_null_members() {
 }
 
 #[tokio::test]
+async fn an_update_keeps_what_others_have_in_the_elements_of_a_subset() {
+    let document = document("put", json!({"layout": {"type": "object"}}));
+    let mapping = mapping("{attributes: {layout: {equal: subset}}}");
+    let shared = json!({"rows": [{"key": "a", "theirs": true}], "top": 1});
+    let stored = shared.clone();
+    let mut api = api(&document, &mapping, move |store, line, body| match line {
+        "POST /widgets" => store.editing(line, body, |one| one["layout"] = stored.clone()),
+        _ => store.respond(line, body),
+    })
+    .await;
+    for name in ["a", "b"] {
+        let config = json!({"name": name, "layout": r#"{"rows":[{"key":"a"}]}"#});
+        api.converges(&config).await;
+        assert_eq!(api.first()["layout"], shared);
+    }
+}
+
+#[tokio::test]
 async fn a_follow_up_is_waited_for_and_its_failure_fails_the_apply() {
     let properties = json!({"flavour": text(), "phase": {"type": "string", "readOnly": true}});
     let entry = "{then: ['PUT /widgets/{id}/part'], wait: {field: phase, done: [live], fail: [broken], every: 10ms}}";
@@ -205,7 +223,7 @@ async fn a_secret_that_a_follow_up_renews_reaches_the_state() {
             );
             if !body.is_null() {
                 store.count += 1;
-                widget["secret"] = json!(format!("secret-number-{}", store.count));
+                widget["secret"] = json!(format!("secret-{}", store.count));
             }
             (status, widget)
         })
@@ -218,10 +236,7 @@ async fn a_secret_that_a_follow_up_renews_reaches_the_state() {
             "{method}"
         );
         api.plan(&config).await.expect_empty();
-        assert_eq!(
-            api.core.state(WIDGET).unwrap().get("/secret"),
-            "secret-number-2"
-        );
+        assert_eq!(api.core.state(WIDGET).unwrap().get("/secret"), "secret-2");
     }
 }
 

@@ -160,7 +160,10 @@ impl Removal<'_> {
                 .key
                 .split('/')
                 .any(|step| step.parse::<usize>().is_ok());
-            let may_stay = !is_top && !is_in_list && may_be_merged(self.update);
+            let is_stated = matches!(kind(self.update), Body::Only(_) | Body::Fixed(_));
+            let is_merged =
+                may_be_merged(self.update) || is_stated && View::of(self.update) == View::Top;
+            let may_stay = !is_top && !is_in_list && is_merged;
             return (may_stay && !attribute.returned).then(explicit_null);
         }
         // Null would also remove the members of others.

@@ -11,8 +11,8 @@ use crate::failure::{FOR_MAINTAINER, Failure, paragraph};
 use crate::private_state::Record;
 use crate::value::changes::value_changed;
 use crate::value::plain_text::one_line;
-use crate::value::put;
 use crate::value::secrets::Secrets;
+use crate::value::{at, put};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Diagnostics, Value};
 
@@ -34,7 +34,12 @@ impl RestResource {
                 .requires_replace
                 .push(AttributePath::root().attribute(name));
         }
-        if memory.is_imported() && is_unchanged_import(attributes, objects, &response.plan) {
+        // A write-only value makes the first plan after an import an update.
+        let mut versions = self.declaration.binding.versions.iter();
+        if memory.is_imported()
+            && versions.all(|(secret, _)| at(request.config, secret).is_null())
+            && is_unchanged_import(attributes, objects, &response.plan)
+        {
             response.plan.clone_from(request.prior);
             response.requires_replace.clear();
         }

@@ -5,9 +5,9 @@ use crate::convergence::{
     Against, Memory, compare, has_same_letters, is_in_import, is_proven_equal, is_respelled,
     is_unread, settles_after_create, substitutes,
 };
-use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::declaration::{Attribute, Equality, Kind, Presence, Resource};
 use crate::private_state::Record;
-use crate::value::{at, declared};
+use crate::value::{at, declared, elements, pair};
 use crate::wire::identity;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{Step, Value};
@@ -37,8 +37,8 @@ struct StateGaps {
     hides_unreturned: bool,
     /// Secrets that the document lists in responses.
     hides_secrets: bool,
-    /// Which members of a document the configuration states.
-    hides_subsets: bool,
+    /// Which members of a document the configuration states, and the order of its elements.
+    is_just_imported: bool,
 }
 
 impl StateGaps {
@@ -46,7 +46,7 @@ impl StateGaps {
         Self {
             hides_unreturned: !record.created,
             hides_secrets: record.imported || record.memory.is_imported(),
-            hides_subsets: record.memory.is_imported(),
+            is_just_imported: record.memory.is_imported(),
         }
     }
 }
@@ -138,7 +138,26 @@ fn changes(attribute: &Attribute, values: Values<'_>, gaps: StateGaps) -> bool {
     let is_computed = config.is_null() && plan.is_unknown();
     let was_unread = gaps.hides_unreturned && prior.is_null() && is_unreadable(attribute)
         || gaps.hides_secrets && is_unread(attribute, prior, plan)
-        || gaps.hides_subsets && is_in_import(attribute, plan, prior);
+        || gaps.is_just_imported && is_in_import(attribute, plan, prior);
+    // An import has the elements in the server's order.
+    let is_unordered = matches!(
+        attribute.sameness(),
+        Equality::Unordered | Equality::KeyedBy(_) | Equality::MatchedBy(_)
+    );
+    let (old, new) = (elements(prior), elements(plan));
+    let sorted = (gaps.is_just_imported
+        && is_unordered
+        && old.len() == new.len()
+        && matches!(prior, Value::List(_)))
+    .then(|| {
+        Value::list(
+            pair(new, old)
+                .into_iter()
+                .flatten()
+                .map(|at| old[at].clone()),
+        )
+    });
+    let values = [config, sorted.as_ref().unwrap_or(prior), plan];
     !is_computed && !was_unread && differs(&attribute.kind, values, gaps)
 }
 

@@ -3,7 +3,7 @@
 
 use super::RestResource;
 use crate::convergence::observations::chain;
-use crate::declaration::Resource;
+use crate::declaration::{Resource, Sent};
 use crate::private_state::Record;
 use crate::value::{at, digest, put, untyped};
 use std::collections::BTreeMap;
@@ -73,7 +73,14 @@ pub(super) fn remember(
         .iter()
         .filter(|(_, version)| at(config, version).is_null());
     let sent = counted.filter_map(|(secret, _)| {
-        let text = text(at(config, secret))?;
+        let Some(text) = text(at(config, secret)) else {
+            // The object keeps a create-only value that is no longer configured.
+            let is_kept = chain(declaration, &path(secret))
+                .iter()
+                .any(|one| one.sent == Sent::OnCreate);
+            let known = digests.get(*secret).filter(|_| is_kept)?;
+            return Some(((*secret).to_owned(), known.clone()));
+        };
         let known = digests
             .get(*secret)
             .filter(|digest| digest::matches(digest, &text));

@@ -14,12 +14,13 @@ use super::members::Applied;
 use super::settle::{Written, fill_unknown, plan_or_prior};
 use super::{RestResource, versions};
 use crate::convergence::{keep_secrets, renew_secrets};
-use crate::declaration::{Operation, Presence, Sent, Step};
+use crate::declaration::{Attribute, Operation, Presence, Sent, Step};
 use crate::exchange::{Accepted, Exchange, check_types, warn_of_misfits};
 use crate::failure::{Failure, Observation, Trait};
 use crate::hooks::Known;
 use crate::value::{at, fill, look_up, member, put};
 use crate::wire::request::Content;
+use crate::wire::request::kept::is_subset;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
@@ -58,9 +59,19 @@ impl RestResource {
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
         let mut members = self.changed_members(request.plan, request.prior);
+        let prior = request.prior;
         let updated = self.update_in_steps(request, &mut members, response).await;
         if updated.is_err() {
             members.keep_in(&mut response.state);
+            // No read has shown that the removed members are gone, and the next would take them for others'.
+            let has_subset = |one: &&Attribute| is_subset(one) || one.kind.has(is_subset);
+            for one in self.declaration.attributes.iter().filter(has_subset) {
+                put(
+                    &mut response.state,
+                    one.name,
+                    member(prior, one.name).clone(),
+                );
+            }
         }
         updated
     }

@@ -82,7 +82,7 @@ pub(crate) fn abbreviates(shown: &str, secret: &str) -> bool {
         0 => shown.len() < secret.len(),
         length => length >= 3 && middle.chars().all(is_filler),
     };
-    let word = shown.trim_matches(|one: char| !one.is_alphabetic());
+    let word = shown.trim_matches(|one: char| !one.is_alphanumeric());
     hides || covers(shown, secret) || is_word(&format!("<{word}>"))
 }
 

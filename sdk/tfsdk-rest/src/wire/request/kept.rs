@@ -121,6 +121,7 @@ pub(crate) fn of(
 ) -> Vec<Kept> {
     let mut finder = Finder {
         phase: content.phase,
+        is_in_follow_up: false,
         found: Vec::new(),
     };
     let mut plan = content.plan.clone();
@@ -141,6 +142,7 @@ pub(crate) fn is_subset(attribute: &Attribute) -> bool {
 
 struct Finder {
     phase: Phase,
+    is_in_follow_up: bool,
     found: Vec<Kept>,
 }
 
@@ -199,7 +201,7 @@ impl Finder {
         values: [&Value; 2],
     ) {
         let has_unknown_variant = path.is_empty() && has_unknown_variant(attributes, json, values);
-        let is_new = values[1].is_null() && self.phase == Phase::Update;
+        let is_new = (values[1].is_null() || self.is_in_follow_up) && self.phase == Phase::Update;
         for (name, json) in json.as_object().into_iter().flatten() {
             let (path, at) = (
                 [path, &[name]].concat(),
@@ -219,7 +221,7 @@ impl Finder {
                     if own.is_argument() && encode::is_sendable(own, self.phase) =>
                 {
                     let values = values.map(|object| member(object, own.name));
-                    // The state lacks the entry of a shared map that the plan takes over.
+                    // The plan has no value in the entry of a shared map that it takes over, or in a follow-up.
                     let is_open = values[0].is_unknown() && is_new && !json.is_null();
                     match is_unreadable(own, json, values) {
                         true => self.add_unreadable(at, json),
@@ -231,6 +233,7 @@ impl Finder {
                 }
                 Claim::Attribute(own) if own.is_argument() && !own.replaces && !own.inline => {
                     let start = self.found.len();
+                    let was_inside = std::mem::replace(&mut self.is_in_follow_up, true);
                     self.inside(
                         &own.kind,
                         json,
@@ -238,6 +241,7 @@ impl Finder {
                         values.map(|one| member(one, own.name)),
                     );
                     (self.found[start..].iter_mut()).for_each(|one| one.reason = Reason::FollowUp);
+                    self.is_in_follow_up = was_inside;
                 }
                 _ => {}
             }
@@ -326,11 +330,24 @@ impl Finder {
     }
 
     fn unstated(&mut self, json: &Json, at: &str, documents: [&Json; 2]) {
+        let [stored, planned, prior] =
+            [json, documents[0], documents[1]].map(|one| one.as_array().unwrap_or_default());
+        // Only an unchanged element is known to be the same one.
+        for (index, element) in planned
+            .iter()
+            .enumerate()
+            .filter(|_| prior.len() == stored.len())
+        {
+            let mut same = std::iter::once(index).chain(0..prior.len());
+            if let Some(old) = same.find(|old| prior.get(*old) == Some(element)) {
+                self.unstated(&stored[old], &format!("{at}/{index}"), [element; 2]);
+            }
+        }
         for (name, json) in json.as_object().into_iter().flatten() {
             let at = format!("{at}/{}", pointer::escape(name));
             match documents.map(|one| one.get(name)) {
                 [None, None] if !json.is_null() => self.add(at, json.clone()),
-                [Some(plan @ Json::Object(_)), prior] => {
+                [Some(plan @ (Json::Object(_) | Json::Array(_))), prior] => {
                     self.unstated(json, &at, [plan, prior.unwrap_or(&Json::Null)])
                 }
                 _ => {}
