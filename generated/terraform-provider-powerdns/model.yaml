@@ -157,6 +157,8 @@ resources:
       because: '`GET /servers/{server_id}/tsigkeys` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`tsigkey` is the last noun of its path'
+    - rule: update.keeps_omitted
+      because: the update requires nothing that the create does, so it keeps a secret that it omits
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: parent.path_parameter

@@ -13,6 +13,7 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::identifies", "see `convergence::addressing`"),
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
+    ("Extensions::keeping_omitted", "see `convergence::writes`"),
     ("Extensions::unused_updates", "see `convergence::replacing`"),
     (
         "Extensions::refreshed_from_list",

@@ -20,7 +20,9 @@ pub static PROVIDER: Provider = Provider::new("powerdns", VERSION, ENDPOINT)
     .data_sources(crate::data_sources::DATA_SOURCES);
 
 /// The provider's optional features.
-pub static EXTENSIONS: Extensions = Extensions::new().controls();
+pub static EXTENSIONS: Extensions = Extensions::new()
+    .controls()
+    .keeping_omitted(&["powerdns_tsigkey"]);
 
 static ENDPOINT: Endpoint = Endpoint {
     default: "/api/v1",

@@ -2,7 +2,7 @@
 
 use super::settings::source;
 use super::{leak, pairs, slice, text, texts};
-use gen_model::model::{self, Nesting, Predecessor, Resource};
+use gen_model::model::{self, Fact, Nesting, Predecessor, Resource};
 use tfsdk_rest::declaration as declared;
 
 /// The extensions of the crate of `model`, without hooks.
@@ -24,6 +24,7 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
     declared::Extensions::new()
         .controls()
         .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
+        .keeping_omitted(slice(model.resources_with(Fact::KeepsOmitted).map(text)))
         .default_values(slice(defaults))
         .layouts(slice(layouts))
         .unused_updates(slice(

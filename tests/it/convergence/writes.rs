@@ -78,6 +78,10 @@ async fn a_versioned_value_that_no_update_takes_replaces_the_object_unless_it_wa
         api.plan(&config("next secret")).await.action,
         Action::Replace
     );
+    api.converges(&config("next secret")).await;
+    let plan = api.plan(&config("last secret")).await;
+    assert_eq!(plan.action, Action::Update);
+    assert!(text_of(&plan.warnings).contains("`password` cannot be updated"));
 }
 
 #[tokio::test]
@@ -256,4 +260,152 @@ async fn a_create_warns_of_an_unreadable_value_that_only_an_update_sends() {
         warning.contains("`password` was not sent") && !warning.contains("sesame"),
         "{warning}"
     );
+}
+
+#[tokio::test]
+async fn an_update_that_cannot_replace_the_object_does_not_warn_of_an_unread_secret() {
+    for (summary, warns) in [("Change a widget", false), ("Replaces a widget", true)] {
+        let mut document = document("put", json!({"password": password()}));
+        let update = &mut document["paths"]["/widgets/{id}"]["put"];
+        update["summary"] = json!(summary);
+        update["requestBody"]["content"]["application/json"]["schema"]["required"] = json!([]);
+        let mut api = api(&document, "", hiding).await;
+        api.converges(&json!({"name": "a"})).await;
+        api.import("w1").await;
+        let warning = plan_warning(&mut api, &json!({"name": "b"})).await;
+        assert_eq!(warning.contains("`password`"), warns, "{summary}");
+    }
+}
+
+#[tokio::test]
+async fn a_full_update_warns_once_of_a_write_only_value_that_is_no_longer_configured() {
+    let document = document("put", json!({"password": password()}));
+    let mapping = mapping("{attributes: {password: {write_only: true, version: round}}}");
+    let mut api = api(&document, &mapping, hiding).await;
+    for secret in ["first secret", "next secret"] {
+        api.converges(&json!({"name": "a", "password": secret}))
+            .await;
+        let warning = plan_warning(&mut api, &json!({"name": "b"})).await;
+        assert!(warning.contains("`password`"), "{warning}");
+        api.apply(&json!({"name": "b"})).await;
+        assert_eq!(plan_warning(&mut api, &json!({"name": "c"})).await, "");
+    }
+}
+
+#[tokio::test]
+async fn a_renewed_secret_may_look_like_a_hash_and_a_masked_one_warns() {
+    for (shown, stored, warns) in [
+        ("$a$b$c", "$a$b$c", false),
+        ("****9999", "key-1234", true),
+        ("****1234", "key-1234", false),
+    ] {
+        let document = document(
+            "patch",
+            json!({"secret": {"type": "string", "readOnly": true}}),
+        );
+        let document = with_part(document, "post", json!({"round": text()}));
+        let mapping = mapping("{then: [{when: update, call: 'POST /widgets/{id}/part'}]}");
+        let mut api = api(&document, &mapping, move |store, line, body| {
+            if line.ends_with("/part") {
+                return (200, json!({"secret": shown}));
+            }
+            let (status, mut widget) = store.respond(line, body);
+            if line == "POST /widgets" {
+                widget["secret"] = json!("key-1234");
+            }
+            (status, widget)
+        })
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        let warning = api.apply(&json!({"name": "a", "round": "two"})).await;
+        assert_eq!(warning.contains("`secret`"), warns, "{shown}: {warning}");
+        assert_eq!(api.core.state(WIDGET).unwrap().get("/secret"), stored);
+    }
+}
+
+#[tokio::test]
+async fn a_removed_secret_is_cleared_under_a_numeric_key() {
+    let login = json!({"type": "object", "properties": {"user": text(), "password": password()}});
+    let document = document(
+        "patch",
+        json!({"logins": {"type": "object", "additionalProperties": login}}),
+    );
+    let mut api = api(&document, "", hiding).await;
+    let config = |login| json!({"name": "a", "logins": {"7": login}});
+    api.converges(&config(json!({"user": "ann", "password": "open sesame"})))
+        .await;
+    api.converges(&config(json!({"user": "ann"}))).await;
+    let sent = json!({"name": "a", "logins": {"7": {"user": "ann", "password": null}}});
+    let update = api
+        .server
+        .take()
+        .into_iter()
+        .find(|(line, _)| line.starts_with("PATCH"));
+    assert_eq!(update.unwrap().1, sent);
+}
+
+#[tokio::test]
+async fn a_secret_is_sent_again_when_it_is_restored_after_a_server_error() {
+    let document = document("patch", json!({"password": password()}));
+    let mut api = api(&document, "", |store, line, body| {
+        let response = hiding(store, line, body);
+        if body["password"] == "next secret" {
+            (500, json!({}))
+        } else {
+            response
+        }
+    })
+    .await;
+    let config = |password| json!({"name": "a", "password": password});
+    api.converges(&config("first secret")).await;
+    assert!(api.try_apply(&config("next secret")).await.is_err());
+    api.converges(&config("first secret")).await;
+    assert_eq!(api.first()["password"], "first secret");
+}
+
+#[tokio::test]
+async fn an_update_warns_of_a_masked_secret_in_an_imported_document() {
+    let document = document("put", json!({"login": {"type": "object"}}));
+    let mut api = api(&document, "", Store::respond).await;
+    let stored = json!({"id": "w1", "name": "a", "login": {"user": "ann", "password": "****"}});
+    api.store().widgets.insert("w1".to_owned(), stored);
+    api.import("w1").await;
+    let config = json!({"name": "a", "login": r#"{"user":"ann"}"#});
+    assert!(plan_warning(&mut api, &config).await.contains("`login`"));
+}
+
+#[tokio::test]
+async fn a_full_update_keeps_the_members_that_have_requests_of_their_own() {
+    let mut document = document("put", json!({"users": {"type": "array", "items": text()}}));
+    let parameters = ["id", "user"]
+        .map(|name| json!({"name": name, "in": "path", "required": true, "schema": text()}));
+    let edit = json!({"responses": {"204": {"description": ""}}});
+    let path = "/widgets/{id}/users/{user}";
+    document["paths"][path] = json!({"parameters": parameters, "put": edit, "delete": edit});
+    let entry = format!("{{members: {{users: {{add: 'PUT {path}', remove: 'DELETE {path}'}}}}}}");
+    let mut api = api(&document, &mapping(&entry), |store, line, body| {
+        let (status, mut widget) = hiding(store, line, body);
+        widget["id"] = json!("w1");
+        (status, widget)
+    })
+    .await;
+    api.converges(&json!({"name": "a", "users": ["ann"]})).await;
+    api.converges(&json!({"name": "b"})).await;
+    assert_eq!(api.first()["users"], json!(["ann"]));
+}
+
+#[tokio::test]
+async fn an_imported_secret_in_a_create_only_object_warns_until_it_has_a_version() {
+    let login = json!({"type": "object", "properties": {"user": text(), "password": password()}});
+    let mapping = mapping("{attributes: {login.password: {write_only: true, version: round}}}");
+    let mut api = api(&document("", json!({"login": login})), &mapping, hiding).await;
+    let mut config = json!({"name": "a", "login": {"user": "ann", "password": "open sesame"}});
+    api.converges(&config).await;
+    api.import("w1").await;
+    let plan = api.plan(&config).await;
+    assert_eq!(plan.action, Action::NoOp);
+    assert!(text_of(&plan.warnings).contains("`login.round`"));
+    config["login"]["round"] = json!(1);
+    assert_eq!(api.plan(&config).await.action, Action::Update);
+    api.converges(&config).await;
 }

@@ -93,6 +93,11 @@ fn holder(draw: &Draw, view: View) -> Json {
     let variant = |members| json!({"type": "object", "required": ["kind"], "properties": members});
     match draw.place {
         Place::Top | Place::Object => object(members),
+        Place::List if draw.has(Feature::HolderUnique) => {
+            let mut element = named(members);
+            element["required"] = json!(["name", "label"]);
+            json!({"type": "array", "items": element, "uniqueItems": true})
+        }
         Place::List => json!({"type": "array", "items": named(members)}),
         Place::Map => json!({"type": "object", "additionalProperties": object(members)}),
         Place::Variant => {

@@ -307,6 +307,10 @@ impl Draw {
         matches!(self.place, Place::List | Place::Map)
     }
 
+    pub fn keeps_order(&self) -> bool {
+        !self.has(Feature::HolderOrder) && !self.has(Feature::HolderUnique)
+    }
+
     pub fn fields_in(&self, is_nested: bool) -> impl Iterator<Item = &Field> {
         (self.fields.iter()).filter(move |field| field.is_nested == is_nested)
     }

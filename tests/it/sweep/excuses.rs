@@ -1,6 +1,6 @@
 //! The only kinds of step that may warn. They follow from the draw, never from a message.
 
-use super::draw::{Draw, Field, Merge, Update};
+use super::draw::{Draw, Field, Merge, Shown, Update};
 use super::keys::{Feature, Key};
 use super::steps::{Step, Transition};
 
@@ -14,6 +14,8 @@ pub enum Excuse {
     UnprovenAfterImport,
     /// A write-only value whose configured version is unchanged may be another one now, so a partial update omits it.
     UnchangedVersion,
+    /// No state has a write-only value that is no longer configured, so a write of its object may clear it.
+    WriteOnlyRemoved,
     /// The elements of others are written back without the values that a read hides.
     HiddenValuesOfOthers,
 }
@@ -25,6 +27,7 @@ impl Excuse {
         (Self::UnreadAfterImport, 4),
         (Self::UnprovenAfterImport, 1),
         (Self::UnchangedVersion, 3),
+        (Self::WriteOnlyRemoved, 2),
         (Self::HiddenValuesOfOthers, 6),
     ];
 }
@@ -37,6 +40,7 @@ fn is_shared(draw: &Draw, field: &Field) -> bool {
 
 /// Each excuse, with the index of the field that may then differ from the configuration.
 pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
+    let transition = &transition.failing(draw).unwrap_or(*transition);
     let Transition {
         step,
         before,
@@ -51,8 +55,11 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
             field.is_nested || draw.update.is_full() || draw.merge == Merge::Replace;
         let sends_holder = before.label != after.label
             || matches!(draw.update, Update::Names | Update::Template)
-            || (draw.fields.iter().enumerate())
-                .any(|(other, one)| other != index && one.is_nested && transition.changes(other));
+            || (draw.fields.iter().enumerate()).any(|(other, one)| {
+                other != index
+                    && one.is_nested
+                    && (transition.changes(other) || one.has(Key::WriteOnly))
+            });
         let all = [
             (
                 Excuse::CreateOnlyRemoved,
@@ -70,7 +77,11 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
                 after.is_imported
                     && is_create_only
                     && field.is_versioned()
-                    && transition.changes(index),
+                    && (transition.changes(index)
+                        || is_set
+                            && field.is_nested
+                            && field.has(Key::Version)
+                            && !draw.update.exists()),
             ),
             (
                 Excuse::UnchangedVersion,
@@ -81,6 +92,14 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
                     && !draw.update.is_full()
                     && field.is_nested
                     && (sends_holder || field.has(Key::Ephemeral)),
+            ),
+            (
+                Excuse::WriteOnlyRemoved,
+                (field.is_versioned() || field.is_write_only() && field.shown != Shown::Omitted)
+                    && was_set
+                    && !is_set
+                    && is_written_along
+                    && *step != Step::Remove,
             ),
             (Excuse::HiddenValuesOfOthers, is_shared(draw, field)),
         ];

@@ -1,9 +1,9 @@
 //! Compares what the server stores after an apply with the configuration, and with what others had stored.
 
-use super::draw::{Draw, Field, Type};
-use super::keys::{Group, Key};
-use super::steps::{Step, Transition};
-use super::values::{FOREIGN, default, nested, slots, value, word};
+use super::draw::{Draw, Field, Place, Type};
+use super::keys::{Feature, Group, Key};
+use super::steps::{Holder, Step, Transition};
+use super::values::{FOREIGN, UNREAD, default, nested, slots, value, word};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
@@ -29,6 +29,7 @@ pub enum Kind {
     ChangeNotStored,
     UnchangedValueLost,
     RemovedValueStays,
+    HolderNotAsPlanned,
     /// An unconfigured value that the plan keeps is gone, or another one has appeared.
     UnconfiguredValueChanged,
     StaleSecret,
@@ -101,6 +102,8 @@ pub struct Judge<'a> {
     pub transition: &'a Transition,
     /// Whether the step has created the widget.
     pub is_new: bool,
+    /// Whether its plan was empty.
+    pub is_noop: bool,
     pub state: &'a Json,
 }
 
@@ -115,7 +118,21 @@ impl Judge<'_> {
                 is_inside && field.has(Key::Subset) && !settings.is_set[index]
             };
             let is_in_widget = !path.starts_with("/widgets/foreign") && path != "/foreignTitle";
-            let went_with_its_owner = self.is_new && is_in_widget
+            let is_in_holder = (self.draw.holder()).is_some_and(|name| {
+                path.contains(&format!("/{name}/")) && !path.contains(&format!("/{name}/foreign_"))
+            });
+            // An object stays for the elements of others, unless it needs further members.
+            let can_stay = self.draw.place == Place::Object
+                && !self.draw.fields_in(true).any(|one| one.has(Key::Required));
+            let is_listed = can_stay
+                && self.draw.fields_in(true).any(|one| {
+                    one.has(Key::OwnListed) && path.contains(&format!("/{}/", one.sent_as()))
+                });
+            let has_lost_holder = settings.holder == Holder::Switched
+                || settings.holder == Holder::Removed && !is_listed;
+            let went_with_its_owner = is_in_widget
+                && (self.is_new || is_in_holder && has_lost_holder)
+                || path.contains(UNREAD)
                 || path.contains("/first/") && !settings.has_first
                 || self.draw.fields.iter().enumerate().any(is_in_removed);
             let new = after.get(path);
@@ -141,8 +158,11 @@ impl Judge<'_> {
             != (after.note, after.label, after.has_first);
         let replaces = |(index, field): (usize, &Field)| {
             let is_fixed = self.draw.is_create_only(field) || field.has(Key::ReplaceWhenUnset);
-            let moves = field.is_nested && *step == Step::DropElement;
-            is_fixed && (self.transition.changes(index) || moves)
+            let moves = field.is_nested && before.has_first != after.has_first;
+            // Any change makes another element of a set.
+            let is_in_set = field.is_nested && self.draw.has(Feature::HolderUnique);
+            let changes_element = before.label != after.label || self.transition.changes(1 - index);
+            is_fixed && (self.transition.changes(index) || moves || is_in_set && changes_element)
         };
         *step == Step::Create
             || changes_others && !self.draw.update.exists()
@@ -171,12 +191,7 @@ impl Judge<'_> {
                 format!("`{name}` is {stored}, not {wanted}")
             })?;
         }
-        let first = nested(draw, &after, "first");
-        require(
-            settings.has_first || first.is_null(),
-            Kind::RemovedValueStays,
-            || format!("the first element is {first}"),
-        )?;
+        self.holder(&before, &after)?;
         for (index, field) in draw.fields.iter().enumerate() {
             let slots = slots(draw, field.is_nested, settings).iter();
             for slot in slots.filter(|_| !excused.contains(&index)) {
@@ -195,6 +210,39 @@ impl Judge<'_> {
         Ok(())
     }
 
+    /// Checks which nested objects the widget has.
+    fn holder(&self, before: &Json, after: &Json) -> Result<(), Fault> {
+        let (draw, settings) = (self.draw, &self.transition.after);
+        let name = draw.holder().unwrap_or_default();
+        let stored = &after[name];
+        let is_cleared = |field: &Field| {
+            let value = canonical(field, &stored[field.sent_as()]);
+            value.is_null() || value == false || value == default(field)
+        };
+        let is_right = match settings.holder {
+            Holder::Switched => *stored == json!({"kind": "link", "target": "there"}),
+            // The plan has shown no removal.
+            Holder::Removed if self.is_noop => *stored == before[name],
+            Holder::Removed if draw.has_elements() => ["first", "second"]
+                .iter()
+                .all(|slot| nested(draw, after, slot).is_null()),
+            Holder::Removed => {
+                stored["label"].as_str().is_none_or(str::is_empty)
+                    && draw.fields_in(true).all(is_cleared)
+            }
+            Holder::Configured => match stored.as_array() {
+                Some(all) if draw.keeps_order() && !draw.has(Feature::HolderListed) => all
+                    .iter()
+                    .map(|one| &one["name"])
+                    .eq(slots(draw, true, settings)),
+                _ => settings.has_first || nested(draw, after, "first").is_null(),
+            },
+        };
+        require(is_right, Kind::HolderNotAsPlanned, || {
+            format!("`{name}` is {stored}")
+        })
+    }
+
     /// The values that a field may have, and the fault if it has another.
     fn accepted(
         &self,
@@ -204,7 +252,9 @@ impl Judge<'_> {
         is_in_state: bool,
     ) -> (Kind, Vec<Json>) {
         let (field, settings) = (&self.draw.fields[index], &self.transition.after);
-        let is_due = self.is_new || self.transition.changes(index);
+        let is_added = !slots(self.draw, field.is_nested, &self.transition.before).contains(&slot);
+        let is_due =
+            self.is_new || self.transition.changes(index) || is_added && settings.is_set[index];
         let wanted = match settings.configured(index) {
             _ if field.is_const() => Some(default(field)),
             Some(generation) => Some(canonical(field, &value(field, slot, generation))),

@@ -136,6 +136,8 @@ pub enum Feature {
     HolderThen,
     HolderListed,
     HolderOrder,
+    /// The list has `uniqueItems`, and so may be a set of objects.
+    HolderUnique,
     Block,
     Flat,
 }
@@ -155,6 +157,7 @@ impl Feature {
         (Self::HolderThen, 5),
         (Self::HolderListed, 14),
         (Self::HolderOrder, 5),
+        (Self::HolderUnique, 5),
         (Self::Block, 5),
         (Self::Flat, 4),
     ];

@@ -3,6 +3,7 @@
 //! A seed gives a `draw` of `keys` within the rules of `validity`, and its `steps`. The draw has a `document`, a `mapping`, `values` and a `server`,
 //! which shares no code with the runtime. `run` applies each step, and `judge` compares what the server then stores.
 //! Only the steps in `excuses` may warn, and `coverage` lists the mapping keys that are not drawn.
+//! `pinned` has the combinations that are too rare for a short run.
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
 //! diagnostic; `FAILURES=all` prints a line for each draw that fails.
@@ -15,6 +16,7 @@ mod judge;
 mod keys;
 mod mapping;
 mod patch;
+mod pinned;
 mod report;
 mod run;
 mod server;
@@ -22,12 +24,13 @@ mod steps;
 mod validity;
 mod values;
 
+use draw::Draw;
 use judge::{Fault, Kind};
 use report::Row;
 use run::Outcome;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicU64, Ordering};
-use steps::{Step, scenario};
+use steps::{Step, Transition, scenario};
 
 /// More than there are cores, because a draw pauses when a read lacks an update.
 const THREADS: u64 = 16;
@@ -36,8 +39,7 @@ fn number(variable: &str, default: u64) -> u64 {
     std::env::var(variable).map_or(default, |text| text.parse().expect(variable))
 }
 
-fn check(seed: u64, is_verbose: bool) -> Row {
-    let (draw, transitions) = scenario(seed);
+fn check(seed: u64, (draw, transitions): (Draw, Vec<Transition>), is_verbose: bool) -> Row {
     let mut builder = tokio::runtime::Builder::new_current_thread();
     let runtime = builder.enable_all().build().unwrap();
     let work = || runtime.block_on(run::run(&draw, &transitions, is_verbose));
@@ -62,7 +64,8 @@ fn an_apply_does_what_its_plan_showed() {
     let work = || {
         let indexes = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
         let indexes = indexes.take_while(|index| *index < count);
-        Vec::from_iter(indexes.map(|index| check(first.wrapping_add(index), count == 1)))
+        let seeds = indexes.map(|index| first.wrapping_add(index));
+        Vec::from_iter(seeds.map(|seed| check(seed, scenario(seed), count == 1)))
     };
     let mut rows = std::thread::scope(|scope| {
         let threads = Vec::from_iter((0..THREADS.min(count)).map(|_| scope.spawn(work)));

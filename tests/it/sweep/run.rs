@@ -66,8 +66,12 @@ struct Run<'a> {
     is_verbose: bool,
     /// The diagnostics since the last check.
     messages: Vec<Message>,
+    /// How many of them came before the apply with a refused request.
+    planned_messages: usize,
     /// The number of the secret that an import could not read.
     unread_secret: usize,
+    /// Whether the last applied plan was empty.
+    is_noop: bool,
     excuses: BTreeSet<Excuse>,
 }
 
@@ -99,9 +103,11 @@ impl Run<'_> {
     async fn apply(&mut self, config: &Json, step: Step) -> Result<(), Failure> {
         self.restart().await?;
         let plan = self.plan(config).await?;
+        self.is_noop = plan.action == Action::NoOp;
         if let Step::Fail(refusal) = step {
             let mut server = self.api.state();
             (server.refusal, server.writes) = (Some(refusal), 0);
+            self.planned_messages = self.messages.len();
         }
         let result = self.core.apply_plan(&plan, config.clone()).await;
         self.trace(|| {
@@ -141,7 +147,9 @@ impl Run<'_> {
         }
         // A warning of the refusal is no excuse for the next apply.
         if was_refused {
+            let of_plan = self.messages[..self.planned_messages].to_vec();
             self.take_messages()?;
+            self.messages = of_plan;
             self.api.state().busy = 0;
         }
         Ok(self.core.state(WIDGET).is_none_or(|one| one.tainted))
@@ -164,19 +172,21 @@ impl Run<'_> {
         let config = config(draw, &transition.after);
         self.trace(|| format!("\n{step:?}: {config}"));
         let (stored, widget, created) = {
-            let server = self.api.state();
+            let mut server = self.api.state();
+            server.disown(transition);
             (server.stored.clone(), server.widget(), server.created)
         };
-        let (mut is_lost, mut step_to_apply) = (false, step);
-        match step {
-            Step::Import => self.import().await?,
-            Step::Fail(_) => {
-                is_lost = self.fail(&config, step).await?;
-                step_to_apply = Step::ChangeNote;
-            }
-            _ => {}
+        if step == Step::Import {
+            self.import().await?;
         }
-        let result = self.apply(&config, step_to_apply).await;
+        let is_lost = match transition.failing(draw) {
+            Some(failing) => {
+                self.fail(&super::values::config(draw, &failing.after), failing.step)
+                    .await?
+            }
+            None => false,
+        };
+        let result = self.apply(&config, Step::ChangeNote).await;
         if let Err(Failure::Errors(errors)) = &result {
             self.messages.extend(errors.iter().cloned());
         }
@@ -188,6 +198,7 @@ impl Run<'_> {
             draw,
             transition,
             is_new: self.api.state().created != created,
+            is_noop: self.is_noop,
             state: &state,
         };
         judge.others(&stored, &self.api.state().stored)?;
@@ -260,7 +271,9 @@ pub async fn run(draw: &Draw, transitions: &[Transition], is_verbose: bool) -> O
         api: FakeApi::start(Server::new(draw), Server::respond),
         is_verbose,
         messages: Vec::new(),
+        planned_messages: 0,
         unread_secret: 0,
+        is_noop: false,
         excuses: BTreeSet::new(),
     };
     for transition in transitions {

@@ -3,8 +3,8 @@
 use super::draw::{Draw, Field, Merge, Place, Shown, Type, Update};
 use super::keys::{Feature, Key};
 use super::patch;
-use super::steps::Refusal;
-use super::values::{FOREIGN, SECRET, default, nested, value};
+use super::steps::{Refusal, Step, Transition};
+use super::values::{FOREIGN, SECRET, UNREAD, default, nested, value};
 use fake_api::{Request, Response};
 use serde_json::{Value as Json, json};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -53,7 +53,7 @@ fn each_nested(draw: &Draw, widget: &mut Json, mut visit: impl FnMut(&str, &mut 
             let objects = all.iter_mut().filter(|one| one.1.is_object());
             objects.for_each(|(name, one)| visit(name, one));
         }
-        (_, Some(one @ Json::Object(_))) => visit("", one),
+        (_, Some(one @ Json::Object(_))) if one["kind"] != "link" => visit("", one),
         _ => {}
     }
 }
@@ -90,7 +90,7 @@ fn shown(draw: &Draw, widget: &Json) -> Json {
             _ => value,
         };
     });
-    if let (Json::Array(all), true) = (&mut widget["accounts"], draw.has(Feature::HolderOrder)) {
+    if let (Json::Array(all), false) = (&mut widget["accounts"], draw.keeps_order()) {
         all.reverse();
     }
     patch::drop_nulls(&mut widget);
@@ -101,6 +101,14 @@ fn shown(draw: &Draw, widget: &Json) -> Json {
 fn settle(draw: &Draw, old: &Json, new: &mut Json) {
     for name in ["id", "phase", "secret", "revision"] {
         new[name] = Json::Null;
+    }
+    // Also a server that merges stores only the members of the variant.
+    match new["source"].as_object_mut() {
+        Some(source) if source.get("kind") == Some(&json!("link")) => {
+            source.retain(|name, _| name == "kind" || name == "target")
+        }
+        Some(source) => drop(source.remove("target")),
+        None => {}
     }
     let belongs_to_others = is_foreign(new);
     each_field(draw, new, |field, slot, object| {
@@ -206,6 +214,37 @@ impl Server {
     pub fn widget(&self) -> Json {
         let widget = self.stored.pointer(&self.pointer());
         widget.cloned().unwrap_or_default()
+    }
+
+    /// Renames the keys that an import has found unconfigured, since no state knows that they were Terraform's. Those of a
+    /// subset now belong to others. Those that no read shows may stay when the value is configured again.
+    pub fn disown(
+        &mut self,
+        Transition {
+            step,
+            before,
+            after,
+        }: &Transition,
+    ) {
+        let (draw, pointer) = (&self.draw, self.pointer());
+        let Some(widget @ Json::Object(_)) = self.stored.pointer_mut(&pointer) else {
+            return;
+        };
+        each_field(draw, widget, |field, slot, object| {
+            let index = usize::from(field.name != draw.fields[0].name);
+            let prefix = match step {
+                _ if slot.starts_with(FOREIGN) => return,
+                Step::Import if field.has(Key::Subset) && after.is_abandoned[index] => FOREIGN,
+                _ if field.is_hidden() && before.is_abandoned[index] && after.is_set[index] => {
+                    UNREAD
+                }
+                _ => return,
+            };
+            if let Some(Json::Object(all)) = object.get_mut(field.sent_as()) {
+                let old = std::mem::take(all).into_iter();
+                all.extend(old.map(|(key, one)| (format!("{prefix}_{key}"), one)));
+            }
+        });
     }
 
     /// Adds what belongs to others, where it is missing.

@@ -41,6 +41,13 @@ impl Draw {
             }
             Feature::HolderListed => self.has_elements() && self.update.exists() && is_own,
             Feature::HolderOrder => self.place == Place::List,
+            // A set has no key, is no list block, and cannot hold a write-only value.
+            Feature::HolderUnique => {
+                let others = [Feature::HolderOrder, Feature::HolderListed, Feature::Block];
+                self.place == Place::List
+                    && !others.iter().any(|one| self.has(*one))
+                    && !self.fields_in(true).any(Field::is_write_only)
+            }
             Feature::Block => matches!(self.place, Place::Object | Place::List),
             Feature::Flat => self.place == Place::Variant,
         }
@@ -67,7 +74,10 @@ impl Draw {
         let keeps_keys = self.merge == Merge::Deep
             && matches!(field.ty, Type::Map | Type::Json)
             && (!is_standard || field.is_write_only());
-        let merges_unseen = field.is_hidden() && is_merged && (omits || keeps_keys);
+        let shows_presence =
+            field.shown == Shown::Masked && field.has_any(&[Key::Sensitive, Key::Password]);
+        let merges_unseen =
+            field.is_hidden() && !shows_presence && is_merged && (omits || keeps_keys);
         can_be_shown && !merges_unseen
     }
 

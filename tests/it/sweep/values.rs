@@ -2,7 +2,7 @@
 
 use super::draw::{Draw, Field, Place, Type, Update};
 use super::keys::{Feature, Key};
-use super::steps::Settings;
+use super::steps::{Holder, Settings};
 use serde_json::{Value as Json, json};
 
 /// Every secret has this, and nothing else does.
@@ -10,6 +10,8 @@ pub const SECRET: &str = "hush";
 pub const WRITE_ONLY: &str = "hushwo";
 /// Every property, key and element of others begins with this.
 pub const FOREIGN: &str = "foreign";
+/// Begins the keys of a value that an import could not read.
+pub const UNREAD: &str = "foreignUnread";
 
 /// No two are similar, so that a server which keeps one has not normalised another.
 const WORDS: [&str; 12] = [
@@ -54,6 +56,8 @@ pub fn value(field: &Field, slot: &str, generation: usize) -> Json {
 /// The names of the configured objects that have the field, or of the nested ones. Only elements have a name.
 pub fn slots(draw: &Draw, is_nested: bool, settings: &Settings) -> &'static [&'static str] {
     match is_nested && draw.has_elements() {
+        _ if is_nested && settings.holder != Holder::Configured => &[],
+        true if settings.has_first && settings.is_swapped => &["second", "first"],
         true if settings.has_first => &["first", "second"],
         true => &["second"],
         false if is_nested && draw.place == Place::Top => &[],
@@ -109,7 +113,13 @@ pub fn config(draw: &Draw, settings: &Settings) -> Json {
         object
     };
     if let Some(holder) = draw.holder() {
+        let is_switched = settings.holder == Holder::Switched;
         config[holder] = match draw.place {
+            _ if settings.holder == Holder::Removed => Json::Null,
+            _ if is_switched && draw.has(Feature::Flat) => {
+                json!({"kind": "link", "target": "there"})
+            }
+            _ if is_switched => json!({"link": {"target": "there"}}),
             Place::List => Json::from_iter(slots.map(|slot| with(slot, "name", slot))),
             Place::Map => Json::from_iter(slots.map(|slot| (slot, inner(slot)))),
             Place::Variant if draw.has(Feature::Flat) => with("", "kind", "disk"),

@@ -4,7 +4,7 @@
 //! so a model that is read back has the same facts as one that was just lowered. Elsewhere, the strings of a reason are
 //! only printed.
 
-use super::{Attribute, Doubt, NEEDED, Reason};
+use super::{Attribute, Doubt, NEEDED, Provider, Reason};
 
 macro_rules! facts {
     ($($(#[$doc:meta])* $fact:ident = $rule:expr $(=> $wording:literal)?,)*) => {
@@ -117,6 +117,8 @@ facts! {
     WholeSet = "singleton.whole_set",
     ReadElsewhere = "read.elsewhere",
     UpdateBelow = "update.subpath",
+    /// The update has a full body, and the document shows that the server keeps what that omits.
+    KeepsOmitted = "update.keeps_omitted",
     /// The operations have the create's noun and need what it yields; their paths follow no REST convention.
     Assembled = "create.evidence",
     ReadByEvidence = "read.evidence",
@@ -246,6 +248,15 @@ impl Reason {
 impl Doubt {
     pub fn is(&self, fact: Fact) -> bool {
         self.rule == fact.rule()
+    }
+}
+
+impl Provider {
+    /// The resource types that have `fact`.
+    pub fn resources_with(&self, fact: Fact) -> impl Iterator<Item = &str> {
+        let all = self.resources.iter();
+        all.filter(move |(_, one)| fact.is_among(&one.reasons))
+            .map(|(name, _)| name.as_str())
     }
 }
 

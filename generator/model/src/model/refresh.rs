@@ -5,9 +5,7 @@ use super::{Fact, IfMatch, Method, Operation, Provider, Resource};
 impl Provider {
     /// The resource types whose reads share their list.
     pub fn refreshed_from_list(&self) -> impl Iterator<Item = &str> {
-        let all = self.resources.iter();
-        all.filter(|(_, one)| Fact::RefreshesFromList.is_among(&one.reasons))
-            .map(|(name, _)| name.as_str())
+        self.resources_with(Fact::RefreshesFromList)
     }
 }
 

@@ -12,25 +12,20 @@ pub(crate) fn configured(resource: &Resource, config: &Value) -> BTreeSet<String
     fn is_open(one: &Attribute) -> bool {
         one.presence == Presence::OptionalComputed && one.provider_default().is_none()
     }
-    let (mut keys, mut fixed) = (BTreeSet::new(), Vec::<String>::new());
+    let mut keys = BTreeSet::new();
     let may_stay = |one: &Attribute| one.replaces && (is_open(one) || one.kind.has(is_open));
     if Kind::Object(resource.attributes).has(may_stay) {
         let root = Peers::root(config, &Value::Null);
-        visit(
-            resource.attributes,
-            &mut config.clone(),
-            &root,
-            &mut |one, value, peers| {
-                let is_fixed = one.replaces || fixed.iter().any(|key| peers.key.starts_with(key));
-                let is_provided =
-                    (resource.binding.from_provider.iter()).any(|(name, _)| *name == one.name);
-                if is_fixed && is_open(one) && !is_provided && !value.is_null() {
-                    keys.insert(peers.key.clone());
-                }
-                fixed.extend(one.replaces.then(|| format!("{}/", peers.key)));
-                true
-            },
-        );
+        let (attributes, copy) = (resource.attributes, &mut config.clone());
+        visit(attributes, copy, &root, &mut |one, value, peers| {
+            let is_provided =
+                (resource.binding.from_provider.iter()).any(|(name, _)| *name == one.name);
+            if peers.create_only && is_open(one) && !is_provided && !value.is_null() {
+                keys.insert(peers.key.clone());
+            }
+
+            true
+        });
     }
     keys
 }
@@ -43,19 +38,15 @@ pub(crate) fn removed(
 ) -> BTreeSet<String> {
     let (mut found, root) = (BTreeSet::new(), Peers::root(prior, &Value::Null));
     if !keys.is_empty() {
-        visit(
-            attributes,
-            &mut config.clone(),
-            &root,
-            &mut |one, value, peers| {
-                let is_default =
-                    (one.server_default()).map_or(is_zero(peers.prior), |own| own == *peers.prior);
-                if value.is_null() && !is_default && keys.contains(&peers.key) {
-                    found.insert(peers.address());
-                }
-                true
-            },
-        );
+        let copy = &mut config.clone();
+        visit(attributes, copy, &root, &mut |one, value, peers| {
+            let is_default =
+                (one.server_default()).map_or(is_zero(peers.prior), |own| own == *peers.prior);
+            if value.is_null() && !is_default && keys.contains(&peers.key) {
+                found.insert(peers.address());
+            }
+            true
+        });
     }
     found
 }

@@ -4,7 +4,7 @@
 //! `-generate-config-out` copies it.
 
 use super::memory::{Fact, Memory};
-use super::variants::is_of_another_variant;
+
 use super::visit::{Peers, attribute_key, visit};
 use crate::declaration::{Attribute, Equality, Kind, Presence, Resource, Validator};
 use crate::schema::is_valid;
@@ -13,7 +13,7 @@ use crate::value::followers::is_link_of_reference;
 use crate::value::{
     View, changed, elements, enum_members, equal, holds_secrets, is_zero, look_up, member,
 };
-use crate::wire::identity;
+use crate::wire::{identity, request::is_of_another_variant};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
@@ -228,8 +228,9 @@ pub(crate) fn unconfigured_changes(
     let (copy, root) = (&mut plan.clone(), Peers::root(prior, config));
     visit(attributes, copy, &root, &mut |attribute, value, peers| {
         // Null and a zero value are the same to most servers.
-        let is_reset =
-            changed(attribute, value, peers.prior) && !(is_zero(value) && is_zero(peers.prior));
+        let is_reset = changed(attribute, value, peers.prior)
+            && !(is_zero(value) && (is_zero(peers.prior) || peers.prior.as_str() == Some("{}")))
+            && !(value.is_null() && attribute.server_default().as_ref() == Some(peers.prior));
         if peers.other.is_null() && is_reset && !peers.prior.is_null() && !attribute.is_form() {
             found.insert(peers.address());
         }

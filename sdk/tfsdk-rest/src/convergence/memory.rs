@@ -21,6 +21,8 @@ pub(super) enum Fact {
     Default,
     /// This optional and computed argument was configured in the last apply.
     Configured,
+    /// The state has this unconfigured subset as it was read, with the members of others.
+    Read,
     /// The server does not keep the order of this list.
     Unordered,
     /// The server changes the letter case of the keys of this map.
@@ -48,6 +50,7 @@ impl Fact {
             Self::Digest => "digest",
             Self::Default => "default",
             Self::Configured => "configured",
+            Self::Read => "read",
             Self::Unordered => "unordered",
             Self::FoldsKeys => "folds_keys",
             Self::Substituted => "substituted",
@@ -87,7 +90,7 @@ impl Memory {
     }
 
     /// Whether the provider has not seen the result of the last write.
-    pub(super) fn has_missed_write(&self) -> bool {
+    pub(crate) fn has_missed_write(&self) -> bool {
         self.is_imported() || self.has("", Fact::Unexplained)
     }
 
@@ -97,7 +100,9 @@ impl Memory {
             && attribute.kind.element().is_none()
             && attribute.is_reset()
             && !self.has(key, Fact::Configured);
-        self.is_imported() || is_unconfigured && !self.has_missed_write()
+        self.is_imported()
+            || self.has(key, Fact::Read)
+            || is_unconfigured && !self.has_missed_write()
     }
 
     pub(crate) fn mark_missed_write(&mut self) {

@@ -25,8 +25,8 @@ pub(crate) mod variants;
 mod visit;
 
 pub(crate) use comparison::{
-    Against, Carried, Compared, Leniency, compare, compare_read, compare_write, has_same_letters,
-    is_proven_equal, is_respelled, settles_after_create,
+    Against, Carried, Compared, Leniency, compare, compare_first, compare_read, compare_write,
+    has_same_letters, is_proven_equal, is_respelled, settles_after_create,
 };
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
@@ -35,7 +35,8 @@ pub(crate) use import::{
     presume_defaults, unconfigured_changes,
 };
 pub(crate) use memory::{Memory, typed};
-pub(crate) use restore::{restore_blanked, restore_filled};
+pub(crate) use restore::{restore_blanked, restore_filled, unite_subsets};
 pub(crate) use secrets::{
-    drop_masks, expect_new_secrets, is_unread, keep_open_secrets, keep_secrets, renew_secrets,
+    drop_masks, expect_new_secrets, forget_unread, is_unread, keep_open_secrets, keep_secrets,
+    renew_secrets,
 };

@@ -22,20 +22,16 @@ pub(crate) fn reset_removed(
     if !Kind::Object(attributes).has(Attribute::is_reset) {
         return;
     }
-    let mut create_only: Vec<String> = Vec::new();
+
     let root = Peers::root(prior, config);
     visit(attributes, plan, &root, &mut |attribute, value, peers| {
-        if attribute.replaces {
-            create_only.push(format!("{}/", peers.key));
-        }
         if !peers.other.is_null() || peers.guessed {
             return !peers.guessed;
         }
-        let replaces =
-            attribute.replaces || create_only.iter().any(|key| peers.key.starts_with(key));
+
         if attribute.is_reset()
             && attribute.presence == Presence::OptionalComputed
-            && !replaces
+            && !peers.create_only
             && value == peers.prior
             && !value.is_null()
             && let Some(reset) = reset_value(attribute, memory, peers)

@@ -4,12 +4,13 @@
 //! the other way if the server rejects the first or keeps the value. Neither sends a value that the plan did not show:
 //! an empty value may stand for null, but 0 never does.
 
+use super::comparison::stays;
 use super::import::is_often_on;
 use super::memory::{Fact, Memory};
 use super::visit::{Peers, visit};
 use crate::declaration::{Attribute, Body, Clear, Equality, Kind, Operation, Presence, Sent};
 use crate::schema::is_valid;
-use crate::value::{is_zero, member};
+use crate::value::{is_zero, member, put};
 use crate::wire::request::{Phase, View, carries, explicit_null, kind, may_be_merged};
 use tfsdk::Value;
 
@@ -20,17 +21,36 @@ pub(crate) fn mark(
     prior: &Value,
     plan: &mut Value,
 ) {
-    visit(
-        attributes,
-        plan,
-        &Peers::root(prior, &Value::Null),
-        &mut |_, value, peers| {
-            if value.is_unknown() && memory.has(&peers.key, Fact::Configured) {
-                *value = Value::Null;
+    let root = Peers::root(prior, &Value::Null);
+    visit(attributes, plan, &root, &mut |_, value, peers| {
+        if value.is_unknown() && memory.has(&peers.key, Fact::Configured) {
+            *value = Value::Null;
+        }
+        memory.covers(&peers.key)
+    });
+}
+
+/// Gives null to the members that have no empty value, in each object that `plan` empties because `wanted` removes it.
+pub(crate) fn null_members(
+    attributes: &'static [Attribute],
+    [prior, wanted]: [&Value; 2],
+    plan: &mut Value,
+) {
+    let root = Peers::root(prior, wanted);
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        let is_emptied =
+            peers.other.is_null() && !peers.prior.is_null() && value.as_object().is_some();
+        for one in attribute.kind.members().iter().filter(|_| is_emptied) {
+            let was_set = one.write_only || !is_zero(member(peers.prior, one.name));
+            let empty = member(value, one.name);
+            let merges_to_nothing =
+                empty.as_str() == Some("{}") || !one.returned && empty.as_map().is_some();
+            if was_set && (empty.is_null() || merges_to_nothing) {
+                put(value, one.name, explicit_null());
             }
-            memory.covers(&peers.key)
-        },
-    );
+        }
+        value != peers.prior
+    });
 }
 
 /// `[plan, prior]` without the zero values that nobody configured. Some servers return such a value and then reject it.
@@ -114,16 +134,22 @@ impl Removal<'_> {
     }
 
     /// The value that clears `attribute` if the first choice did not. `peers.other` is what the server still has.
-    fn second_value(self, attribute: &Attribute, peers: &Peers<'_>, is_top: bool) -> Option<Value> {
+    fn second_value(
+        self,
+        attribute: &'static Attribute,
+        peers: &Peers<'_>,
+        is_top: bool,
+    ) -> Option<Value> {
         let first = self.first_value(attribute, peers, is_top);
-        let is_new_default =
-            attribute.presence == Presence::OptionalComputed && peers.other != peers.prior;
+        let is_new_default = attribute.presence == Presence::OptionalComputed
+            && !stays(attribute, peers.prior, peers.other);
         if is_zero(peers.other) || is_new_default || !attribute.returned {
             return first;
         }
         let was_null =
             attribute.clear == Clear::Null || is_top && View::of(self.update) != View::Whole;
         let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
+
         match (first, attribute.kind) {
             // Null was sent first, so the `true` that remains may be the server's default.
             (None, Kind::Boolean)
@@ -140,10 +166,12 @@ impl Removal<'_> {
             (first, _) if attribute.clear != Clear::ByBody => first,
             // An empty map merges to nothing; its keys are then sent as null.
             (Some(first), Kind::Map(_)) => Some(first),
+            (Some(first), _) if attribute.sameness() == Equality::Subset => Some(first),
             (Some(_), _) => Some(explicit_null()),
             (None, Kind::List(_) | Kind::Set(_)) if is_top && may_be_merged(self.update) => {
                 Some(explicit_null())
             }
+
             (None, _) if !attribute.is_reset() && !was_null => Some(explicit_null()),
             (None, _) => empty(attribute, peers.other).or_else(|| (!was_null).then(explicit_null)),
         }
@@ -154,17 +182,13 @@ impl Removal<'_> {
         if attribute.clear != Clear::ByBody {
             return None;
         }
+        // No read would show that a server that merges has kept it. Lists are replaced whole.
+        let is_stated = matches!(kind(self.update), Body::Only(_) | Body::Fixed(_));
+        let is_merged =
+            may_be_merged(self.update) || is_stated && View::of(self.update) == View::Top;
+        let may_stay = !is_top && !peers.listed && is_merged && !attribute.returned;
         if !attribute.is_reset() {
-            // No read would show that a server that merges has kept it. Lists are replaced whole.
-            let is_in_list = peers
-                .key
-                .split('/')
-                .any(|step| step.parse::<usize>().is_ok());
-            let is_stated = matches!(kind(self.update), Body::Only(_) | Body::Fixed(_));
-            let is_merged =
-                may_be_merged(self.update) || is_stated && View::of(self.update) == View::Top;
-            let may_stay = !is_top && !is_in_list && is_merged;
-            return (may_stay && !attribute.returned).then(explicit_null);
+            return may_stay.then(explicit_null);
         }
         // Null would also remove the members of others.
         if attribute.sameness() == Equality::Subset
@@ -187,6 +211,7 @@ impl Removal<'_> {
             .map(|default| clearing_others(attribute, default, peers.prior))
             .or_else(|| attribute.server_default())
             .or_else(|| empty(attribute, &Value::Null).filter(|_| needs_value && has_empty))
+            .or_else(|| may_stay.then(explicit_null))
     }
 
     /// `plan`, with the value that `choose` gives for each removed argument.
@@ -194,27 +219,23 @@ impl Removal<'_> {
         self,
         plan: &Value,
         stored: &Value,
-        choose: impl Fn(&Attribute, &Peers<'_>, bool) -> Option<Value>,
+        choose: impl Fn(&'static Attribute, &Peers<'_>, bool) -> Option<Value>,
     ) -> Value {
         let mut plan = plan.clone();
-        visit(
-            self.attributes,
-            &mut plan,
-            &Peers::root(self.prior, stored),
-            &mut |attribute, value, peers| {
-                if !value.is_null() || peers.prior.is_null() {
-                    return attribute.is_argument() && value != peers.prior;
-                }
-                let is_top = std::ptr::eq(peers.prior, member(self.prior, attribute.name));
-                let is_sent = attribute.sent != Sent::Never
-                    || carries(self.update, attribute, Phase::Update)
-                    || !is_top && matches!(self.update.body, Body::Fixed(_));
-                if attribute.is_argument() && !attribute.inline && is_sent {
-                    *value = choose(attribute, peers, is_top).unwrap_or_default();
-                }
-                false
-            },
-        );
+        let (attributes, root) = (self.attributes, Peers::root(self.prior, stored));
+        visit(attributes, &mut plan, &root, &mut |one, value, peers| {
+            if !value.is_null() || peers.prior.is_null() {
+                return one.is_argument() && value != peers.prior;
+            }
+            let is_top = std::ptr::eq(peers.prior, member(self.prior, one.name));
+            let is_sent = one.sent != Sent::Never
+                || carries(self.update, one, Phase::Update)
+                || !is_top && matches!(self.update.body, Body::Fixed(_));
+            if one.is_argument() && !one.inline && is_sent {
+                *value = choose(one, peers, is_top).unwrap_or_default();
+            }
+            false
+        });
         plan
     }
 }

@@ -4,7 +4,8 @@
 use super::memory::Memory;
 use super::plan::stale_members;
 use super::visit::{Peers, attribute_key, entry_key, visit};
-use crate::declaration::{Attribute, Kind};
+use crate::declaration::{Attribute, Equality, Kind};
+use crate::value::equality::json_text;
 use crate::value::followers::{Changes, Tie};
 use crate::value::{changed, elements, is_zero, member, pair, pointer};
 use std::collections::BTreeSet;
@@ -30,6 +31,21 @@ pub(crate) fn restore_blanked(
 ) {
     let root = Peers::root(prior, stored);
     restore(attributes, memory, &root, Tie::Slug, plan);
+}
+
+/// Adds to each subset in `state` the members that only `prior` has.
+pub(crate) fn unite_subsets(attributes: &'static [Attribute], prior: &Value, state: &mut Value) {
+    let root = Peers::root(prior, &Value::Null);
+    visit(attributes, state, &root, &mut |attribute, value, peers| {
+        if attribute.sameness() == Equality::Subset
+            && value != peers.prior
+            && !peers.prior.is_null()
+        {
+            let both = json_text::united(&attribute.kind, value, peers.prior);
+            *value = both.unwrap_or_else(|| peers.prior.clone());
+        }
+        value != peers.prior
+    });
 }
 
 /// Fills the null values of `object` from `memory`. Skips those that seem derived from a changed argument, such as a

@@ -3,31 +3,26 @@
 use super::visit::{Peers, visit};
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
 use crate::value::secrets::{mask, may_be_secret};
-use crate::value::{is_empty, member};
+use crate::value::{changed, is_empty, member};
 use crate::wire::identity;
 use tfsdk::Value;
 use tfsdk_conventions::secret;
 
 /// Removes from a request the masks, such as `****`, and hashes that the state has for unconfigured secrets.
 pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {
-    visit(
-        attributes,
-        object,
-        &Peers::root(&Value::Null, config),
-        &mut |attribute, value, peers| {
-            let is_hidden = |text| {
-                mask::is_mask(text) || mask::is_hash(text) && !attribute.name.contains("hash")
-            };
-            if peers.other.is_null()
-                && !peers.guessed
-                && value.as_str().is_some_and(is_hidden)
-                && (peers.secret || may_be_secret(attribute))
-            {
-                *value = Value::Null;
-            }
-            true
-        },
-    );
+    let root = Peers::root(&Value::Null, config);
+    visit(attributes, object, &root, &mut |attribute, value, peers| {
+        let is_hidden =
+            |text| mask::is_mask(text) || mask::is_hash(text) && !attribute.name.contains("hash");
+        if peers.other.is_null()
+            && !peers.guessed
+            && value.as_str().is_some_and(is_hidden)
+            && (peers.secret || may_be_secret(attribute))
+        {
+            *value = Value::Null;
+        }
+        true
+    });
 }
 
 /// Copies into `stored` each secret of `known` that the server generated and no longer shows.
@@ -35,98 +30,106 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
     if known == stored {
         return;
     }
-    visit(
-        attributes,
-        stored,
-        &Peers::root(known, &Value::Null),
-        &mut |attribute, value, peers| {
-            let known = peers.prior;
-            let is_cleared = attribute.sensitive && attribute.is_reset() && is_empty(value);
-            if value == known || is_empty(known) || is_cleared {
-                return false;
-            }
-            let is_hidden = is_hidden(attribute, value, known);
-            if is_hidden && is_generated(attribute, peers, known) && known.is_wholly_known() {
-                *value = known.clone();
-            }
-            !is_hidden
-        },
-    );
+    let root = Peers::root(known, &Value::Null);
+    visit(attributes, stored, &root, &mut |attribute, value, peers| {
+        let known = peers.prior;
+        let is_cleared = attribute.sensitive && attribute.is_reset() && is_empty(value);
+        if value == known || is_empty(known) || is_cleared || peers.excluded {
+            return false;
+        }
+        let is_hidden = is_hidden(attribute, value, known);
+        if is_hidden && is_generated(attribute, peers, known) && known.is_wholly_known() {
+            *value = known.clone();
+        }
+        !is_hidden
+    });
+}
+
+/// After a failed update: takes the old values out of `state` that no read shows and that an accepted request, with the
+/// attributes `sent`, may have replaced. The next apply then sends the configured one, whichever that is.
+pub(crate) fn forget_unread(
+    attributes: &'static [Attribute],
+    sent: &[&str],
+    plan: &Value,
+    state: &mut Value,
+) {
+    let root = Peers::root(plan, &Value::Null);
+    visit(attributes, state, &root, &mut |attribute, value, peers| {
+        let is_sent = peers.address().contains('.') || sent.contains(&attribute.name);
+        let is_hidden = !attribute.returned || attribute.sensitive && value.as_str().is_some();
+        if is_sent && is_hidden && !peers.prior.is_null() && changed(attribute, peers.prior, value)
+        {
+            *value = Value::Null;
+        }
+        is_sent
+    });
 }
 
 /// Gives the secrets that `plan` leaves unknown their `prior` values, which stay valid until a request renews them.
 pub(crate) fn keep_open_secrets(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
-    let root = Peers::root(prior, prior);
+    let root = Peers::root(prior, &Value::Null);
     visit(attributes, plan, &root, &mut |attribute, value, peers| {
         let is_unread = attribute.is_argument() && !attribute.returned;
         let is_kept = attribute.plan == Plan::KeepsPriorValue || is_unread;
-        if value.is_unknown()
-            && attribute.sensitive
-            && is_kept
-            && !peers.guessed
-            && !peers.prior.is_null()
-        {
+        let has_prior = !peers.renamed && !peers.prior.is_null();
+        if value.is_unknown() && attribute.sensitive && is_kept && has_prior {
             value.clone_from(peers.prior);
         }
         value != peers.prior
     });
 }
 
-/// Copies into `state` each generated secret that `response`, the response to a follow-up request, shows.
+/// Copies into `state` each generated secret that `response`, the response to a follow-up request, shows. Returns the
+/// addresses of those for which it has the mask of another value.
 pub(crate) fn renew_secrets(
     resource: &Resource,
     [config, response]: [&Value; 2],
     state: &mut Value,
-) {
+) -> Vec<String> {
     let (root, identity) = (Peers::root(response, config), identity(resource));
-    visit(
-        resource.attributes,
-        state,
-        &root,
-        &mut |attribute, value, peers| {
-            let shown = peers.prior;
-            let is_new = peers.other.is_null()
-                && is_generated(attribute, peers, shown)
-                && !is_hidden(attribute, shown, value)
-                && !shown.as_str().is_some_and(mask::is_stand_in)
-                && !identity.contains(&peers.address().as_str());
-            // The response may have only a part of an object.
-            if is_new && (attribute.kind.members().is_empty() || is_empty(value)) {
-                value.clone_from(shown);
-            }
-            !is_empty(shown)
-        },
-    );
+    let (attributes, mut outdated) = (resource.attributes, Vec::new());
+    visit(attributes, state, &root, &mut |attribute, value, peers| {
+        let (shown, text) = (peers.prior, peers.prior.as_str().unwrap_or_default());
+        let is_new = peers.other.is_null()
+            && is_generated(attribute, peers, shown)
+            && !is_hidden(attribute, shown, value)
+            && !(attribute.is_argument() && mask::is_hash(text))
+            && !identity.contains(&peers.address().as_str());
+        if is_new && mask::is_mask(text) {
+            outdated.extend((shown != value && !is_empty(value)).then(|| peers.address()));
+        // The response may have only a part of an object.
+        } else if is_new && (attribute.kind.members().is_empty() || is_empty(value)) {
+            value.clone_from(shown);
+        }
+        !is_empty(shown)
+    });
+    outdated
 }
 
 /// Makes the generated secrets in `plan` unknown, because a request may renew them.
 pub(crate) fn expect_new_secrets(resource: &Resource, config: &Value, plan: &mut Value) {
     let (root, identity) = (Peers::root(&Value::Null, config), identity(resource));
-    visit(
-        resource.attributes,
-        plan,
-        &root,
-        &mut |attribute, value, peers| {
-            let address = peers.address();
-            let is_generated = match attribute.presence {
-                Presence::Computed => {
-                    may_be_secret(attribute) || !attribute.returned && has_secret(attribute, value)
-                }
-                Presence::OptionalComputed => {
-                    attribute.sensitive
-                        && attribute.default.is_none()
-                        && !attribute.replaces
-                        && !address.contains('.')
-                }
-                _ => false,
-            };
-            let is_open = peers.other.is_null() && attribute.may_follow_name();
-            if is_generated && is_open && !identity.contains(&address.as_str()) {
-                *value = Value::unknown();
+    let attributes = resource.attributes;
+    visit(attributes, plan, &root, &mut |attribute, value, peers| {
+        let address = peers.address();
+        let is_generated = match attribute.presence {
+            Presence::Computed => {
+                may_be_secret(attribute) || !attribute.returned && has_secret(attribute, value)
             }
-            !peers.guessed
-        },
-    );
+            Presence::OptionalComputed => {
+                attribute.sensitive
+                    && attribute.default.is_none()
+                    && !attribute.replaces
+                    && !address.contains('.')
+            }
+            _ => false,
+        };
+        let is_open = peers.other.is_null() && attribute.may_follow_name();
+        if is_generated && is_open && !identity.contains(&address.as_str()) {
+            *value = Value::unknown();
+        }
+        !peers.guessed
+    });
 }
 
 /// Whether `value` is a secret that the server chooses.

@@ -33,36 +33,28 @@ pub(crate) fn record(
     memory: &mut Memory,
 ) {
     let root = Peers::root(read, stored);
-    visit(
-        attributes,
-        &mut state.clone(),
-        &root,
-        &mut |one, sent, peers| {
-            let (key, pair, is_read) = (
-                &peers.key,
-                [&*sent, peers.other],
-                one.is_argument() && one.returned,
-            );
-            let is_known = |earlier: &Memory| {
-                earlier.has(key, Fact::Substituted)
-                    && earlier.sent(key, &one.kind, pair).as_ref() == Some(pair[0])
-            };
-            if is_read
-                && one.replaces
-                && changed(one, peers.prior, sent)
-                && earlier.is_none_or(is_known)
-            {
-                memory.record(
-                    key,
-                    &one.kind,
-                    pair,
-                    peers.secret || holds_secrets(&one.kind),
-                );
-                memory.mark(key, Fact::Substituted);
-            }
-            is_read && !one.replaces && matches!(one.kind, Kind::Object(_))
-        },
-    );
+    let copy = &mut state.clone();
+    visit(attributes, copy, &root, &mut |one, sent, peers| {
+        let (key, pair, is_read) = (
+            &peers.key,
+            [&*sent, peers.other],
+            one.is_argument() && one.returned,
+        );
+        let is_known = |earlier: &Memory| {
+            earlier.has(key, Fact::Substituted)
+                && earlier.sent(key, &one.kind, pair).as_ref() == Some(pair[0])
+        };
+        if is_read
+            && one.replaces
+            && changed(one, peers.prior, sent)
+            && earlier.is_none_or(is_known)
+        {
+            let is_secret = peers.secret || holds_secrets(&one.kind);
+            memory.record(key, &one.kind, pair, is_secret);
+            memory.mark(key, Fact::Substituted);
+        }
+        is_read && !one.replaces && matches!(one.kind, Kind::Object(_))
+    });
 }
 
 /// The substitutes for values of `state`. A similar one counts until the declaration accepts it.
@@ -76,16 +68,11 @@ pub(crate) fn recorded(
         return found;
     }
     let mut accepting = Vec::<String>::new();
-    visit(
-        attributes,
-        &mut state.clone(),
-        &Peers::root(state, other),
-        &mut |one, value, peers| {
-            accepting.extend(one.may_be_similar().then(|| peers.key.clone() + "/"));
-            let mut add = |entry: Option<&String>,
-                           kind: &'static Kind,
-                           equality,
-                           [own, other]: [&Value; 2]| {
+    let (copy, root) = (&mut state.clone(), Peers::root(state, other));
+    visit(attributes, copy, &root, &mut |one, value, peers| {
+        accepting.extend(one.may_be_similar().then(|| peers.key.clone() + "/"));
+        let mut add =
+            |entry: Option<&String>, kind: &'static Kind, equality, [own, other]: [&Value; 2]| {
                 let key = entry.map_or(peers.key.clone(), |name| entry_key(&peers.key, name));
                 let stored = memory.value(&key, Fact::Stored, kind);
                 let is_settled = |stored: &Value| {
@@ -111,20 +98,15 @@ pub(crate) fn recorded(
                     });
                 }
             };
-            add(None, &one.kind, one.sameness(), [value, peers.other]);
-            if let (Kind::Map(element), Value::Map(entries)) = (one.kind, &*value) {
-                for (name, entry) in entries {
-                    add(
-                        Some(name),
-                        element,
-                        of_elements(one.sameness()),
-                        [entry, member(peers.other, name)],
-                    );
-                }
+        add(None, &one.kind, one.sameness(), [value, peers.other]);
+        if let (Kind::Map(element), Value::Map(entries)) = (one.kind, &*value) {
+            for (name, entry) in entries {
+                let values = [entry, member(peers.other, name)];
+                add(Some(name), element, of_elements(one.sameness()), values);
             }
-            memory.covers(&peers.key)
-        },
-    );
+        }
+        memory.covers(&peers.key)
+    });
     found
 }
 
@@ -160,25 +142,21 @@ pub(crate) fn is_planned(
 ) -> bool {
     let (mut is_found, root) = (false, Peers::root(&Value::Null, &Value::Null));
     if memory.has_values() {
-        visit(
-            attributes,
-            &mut plan.clone(),
-            &root,
-            &mut |one, planned, peers| {
-                let rest = address.strip_prefix(&peers.address());
-                let is_around = rest
-                    .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
-                    && one.is_argument()
-                    && one.returned;
-                let is_stored = || {
-                    memory
-                        .sent(&peers.key, &one.kind, [&Value::Null, planned])
-                        .is_some()
-                };
-                is_found |= is_around && one.replaces && planned.is_wholly_known() && is_stored();
-                is_around && !one.replaces && matches!(one.kind, Kind::Object(_))
-            },
-        );
+        let copy = &mut plan.clone();
+        visit(attributes, copy, &root, &mut |one, planned, peers| {
+            let rest = address.strip_prefix(&peers.address());
+            let is_around = rest
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+                && one.is_argument()
+                && one.returned;
+            let is_stored = || {
+                memory
+                    .sent(&peers.key, &one.kind, [&Value::Null, planned])
+                    .is_some()
+            };
+            is_found |= is_around && one.replaces && planned.is_wholly_known() && is_stored();
+            is_around && !one.replaces && matches!(one.kind, Kind::Object(_))
+        });
     }
     is_found
 }

@@ -3,7 +3,7 @@
 use crate::declaration::{Attribute, Kind, Validator};
 use crate::schema::is_valid;
 use crate::value::member;
-use crate::wire::request::argument;
+use crate::wire::request::is_of_another_variant;
 use tfsdk::Value;
 
 /// Nulls the unconfigured attributes of other variants in `plan`, which would keep their prior values and be sent.
@@ -53,15 +53,5 @@ fn has_known_variant(siblings: &[Attribute], attribute: &Attribute, plan: &Value
         Validator::OnlyWith(name, _) => (siblings.iter().filter(|one| one.name == *name))
             .all(|discriminator| is_valid(discriminator, member(plan, name))),
         _ => true,
-    })
-}
-
-/// Whether the discriminator in `plan` excludes `attribute`.
-pub(crate) fn is_of_another_variant(attribute: &Attribute, plan: &Value) -> bool {
-    attribute.validators.iter().any(|validator| {
-        let Validator::OnlyWith(name, values) = validator else {
-            return false;
-        };
-        argument(member(plan, name)).is_some_and(|text| !values.contains(&text.as_str()))
     })
 }

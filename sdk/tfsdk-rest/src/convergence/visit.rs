@@ -3,6 +3,7 @@
 
 use crate::declaration::{Attribute, Kind};
 use crate::value::{collection, elements, member, pair, pointer};
+use crate::wire::request::{is_of_another_variant, kept::may_be_another};
 use tfsdk::Value;
 
 /// The key of an element that the prior state does not have. No fact is stored below it.
@@ -27,6 +28,14 @@ pub(super) struct Peers<'a> {
     /// The counterpart in a second value that the caller chooses, usually the configuration or a response.
     pub other: &'a Value,
     pub secret: bool,
+    /// Inside a list or set.
+    pub listed: bool,
+    /// Inside an element that may have replaced the prior one, since it has another key or name.
+    pub renamed: bool,
+    /// A change of the attribute, or of one around it, replaces the object.
+    pub create_only: bool,
+    /// The attribute belongs to another variant than the visited object has.
+    pub excluded: bool,
     /// Inside a set, or a list whose `other` has another order, `other` is only the best guess.
     pub guessed: bool,
     /// The counterparts of the object around an attribute, and the attribute's name.
@@ -40,6 +49,10 @@ impl<'a> Peers<'a> {
             prior,
             other,
             secret: false,
+            listed: false,
+            renamed: false,
+            create_only: false,
+            excluded: false,
             guessed: false,
             within: None,
         }
@@ -50,6 +63,7 @@ impl<'a> Peers<'a> {
             within: Some((self, attribute.name)),
             key: attribute_key(&self.key, attribute),
             secret: self.secret || attribute.sensitive,
+            create_only: self.create_only || attribute.replaces,
             ..self.entry(attribute.name)
         }
     }
@@ -83,12 +97,14 @@ pub(super) fn visit(
     peers: &Peers<'_>,
     visitor: &mut Visitor<'_>,
 ) {
-    let Some(members) = object.as_object_mut() else {
-        return;
-    };
     for attribute in attributes {
-        if let Some(value) = members.get_mut(attribute.name) {
-            let peers = peers.attribute(attribute);
+        let (excluded, members) = (
+            is_of_another_variant(attribute, object),
+            object.as_object_mut(),
+        );
+        if let Some(value) = members.and_then(|all| all.get_mut(attribute.name)) {
+            let mut peers = peers.attribute(attribute);
+            peers.excluded = excluded;
             if visitor(attribute, value, &peers) {
                 inside(&attribute.kind, value, &peers, visitor);
             }
@@ -111,10 +127,13 @@ fn inside(kind: &Kind, value: &mut Value, peers: &Peers<'_>, visitor: &mut Visit
             let (priors, others) = (elements(peers.prior), elements(peers.other));
             let partners = pair(all, priors).into_iter().zip(pair(all, others));
             for (position, (element, (prior, other))) in all.iter_mut().zip(partners).enumerate() {
+                let is_renamed = |at: usize| may_be_another(attributes, [element, &priors[at]]);
                 let peers = Peers {
                     key: prior.map_or_else(|| NEW.to_owned(), |at| format!("{}/{at}", peers.key)),
                     prior: prior.map_or(&Value::Null, |at| &priors[at]),
                     other: other.map_or(&Value::Null, |at| &others[at]),
+                    listed: true,
+                    renamed: peers.renamed || prior.is_some_and(is_renamed),
                     guessed: peers.guessed
                         || other != Some(position)
                         || matches!(kind, Kind::Set(_)),

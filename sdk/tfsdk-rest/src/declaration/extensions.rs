@@ -19,6 +19,7 @@ pub struct Extensions {
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
     pub(crate) refreshed_from_list: &'static [&'static str],
+    pub(crate) keeping_omitted: &'static [&'static str],
     pub(crate) default_values: &'static [(&'static str, &'static [&'static str])],
 }
 
@@ -36,6 +37,7 @@ impl Extensions {
             arguments: &[],
             has_controls: false,
             refreshed_from_list: &[],
+            keeping_omitted: &[],
             default_values: &[],
         }
     }
@@ -51,6 +53,13 @@ impl Extensions {
     /// [`controls`](Self::controls), users can turn that off with `refresh_from_list = false`.
     pub const fn refreshed_from_list(mut self, type_names: &'static [&'static str]) -> Self {
         self.refreshed_from_list = type_names;
+        self
+    }
+
+    /// Names the resource types whose update keeps the properties that it omits, although it has a full body. Their plans
+    /// do not warn that a top-level secret may be erased.
+    pub const fn keeping_omitted(mut self, type_names: &'static [&'static str]) -> Self {
+        self.keeping_omitted = type_names;
         self
     }
 

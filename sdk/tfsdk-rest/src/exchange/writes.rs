@@ -35,12 +35,18 @@ pub(crate) struct Writes {
     pub sends_all: bool,
     /// The accepted writes, each with the top-level attributes in its body; for a create, these are not listed.
     pub accepted: Vec<(&'static Operation, Phase, Vec<&'static str>)>,
+    /// The top-level attributes of an update that got a 5xx or no response.
+    pub unanswered: Vec<&'static str>,
     /// Whether the read after the writes may not show them yet, and so proves nothing about unchanged values.
     pub is_stale: bool,
+    /// Whether a request has failed to remove values that no plan would show if the state lacked them.
+    pub has_leftovers: bool,
     /// The object that a write was built from, if it had masks or hashes, which were not sent back.
     pub masked: Option<(Masks, Json)>,
-    /// The names of others' secrets that a write had to leave out, and that it may have erased.
+    /// The paths of others' secrets that a write had to leave out, and that it may have erased.
     pub erased: BTreeSet<String>,
+    /// The generated secrets for which a response had the mask of another value.
+    pub outdated: BTreeSet<String>,
     /// The attributes that a read before the update has found changed since the plan.
     pub contested: BTreeSet<&'static str>,
     /// The state according to that read.

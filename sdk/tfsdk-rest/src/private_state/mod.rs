@@ -31,7 +31,7 @@ pub(crate) struct Record {
     pub findings: Vec<Finding>,
     /// The object was imported, so the state may lack its secrets. Set by the first update; `memory` has it until then.
     pub imported: bool,
-    /// The secrets of an imported object that an update has already left out, after a warning.
+    /// The unconfigured secrets that an update has already left out, after a warning.
     pub left_out: BTreeSet<String>,
     /// How the server has rewritten this object's values in earlier writes.
     pub memory: Arc<Memory>,
@@ -138,6 +138,10 @@ impl Record {
             underway: self.underway.take(),
             ..loaded
         };
+    }
+
+    pub(crate) fn was_imported(&self) -> bool {
+        self.imported || self.memory.is_imported()
     }
 
     /// Whether the object was imported and has not been read yet.

@@ -1,7 +1,6 @@
 //! Destroys a resource as `on_destroy` says: deletes the object, resets its values, forgets it, or refuses.
 
-use super::RestResource;
-use super::etag::Write;
+use super::{RestResource, write::Write};
 use crate::declaration::{Literal, OnDestroy, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply};
@@ -76,7 +75,7 @@ impl RestResource {
                 };
                 self.renew_tag(&exchange, &known, content).await?;
                 self.before_delete(&exchange, &known, content).await?;
-                let send = || self.send_write(&exchange, Write::Delete(delete), &known, content);
+                let send = || self.send_write(Write::new(&exchange, delete, &known, content));
                 let mut reply = send().await?;
                 if let Reply::Refused(failure, Refusal::Conflict) = reply {
                     let refusal = with_in_use_advice(failure);
@@ -178,7 +177,8 @@ impl RestResource {
         self.check_updatable_at_all(content)?;
         let requests = self.update_requests(content);
         if let Some(update) = requests.main {
-            match self.send_update(exchange, update, prior, content).await? {
+            let write = Write::new(exchange, update, prior, content);
+            match self.send_update(write).await? {
                 Reply::Gone(failure) => {
                     return self.confirm_deleted(exchange, update, prior, failure).await;
                 }

@@ -1,45 +1,39 @@
 //! Sends one attempt of an update. With a [`Body::Echo`], that is a read-modify-write: the body is the object as the
 //! API returns it, with the planned changes applied.
 
-use super::RestResource;
 use super::element::Intent;
 use super::etag::explain_version_conflict;
 use super::keeping::unread;
-use crate::declaration::{Body, Operation};
-use crate::exchange::{Exchange, Reply};
+use super::{RestResource, write::Write};
+use crate::declaration::Body;
+use crate::exchange::Reply;
 use crate::failure::Failure;
-use crate::wire::request::{Content, Masks, kind};
+use crate::wire::request::{Masks, kind};
 use crate::wire::response;
-use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 impl RestResource {
     /// Sends the update, after reading the values that it must send back unchanged.
-    pub(super) async fn send_update_once(
-        &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
-    ) -> Result<Reply, Failure> {
+    pub(super) async fn send_update_once(&self, write: Write<'_>) -> Result<Reply, Failure> {
+        let (exchange, update, arguments) = (write.exchange, write.operation, write.arguments);
+        let is_repeated = exchange.writes().has_accepted(update);
+        if is_repeated && kind(update) == Body::Full && !exchange.writes().has_read {
+            Box::pin(self.read_before_write(write)).await?;
+        }
         // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.
         let planned = self.private.etag();
-        let completed = self
-            .with_foreign(exchange, update, arguments, content)
-            .await;
+        let completed = self.with_foreign(write).await;
         if planned.is_some() {
             self.private.get().etag = planned;
         }
         let completed = completed?;
-        let content = match &completed {
-            Some([plan, prior]) => content.changing(plan, prior),
-            None => content,
+        let write = match &completed {
+            Some([plan, prior]) => write.changing(plan, prior),
+            None => write,
         };
-        if let Some(element) = self.declaration.binding.element {
-            let intent = Intent::Put(content);
-            return self
-                .write_element(exchange, (element, update), arguments, intent)
-                .await;
+        let content = write.content;
+        if self.declaration.binding.element.is_some() {
+            return self.send_as(write, Intent::Put(content)).await;
         }
         let read = match (kind(update), &self.declaration.binding.read) {
             (Body::Echo, Some(read)) => read,

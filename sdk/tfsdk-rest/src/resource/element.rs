@@ -1,7 +1,7 @@
 //! Writes a resource that is one element of a list or map in a parent object, such as a rule of a firewall: reads the
 //! parent, changes the element, and writes the parent back. Other elements and unmanaged properties are preserved.
 
-use super::{RestResource, find, lock};
+use super::{RestResource, find, lock, write::Write};
 use crate::declaration::{Element, Kind, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
@@ -23,13 +23,13 @@ pub(super) enum Intent<'a> {
 
 impl RestResource {
     /// Reads the parent, applies `intent` and writes the parent back. Starts over once if it has changed meanwhile.
-    pub(super) async fn write_element(
+    async fn write_element(
         &self,
-        exchange: &Exchange<'_>,
-        (element, write): (&Element, &'static Operation),
-        arguments: &Value,
+        write: Write<'_>,
+        element: &Element,
         intent: Intent<'_>,
     ) -> Result<Reply, Failure> {
+        let (exchange, arguments, write) = (write.exchange, write.arguments, write.operation);
         let Some(read) = &self.declaration.binding.read else {
             return Err(Failure::new(
                 "The resource has no operation to read its parent object. This is a bug in the \
@@ -109,7 +109,8 @@ impl RestResource {
                     let after = after.filter(|one| one.pointer(&pointer::of(element.at)).is_some());
                     let mut erased = masks.erased(&shown, after.unwrap_or(&masks.strip(&shown)));
                     if has_others && !(before.is_some() && read.entries.is_some()) {
-                        erased.extend(unseen_secrets(self.declaration.attributes, &shown));
+                        let attributes = self.declaration.attributes;
+erased.extend(unseen_secrets(attributes, &shown, element.at));
                     }
                     exchange.writes().erased.extend(erased);
                     Ok(Reply::Accepted(accepted))
@@ -233,37 +234,16 @@ impl RestResource {
         Ok(None)
     }
 
-    /// Sends the create request, or adds the element to its parent.
-    pub(super) async fn send_create(
+    /// Sends the request or, for an element, applies `intent` to its parent.
+    pub(super) async fn send_as(
         &self,
-        exchange: &Exchange<'_>,
-        create: &'static Operation,
-        content: Content<'_>,
+        write: Write<'_>,
+        intent: Intent<'_>,
     ) -> Result<Reply, Failure> {
+        let (exchange, operation, known) = (write.exchange, write.operation, write.arguments);
         match self.declaration.binding.element {
-            None => exchange.call(create, content.plan, Some(content)).await,
-            Some(element) => {
-                let intent = Intent::Put(content);
-                self.write_element(exchange, (element, create), content.plan, intent)
-                    .await
-            }
-        }
-    }
-
-    /// Sends the delete request, or removes the element from its parent.
-    pub(super) async fn send_delete(
-        &self,
-        exchange: &Exchange<'_>,
-        delete: &'static Operation,
-        known: &Value,
-        content: Content<'_>,
-    ) -> Result<Reply, Failure> {
-        match self.declaration.binding.element {
-            None => exchange.call(delete, known, Some(content)).await,
-            Some(element) => {
-                self.write_element(exchange, (element, delete), known, Intent::Remove)
-                    .await
-            }
+            None => exchange.call(operation, known, Some(write.content)).await,
+            Some(element) => self.write_element(write, element, intent).await,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Sends updates and deletes with optimistic concurrency (an ETag, or a version property). A write never overwrites a
 //! concurrent change to a managed attribute, and is retried if only the object's version has changed.
 
-use super::RestResource;
+use super::{RestResource, element::Intent, write::Write};
 use crate::convergence::{Against, compare};
 use crate::declaration::{Attribute, IfMatch, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types, etag};
@@ -14,19 +14,6 @@ use tfsdk::Value;
 
 /// Parallel writes to an object's children can move its version several times in a row.
 const MAX_RETRIES: usize = 5;
-
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Write {
-    Update(&'static Operation),
-    Delete(&'static Operation),
-}
-
-impl Write {
-    fn operation(self) -> &'static Operation {
-        let (Self::Update(operation) | Self::Delete(operation)) = self;
-        operation
-    }
-}
 
 /// The outcome of reading the object after a rejected write.
 enum Recovery {
@@ -56,14 +43,9 @@ pub(super) fn explain_version_conflict(reply: Reply, operation: &Operation) -> R
 
 impl RestResource {
     /// Sends a write. Repeats it, up to [`MAX_RETRIES`] times, if it is rejected only because the version has changed.
-    pub(super) async fn send_write(
-        &self,
-        exchange: &Exchange<'_>,
-        write: Write,
-        arguments: &Value,
-        content: Content<'_>,
-    ) -> Result<Reply, Failure> {
-        let operation = write.operation();
+    pub(super) async fn send_write(&self, write: Write<'_>) -> Result<Reply, Failure> {
+        let (exchange, operation) = (write.exchange, write.operation);
+        let (arguments, content) = (write.arguments, write.content);
         self.fetch_missing_tag(exchange, operation, arguments)
             .await?;
         if etag::is_withheld(operation, &self.private) {
@@ -72,27 +54,17 @@ impl RestResource {
         let mut prior = Cow::Borrowed(content.prior);
         let mut retries = 0..MAX_RETRIES;
         loop {
-            let content = Content {
-                prior: &prior,
-                ..content
-            };
-            let reply = match write {
-                Write::Update(_) => {
-                    self.send_update_once(exchange, operation, arguments, content)
-                        .await?
-                }
-                Write::Delete(_) => {
-                    self.send_delete(exchange, operation, arguments, content)
-                        .await?
-                }
+            let write = write.changing(content.plan, &prior);
+            let reply = match self.is_delete(operation) {
+                true => self.send_as(write, Intent::Remove).await?,
+                false => self.send_update_once(write).await?,
             };
             let (failure, refusal) = match reply {
                 Reply::Refused(failure, refusal) if retries.next().is_some() => (failure, refusal),
                 reply => return Ok(reply),
             };
             let sent = self.private.etag();
-            let recovery = self.recover(exchange, write, arguments, content, (failure, refusal));
-            match Box::pin(recovery).await {
+            match Box::pin(self.recover(write, failure, refusal)).await {
                 Recovery::Retry(current) => {
                     if let Some(IfMatch::Field(name)) = operation.if_match {
                         put(prior.to_mut(), name, at(&current, name).clone());
@@ -108,17 +80,15 @@ impl RestResource {
         }
     }
 
+    fn is_delete(&self, operation: &Operation) -> bool {
+        (self.declaration.binding.delete.iter()).any(|one| std::ptr::eq(one, operation))
+    }
+
     /// Reads the object after a rejection, to see whether the write was applied after all or can be retried.
-    async fn recover(
-        &self,
-        exchange: &Exchange<'_>,
-        write: Write,
-        arguments: &Value,
-        content: Content<'_>,
-        (failure, refusal): (Failure, Refusal),
-    ) -> Recovery {
-        let operation = write.operation();
-        let is_update = matches!(write, Write::Update(_));
+    async fn recover(&self, write: Write<'_>, failure: Failure, refusal: Refusal) -> Recovery {
+        let (exchange, operation, content) = (write.exchange, write.operation, write.content);
+
+        let is_update = !self.is_delete(operation);
         let is_stale = match operation.if_match {
             Some(IfMatch::Field(_)) => matches!(refusal, Refusal::Stale | Refusal::Conflict),
             // Not every server rejects an old tag with 412.
@@ -134,7 +104,7 @@ impl RestResource {
             return Recovery::Failed(failure);
         }
         let sent = self.private.etag();
-        let current = match self.current(exchange, arguments).await {
+        let current = match self.current(exchange, write.arguments).await {
             Ok(Some(current)) => current,
             Ok(None) if is_update => return Recovery::Failed(failure),
             Ok(None) => return Recovery::Done(Reply::Gone(failure)),

@@ -1,8 +1,8 @@
 //! Preserves the properties that Terraform does not manage when a write replaces the whole object, as `PUT` does: reads
 //! them first and sends them back. Warns of those that were lost anyway.
 
-use super::RestResource;
-use crate::declaration::{Attribute, Body, Kind, Operation};
+use super::{RestResource, write::Write};
+use crate::declaration::{Attribute, Body, Kind, Sent};
 use crate::exchange::{Exchange, Retries, further_reads};
 use crate::failure::Failure;
 use crate::value::{at, decode_quietly, is_zero, pointer};
@@ -18,43 +18,44 @@ impl RestResource {
     /// If `write` could erase unmanaged properties, reads and returns the object, and records what to send back.
     pub(super) async fn read_before_write(
         &self,
-        exchange: &Exchange<'_>,
-        write: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
+        write: Write<'_>,
     ) -> Result<Option<Value>, Failure> {
-        let blanks_omitted = self.memory().blanks_omitted() && exchange.is_main(write);
+        let (exchange, operation, content) = (write.exchange, write.operation, write.content);
+        let blanks_omitted = self.memory().blanks_omitted() && exchange.is_main(operation);
         // Others may have members in an object, or in a document of which Terraform has a subset.
         let is_shared = |one: &&Attribute| {
-            !one.kind.members().is_empty() || kept::is_subset(one) && View::of(write) != View::Merge
+            !one.kind.members().is_empty()
+                || kept::is_subset(one) && View::of(operation) != View::Merge
         };
-        let replaces_any = match kind(write) == Body::Full || blanks_omitted {
-            true => {
-                (self.declaration.attributes.iter()).any(|one| carries(write, one, content.phase))
-            }
+        let replaces_any = match kind(operation) == Body::Full || blanks_omitted {
+            true => (self.declaration.attributes.iter())
+                .any(|one| carries(operation, one, content.phase)),
             false => self
                 .decision(content)
-                .replaced_by(write)
+                .replaced_by(operation)
                 .iter()
                 .any(is_shared),
         };
         // These read the object with each attempt.
         let is_read = self.declaration.binding.element.is_some()
-            || content.phase == Phase::Update && !self.shared_in(write, content).is_empty();
+            || content.phase == Phase::Update && !self.shared_in(operation, content).is_empty();
         exchange.writes().blanks_omitted |= blanks_omitted;
         let is_part = |one: &Attribute| {
             let mut reads = further_reads::of(self.declaration);
             reads.any(|read| further_reads::supplied(read).contains(&one.name))
         };
-        if self.has_further_reads() && is_json_object(write) {
+        if self.has_further_reads() && is_json_object(operation) {
             let mut changes = Vec::from_iter(self.decision(content).changes());
             changes.retain(|one| is_shared(one) && !self.has_members(one));
             exchange.writes().replaces_part |= changes.into_iter().any(is_part);
         }
-        if !replaces_any || !is_json_object(write) || is_read {
+        if !replaces_any || !is_json_object(operation) || is_read {
             return Ok(None);
         }
-        let found = self.read_whole(exchange, arguments).await.map_err(unread)?;
+        let found = self
+            .read_whole(exchange, write.arguments)
+            .await
+            .map_err(unread)?;
         Ok(found.map(|(current, json)| {
             self.keep_unmanaged(exchange, content, &json);
             current
@@ -78,6 +79,15 @@ impl RestResource {
                 }
             }
         }
+        // A full body has the sets that the create takes as they are. Their own requests change them afterwards.
+        let is_set = |one: &&Attribute| {
+            one.sent == Sent::OnCreate && content.phase == Phase::Update && self.has_members(one)
+        };
+        let sets = attributes
+            .iter()
+            .filter(is_set)
+            .filter_map(|one| Kept::as_read(one, json));
+        writes.kept.extend(sets);
         writes.has_read = true;
     }
 
@@ -160,12 +170,8 @@ impl RestResource {
                 let after = now.iter().find(|one| one.pointer == before.pointer);
                 // The server computes a property that it rejects in requests.
                 let is_derived = rejected.contains(&before.pointer) && after.is_some();
-                !is_derived
-                    && is_erased(
-                        before,
-                        after.map_or(&Json::Null, |one| &one.value),
-                        before.is_outdated(attributes, content),
-                    )
+                let after = after.map_or(&Json::Null, |one| &one.value);
+                !is_derived && is_erased(before, after, before.is_outdated(attributes, content))
             });
         }
         if !secrets.is_empty() {
@@ -197,14 +203,11 @@ impl RestResource {
             });
             let is_dropped = was_sent && at(content.config, &address(chain)).is_null();
             if is_dropped || step.effect(attribute) == Effect::Remove {
-                for place in attribute
-                    .kind
-                    .members()
-                    .iter()
-                    .chain([attribute])
-                    .map(pointer::of_attribute)
-                {
-                    names.remove(place.rsplit('/').next().unwrap_or_default());
+                let place = pointer::of_attribute(attribute);
+                let members = attribute.kind.members().iter().filter(|_| attribute.inline);
+                for place in members.map(pointer::of_attribute).chain([place]) {
+                    let name = place.rsplit('/').next().unwrap_or_default();
+                    names.retain(|path| path.split('/').all(|step| step != name));
                 }
             }
             true

@@ -97,6 +97,7 @@ pub struct RestResourceType {
     declaration: &'static declaration::Resource,
     unused_updates: Option<&'static str>,
     refreshes_from_list: bool,
+    keeps_omitted: bool,
 }
 
 impl RestResourceType {
@@ -113,6 +114,7 @@ impl RestResourceType {
             declaration,
             unused_updates: extensions.unused_updates_of(declaration.type_name),
             refreshes_from_list: (extensions.refreshed_from_list).contains(&declaration.type_name),
+            keeps_omitted: extensions.keeping_omitted.contains(&declaration.type_name),
         }
     }
 
@@ -120,6 +122,7 @@ impl RestResourceType {
         RestResource {
             unused_updates: self.unused_updates,
             refreshes_from_list: self.refreshes_from_list,
+            keeps_omitted: self.keeps_omitted,
             ..RestResource::new(self.declaration, client)
         }
     }
@@ -156,6 +159,7 @@ pub struct RestResource {
     has_predecessor: bool,
     unused_updates: Option<&'static str>,
     refreshes_from_list: bool,
+    keeps_omitted: bool,
     private: Private,
     writing: Arc<Mutex<Weak<Writing>>>,
 }
@@ -168,6 +172,7 @@ impl RestResource {
             has_predecessor: false,
             unused_updates: None,
             refreshes_from_list: false,
+            keeps_omitted: false,
             private: Private::default(),
             writing: Arc::default(),
         }
@@ -199,12 +204,8 @@ impl RestResource {
             make_configurable(resource, memory, state);
             presume_defaults(resource, !self.is_keyed(), memory, state);
         } else if let Some(prior) = predecessor {
-            takeover::hide_filled(
-                resource.attributes,
-                Arc::make_mut(&mut record.memory),
-                prior,
-                state,
-            );
+            let memory = Arc::make_mut(&mut record.memory);
+            takeover::hide_filled(resource.attributes, memory, prior, state);
         }
     }
 
@@ -323,13 +324,8 @@ impl Resource for RestResource {
             self.hide_inherited(takes_over.then_some(prior), state);
             if !added.is_empty() {
                 let mut record = self.private.get();
-                hide_added(
-                    self.declaration.attributes,
-                    added,
-                    Arc::make_mut(&mut record.memory),
-                    prior,
-                    state,
-                );
+                let memory = Arc::make_mut(&mut record.memory);
+                hide_added(self.declaration.attributes, added, memory, prior, state);
             }
         }
         if let Some((state, limits)) = response.state.as_mut().zip(limits) {

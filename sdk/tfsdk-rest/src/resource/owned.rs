@@ -2,15 +2,17 @@
 //! configured elements are managed. The *foreign* ones are hidden on reads, and sent back unchanged on writes.
 
 use super::keeping::unread;
-use super::{RestResource, system_keys};
-use crate::convergence::typed;
-use crate::declaration::{Attribute, Kind, Operation};
-use crate::exchange::Exchange;
+use super::{RestResource, system_keys, write::Write};
+use crate::convergence::{removal::null_members, typed};
+use crate::declaration::{Attribute, Kind, Operation, Presence};
 use crate::failure::Failure;
 use crate::value::{
     at, collection, declared, elements, identifying, is_empty, put, put_into, untyped,
 };
-use crate::wire::request::{Content, Masks, Phase, View, is_json_object, unseen_secrets};
+use crate::wire::request::kept::is_subset;
+use crate::wire::request::{
+    Content, Masks, Phase, View, is_json_object, is_of_another_variant, unseen_secrets,
+};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -25,6 +27,14 @@ impl RestResource {
         let shared = system_keys::maps(attributes).filter(|name| !listed.contains(name));
         let names = listed.iter().copied().chain(shared);
         names.filter_map(move |name| Some((name, declared(attributes, name)?)))
+    }
+
+    /// Whether reads hide the parts of the top-level attribute that the state lacks.
+    pub(super) fn is_shared(&self, attribute: &Attribute) -> bool {
+        let mut listed = self.declaration.binding.owns_listed.iter();
+        is_subset(attribute)
+            || attribute.kind.has(is_subset)
+            || listed.any(|name| name.split('.').next() == Some(attribute.name))
     }
 
     /// Splits the collection `stored` into its managed and its foreign elements.
@@ -49,6 +59,17 @@ impl RestResource {
         }
     }
 
+    /// Adds to the shared collections of `state` the elements that only `other` has.
+    pub(super) fn unite_shared(&self, other: &Value, state: &mut Value) {
+        for (name, attribute) in self
+            .shared_collections()
+            .filter(|(_, one)| !self.has_members(one))
+        {
+            let (_, further) = partition_elements(attribute, &[at(state, name)], at(other, name));
+            put(state, name, joined(at(state, name).clone(), &further));
+        }
+    }
+
     /// The shared collections that `update` replaces. A nested one is sent whenever its top-level attribute is.
     pub(super) fn shared_in(
         &self,
@@ -59,9 +80,9 @@ impl RestResource {
         if !all.is_empty() {
             let replaced = self.decision(content).replaced_by(update);
             all.retain(|(name, _)| {
-                replaced
-                    .iter()
-                    .any(|one| name.split('.').next() == Some(one.name))
+                let (top, objects) = (name.split('.').next(), [content.plan, content.prior]);
+                replaced.iter().any(|one| top == Some(one.name))
+                    && !goes_with_holder(self.declaration.attributes, name, objects)
             });
         }
         all
@@ -71,17 +92,18 @@ impl RestResource {
     /// collection, or the object is gone.
     pub(super) async fn with_foreign(
         &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
+        write: Write<'_>,
     ) -> Result<Option<[Value; 2]>, Failure> {
+        let (exchange, update, content) = (write.exchange, write.operation, write.content);
         let (attributes, due) = (self.declaration.attributes, self.shared_in(update, content));
         if due.is_empty() {
             return Ok(None);
         }
         exchange.writes().object = Some(Json::Null);
-        let found = self.fetch(exchange, arguments).await.map_err(unread)?;
+        let found = self
+            .fetch(exchange, write.arguments)
+            .await
+            .map_err(unread)?;
         let json = exchange.writes().object.take().unwrap_or_default();
         let Some(current) = found else {
             return Ok(None);
@@ -97,10 +119,8 @@ impl RestResource {
             let is_resent = View::of(update) != View::Merge || foreign.as_map().is_none();
             if is_resent && !is_empty(&foreign) {
                 let all = untyped::json(&joined(own, &foreign)).unwrap_or_default();
-                exchange
-                    .writes()
-                    .erased
-                    .extend(unseen_secrets(attribute.kind.members(), &all));
+                let unseen = unseen_secrets(attribute.kind.members(), &all, name);
+                exchange.writes().erased.extend(unseen);
             }
             let foreign =
                 masks.strip_value(&untyped::json(&foreign).unwrap_or_default(), attribute);
@@ -112,16 +132,35 @@ impl RestResource {
                 }
             }
         }
+        // A removed object that stays for the foreign elements loses its other members.
+        null_members(attributes, [content.prior, content.plan], &mut new);
         self.unmasked(exchange, &masks, &json);
-        if content.phase == Phase::Update
-            && is_json_object(update)
-            && !exchange.writes().has_accepted(update)
-        {
+        let has_read = exchange.writes().has_read;
+        let is_known = has_read && exchange.writes().has_accepted(update);
+        if content.phase == Phase::Update && is_json_object(update) && !is_known {
             // The foreign elements have undocumented members too, and they move those of a set.
             self.keep_unmanaged(exchange, content.changing(&new, &old), &json);
         }
         Ok(Some([new, old]))
     }
+}
+
+/// Whether the plan drops a variant around the collection at `address`, or an object that cannot exist with it alone.
+fn goes_with_holder(attributes: &[Attribute], address: &str, objects: [&Value; 2]) -> bool {
+    let (name, rest) = address.split_once('.').unwrap_or((address, ""));
+    let inner @ [plan, prior] = objects.map(|object| at(object, name));
+    attributes.iter().filter(|one| one.name == name).any(|one| {
+        let members = if rest.is_empty() {
+            &[]
+        } else {
+            one.kind.members()
+        };
+        let needs_more =
+            one.is_form() || members.iter().any(|one| one.presence == Presence::Required);
+        needs_more && plan.is_null() && !prior.is_null()
+            || is_of_another_variant(one, objects[0])
+            || goes_with_holder(members, rest, inner)
+    })
 }
 
 /// Splits `stored` into the elements that one of `known` has, and the rest.
@@ -166,11 +205,7 @@ fn unless_unconfigured(known: &[&Value], managed: Value) -> Value {
 
 fn joined(managed: Value, foreign: &Value) -> Value {
     match (managed, foreign) {
-        (Value::Null, Value::List(elements) | Value::Set(elements)) if elements.is_empty() => {
-            Value::Null
-        }
-        (Value::Null, Value::Map(members)) if members.is_empty() => Value::Null,
-        (Value::Null, foreign) => foreign.clone(),
+        (managed, foreign) if managed.is_null() && !is_empty(foreign) => foreign.clone(),
         (Value::Map(mut managed), Value::Map(foreign)) => {
             managed.extend(foreign.clone());
             Value::Map(managed)

@@ -45,7 +45,7 @@ impl StateGaps {
     fn of(record: &Record) -> Self {
         Self {
             hides_unreturned: !record.created,
-            hides_secrets: record.imported || record.memory.is_imported(),
+            hides_secrets: record.was_imported(),
             is_just_imported: record.memory.is_imported(),
         }
     }
@@ -106,7 +106,7 @@ fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&V
     }
 }
 
-/// Whether the attribute at `path` changes. Collections are compared whole, since elements may have moved.
+/// Whether the attribute at `path` changes. Except after an import, collections are compared whole, since elements may have moved.
 fn changes_at(
     attributes: &[Attribute],
     path: &[Step],
@@ -125,8 +125,26 @@ fn changes_at(
             (Kind::Object(members), [_, Value::Object(_), Value::Object(_)]) => {
                 changes_at(members, rest, nested, gaps)
             }
+            // Another member of the element may change, and be updated in place.
+            (kind, _) if gaps.hides_secrets => element_at(rest.first(), nested)
+                .is_none_or(|element| changes_at(kind.members(), &rest[1..], element, gaps)),
             _ => true,
         }
+}
+
+/// The planned element at `step`, with the prior one that it continues.
+fn element_at<'a>(step: Option<&Step>, values: Values<'a>) -> Option<Values<'a>> {
+    let [config, prior, plan] = values.map(elements);
+    let element = match step? {
+        Step::Key(key) => values.map(|map| crate::value::member(map, key)),
+        Step::Index(index) if prior.len() == plan.len() => {
+            let at = usize::try_from(*index).ok()?;
+            let old = (*pair(plan, prior).get(at)?)?;
+            [config.get(at)?, &prior[old], &plan[at]]
+        }
+        _ => return None,
+    };
+    element.iter().all(|one| !one.is_null()).then_some(element)
 }
 
 fn member<'a>(values: Values<'a>, name: &str) -> Values<'a> {

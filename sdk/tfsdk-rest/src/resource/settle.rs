@@ -11,7 +11,7 @@ use crate::convergence::{
 use crate::declaration::{Attribute, When};
 use crate::exchange::Exchange;
 use crate::failure::paragraph;
-use crate::value::{Resemblance, fill, is_zero, member, put};
+use crate::value::{Resemblance, declared, fill, is_zero, member, put};
 use crate::wire::request::{Content, Phase};
 use std::sync::Arc;
 use tfsdk::{Diagnostics, Value};
@@ -60,12 +60,8 @@ impl RestResource {
 
     /// The state after a read.
     pub(super) fn refreshed(&self, prior: &Value, stored: Value) -> Value {
-        compare_read(
-            self.declaration.attributes,
-            &self.memory(),
-            prior,
-            &self.managed_part(prior, stored),
-        )
+        let stored = self.managed_part(prior, stored);
+        compare_read(self.declaration.attributes, &self.memory(), prior, &stored)
     }
 
     /// `stored` with the secrets that were returned only once, and without the elements that are not Terraform's.
@@ -84,7 +80,7 @@ impl RestResource {
         diagnostics: &mut Diagnostics,
     ) -> (Value, Vec<Enforced>) {
         let mut observed = self.observe_in_any_order(written, stored).await;
-        let (mut was_blanked, mut enforced) = (false, Vec::new());
+        let (mut was_blanked, mut was_refused, mut enforced) = (false, false, Vec::new());
         let update = self.declaration.binding.update.iter();
         for operation in update.chain(self.follow_ups(When::Update)) {
             let mut next = self.plan_repair(written, &observed, (operation, false));
@@ -94,6 +90,13 @@ impl RestResource {
                     Ok(stored) => stored,
                     Err(failure) => {
                         repair.report(&failure, diagnostics);
+                        was_refused = true;
+                        let mut kept = repair
+                            .kept
+                            .iter()
+                            .filter_map(|name| declared(self.declaration.attributes, name));
+                        written.exchange.writes().has_leftovers |=
+                            kept.any(|one| self.is_shared(one));
                         break;
                     }
                 };
@@ -111,10 +114,15 @@ impl RestResource {
                 }
             }
         }
-        if self.memory().has_unknown_origins() {
+        // One refused repair does not show that the server insists on a value.
+        let is_unproven =
+            was_refused && self.memory().has_unknown_origins() && !self.memory().has_missed_write();
+        if is_unproven {
+            observed.compared.learned.mark_missed_write();
+        } else if self.memory().has_unknown_origins() {
             observed = self.accept_survivors(written, observed, diagnostics);
         }
-        if self.may_be_stale(written, &observed) {
+        if !is_unproven && self.may_be_stale(written, &observed) {
             written.exchange.writes().is_stale = true;
             observed = self.observe(written, observed.stored, Leniency::Survivors);
         }
@@ -151,21 +159,10 @@ impl RestResource {
 
     /// Whether a list differs from the plan because the server shuffles it.
     async fn shuffles(&self, written: Written<'_>, observed: &Observed) -> bool {
-        let prior = written.content.prior;
-        let read = compare_read(
-            self.declaration.attributes,
-            &self.memory(),
-            prior,
-            &observed.stored,
-        );
-        !prior.is_null()
-            && self
-                .finds_shuffled(
-                    written.exchange,
-                    written.known,
-                    [prior, &read, &observed.stored],
-                )
-                .await
+        let (prior, stored) = (written.content.prior, &observed.stored);
+        let read = compare_read(self.declaration.attributes, &self.memory(), prior, stored);
+        let search = self.finds_shuffled(written.exchange, written.known, [prior, &read, stored]);
+        !prior.is_null() && search.await
     }
 
     /// Records the create-only arguments for which the server stored another value.
@@ -238,13 +235,8 @@ impl RestResource {
         // A removed element that the server has kept is not one of others.
         self.take_foreign(&[plan, prior], &mut stored);
         let values = [config, plan, prior, &stored];
-        let compared = compare_write(
-            attributes,
-            &self.memory(),
-            values,
-            &self.carried_by(written),
-            leniency,
-        );
+        let carried = self.carried_by(written);
+        let compared = compare_write(attributes, &self.memory(), values, &carried, leniency);
         Observed { stored, compared }
     }
 
@@ -262,19 +254,16 @@ impl RestResource {
             return Vec::new();
         }
         let refreshed = self.as_refreshed(content.plan, observed);
-        let mut kept = compare(
-            self.declaration.attributes,
-            &plan,
-            &refreshed,
-            Against::Plan,
-        )
-        .differences;
+        let attributes = self.declaration.attributes;
+        let mut kept = compare(attributes, &plan, &refreshed, Against::Plan).differences;
         let theirs = written.exchange.writes().theirs.clone();
+        let as_before = self.refreshed(content.prior, observed.stored.clone());
         kept.retain(|one| {
             let stored = refreshed.get(&one.path);
             let is_kept = |before: &Value| {
                 let before = before.get(&one.path);
                 stored == before
+                    || as_before.get(&one.path) == before
                     || stored
                         .zip(before)
                         .is_some_and(|pair| is_half_cleared(pair) || is_completed(pair))

@@ -3,7 +3,7 @@
 
 use crate::client::observe::{Codec, Similarity};
 use crate::convergence::observations::{address, chain, is_masked};
-use crate::convergence::{Carried, Difference, Leniency, Memory, compare_write};
+use crate::convergence::{Difference, compare_first};
 use crate::declaration::{Attribute, Equality, Form, Kind};
 use crate::value::equality::json_text;
 use crate::value::{View, equal, untyped};
@@ -20,12 +20,9 @@ impl Codec {
         };
         let prior = prior.and_then(|prior| self.values(prior).ok());
         let stored = decode(self.0.attributes, &object, "").value;
-        let compared = compare_write(
+        let compared = compare_first(
             self.0.attributes,
-            &Memory::default(),
             [&config, &config, &prior.unwrap_or_default(), &stored],
-            &Carried::Everything,
-            Leniency::Usual,
         );
         let all = compared.similar.iter();
         all.filter_map(|one| self.similarity(one)).collect()

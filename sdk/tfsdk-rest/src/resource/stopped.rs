@@ -4,7 +4,7 @@
 use super::RestResource;
 use super::members::Applied;
 use super::write::FollowUp;
-use crate::convergence::{Carried, Leniency, Memory, compare_write};
+use crate::convergence::{Memory, compare_first};
 use crate::failure::Failure;
 use crate::value::{member, put};
 use crate::wire::request::Content;
@@ -31,13 +31,7 @@ impl RestResource {
         self.keep_identity(&mut stored, state);
         let stored = self.managed_part(state, stored);
         let values = [content.config, content.plan, content.prior, &stored];
-        let compared = compare_write(
-            attributes,
-            &Memory::default(),
-            values,
-            &Carried::Everything,
-            Leniency::Usual,
-        );
+        let compared = compare_first(attributes, values);
         // Nothing has warned of a similar value, so the next plan must show it.
         let mut memory = match compared.similar.is_empty() {
             true => compared.learned,

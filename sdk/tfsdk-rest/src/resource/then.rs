@@ -1,8 +1,8 @@
 //! Sends the follow-up requests that the mapping declares under `then`, around a create, update or delete. They set
 //! attributes that have an endpoint of their own, or complete a step, as `POST /pets/{id}/activate` does.
 
-use super::RestResource;
 use super::write::FollowUp;
+use super::{RestResource, write::Write};
 use crate::convergence::renew_secrets;
 use crate::declaration::{Operation, Step, When};
 use crate::exchange::poll::WaitFailure;
@@ -42,18 +42,17 @@ impl RestResource {
                 Phase::Update => (Step::Update, content.prior.clone()),
                 Phase::Create => (Step::Create, self.before_follow_up(&due[done], &complete)),
             };
-            let own = content.changing(content.plan, &prior);
+            let write = Write::new(exchange, operation, arguments, content);
+            let write = write.changing(content.plan, &prior);
             if content.phase == Phase::Update && !exchange.writes().has_read {
-                self.read_before_write(exchange, operation, arguments, own)
-                    .await?;
+                self.read_before_write(write).await?;
             }
-            let reply = self
-                .send_planned(exchange, operation, arguments, own)
-                .await?;
+            let reply = self.send_planned(write).await?;
             let accepted = reply.accepted_write().map_err(undone)?;
             // A secret is renewed also if the wait fails.
             for state in [&mut complete, &mut *state] {
-                self.take_secrets(operation, &accepted, content.config, state);
+                let outdated = self.take_secrets(operation, &accepted, content.config, state);
+                exchange.writes().outdated.extend(outdated);
             }
             let step = if exchange.is_main(operation) {
                 Step::Update
@@ -100,16 +99,13 @@ impl RestResource {
         accepted: &Accepted,
         config: &Value,
         state: &mut Value,
-    ) {
-        let Some(json) = response::parse_quietly(&accepted.response.body) else {
-            return;
-        };
+    ) -> Vec<String> {
+        let json = response::parse_quietly(&accepted.response.body).unwrap_or_default();
         let (attributes, read) = (self.declaration.attributes, &self.declaration.binding.read);
         let places = read.iter().map(|read| read.unwraps).chain([then.unwraps]);
-        for object in places.filter_map(|place| response::unwrap(&json, place)) {
-            let shown = response::decode(attributes, object, "").value;
-            renew_secrets(self.declaration, [config, &shown], state);
-        }
+        let objects = places.filter_map(|place| response::unwrap(&json, place));
+        let shown = objects.map(|object| response::decode(attributes, object, "").value);
+        Vec::from_iter(shown.flat_map(|one| renew_secrets(self.declaration, [config, &one], state)))
     }
 
     /// Waits for the operations that a further write of `step` has started. Unless it belongs to a delete, it is an

@@ -1,11 +1,12 @@
 //! Plans the version attribute of each write-only argument, such as `password_wo_version`, so that a new value causes
 //! an update. The state cannot hold the value, so the private state keeps a salted digest to compare with.
 
-use super::RestResource;
+use super::{RestResource, write::warn_of_fixed};
 use crate::convergence::observations::chain;
 use crate::declaration::{Resource, Sent};
 use crate::private_state::Record;
-use crate::value::{at, digest, put, untyped};
+use crate::value::{at, declared, digest, put, untyped};
+use crate::wire::request::is_of_another_variant;
 use std::collections::BTreeMap;
 use tfsdk::collect::IntoMap as _;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -21,12 +22,8 @@ impl RestResource {
         response: &mut ModifyPlanResponse,
     ) {
         let (resource, is_new) = (self.declaration, request.prior.is_null());
-        for (secret, version) in resource
-            .binding
-            .versions
-            .iter()
-            .filter(|_| !request.config.is_null())
-        {
+        let versions = resource.binding.versions.iter();
+        for (secret, version) in versions.filter(|_| !request.config.is_null()) {
             let (value, prior) = (at(request.config, secret), at(request.prior, version));
             let stated = at(request.config, version);
             // Terraform plans the new object of a replacement with the private data of the old one, and again
@@ -39,13 +36,18 @@ impl RestResource {
                 } else {
                     !prior.is_null()
                 };
-            let is_create_only = chain(resource, &path(version))
-                .iter()
-                .any(|one| one.replaces);
+            let around = chain(resource, &path(version));
+            let is_create_only = around.iter().any(|one| one.replaces);
+            // A first version would change the create-only object around it, and so replace the resource.
+            let can_start =
+                record.was_imported() && around.iter().rev().skip(1).all(|one| !one.replaces);
             let planned = match text(value) {
                 _ if !stated.is_null() => stated.clone(),
-                _ if is_create_only && !is_new && !is_known => prior.clone(),
+                _ if is_create_only && !is_new && !is_known && !record.was_imported() => {
+                    prior.clone()
+                }
                 _ if !value.is_wholly_known() => Value::unknown(),
+                None if is_in_other_variant(resource, secret, &response.plan) => Value::Null,
                 None => prior.clone(),
                 Some(text) if digest.is_some_and(|one| digest::matches(one, &text)) => {
                     prior.clone()
@@ -54,7 +56,12 @@ impl RestResource {
             };
             let is_changed = !is_new && is_known && planned != *prior && !value.is_null();
             if is_changed && (is_create_only || !self.can_update(&chain(resource, &path(secret)))) {
-                response.requires_replace.push(path(version));
+                match record.was_imported() && stated.is_null() {
+                    true => {
+                        warn_of_fixed(&chain(resource, &path(secret)), &mut response.diagnostics)
+                    }
+                    false => response.requires_replace.push(path(version)),
+                }
             }
             put(&mut response.plan, version, planned);
         }
@@ -108,6 +115,13 @@ pub(super) fn unchanged(
 pub(super) fn path(name: &str) -> AttributePath {
     let steps = name.split('.');
     steps.fold(AttributePath::root(), |path, step| path.attribute(step))
+}
+
+fn is_in_other_variant(resource: &Resource, address: &str, plan: &Value) -> bool {
+    let holder = address
+        .rsplit_once('.')
+        .map_or(plan, |(outer, _)| at(plan, outer));
+    declared(resource.attributes, address).is_some_and(|one| is_of_another_variant(one, holder))
 }
 
 fn next(prior: &Value) -> Value {

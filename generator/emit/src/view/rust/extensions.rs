@@ -4,7 +4,7 @@
 use super::authentication::source;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use crate::model::{BEFORE_REQUEST, Discovery, HookArgument, Provider, Resource};
+use crate::model::{BEFORE_REQUEST, Discovery, Fact, HookArgument, Provider, Resource};
 
 /// The right side of a resource's `LAYOUT`, if it needs one.
 pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<String> {
@@ -58,6 +58,8 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
     all = with_list(all, "layouts", layouts);
     let listed = provider.refreshed_from_list().map(string).collect();
     all = with_list(all, "refreshed_from_list", listed);
+    let keeping = provider.resources_with(Fact::KeepsOmitted).map(string);
+    all = with_list(all, "keeping_omitted", keeping.collect());
     let unused = unused
         .iter()
         .map(|(name, operations)| tuple([string(name), string(operations)]));

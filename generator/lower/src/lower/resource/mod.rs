@@ -139,6 +139,7 @@ fn from_crud<'a>(
     let subject = subject.with_entry(entry.as_ref());
     lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
     children::leave_alone(subject, crud, &mut resource);
+    update::note_kept_secrets(crud.update, shapes, &mut resource);
     binder.addressing().complete(&mut resource);
     stated_keys::settle_envelopes(&mut resource);
     lint::requests::report(subject, crud, &resource, sink);

@@ -5,7 +5,7 @@ use super::Comparison;
 use super::node::{Keys, Node, Role};
 use super::rules::is_derived_link;
 use crate::convergence::memory::Fact;
-use crate::declaration::{Kind, Presence};
+use crate::declaration::{Equality, Kind, Presence};
 use crate::value::{Resemblance, elements, is_empty};
 use std::collections::BTreeMap;
 use tfsdk::Value;
@@ -27,6 +27,11 @@ impl Comparison<'_> {
             && (is_computed && !is_hidden() || attribute.is_form() || parent.config.is_null());
         if is_left_to_server {
             node.role = Role::LeftToServer;
+            let was_read =
+                node.prior.is_null() || self.memory.has_read_subset(attribute, &keys.old);
+            if node.equality == Equality::Subset && was_read {
+                self.result.learned.mark(&keys.new, Fact::Read);
+            }
             // The server may add these entries again once the map is configured.
             if is_computed && node.stored.as_map().is_some_and(|all| !all.is_empty()) {
                 self.result.learned.mark(&keys.new, Fact::Unexplained);

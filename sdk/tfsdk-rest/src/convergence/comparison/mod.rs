@@ -119,19 +119,29 @@ pub(crate) fn compare_write(
     comparison.run(attributes, &root)
 }
 
+/// Like [`compare_write`], for the first write of an object.
+pub(crate) fn compare_first(attributes: &'static [Attribute], values: [&Value; 4]) -> Compared {
+    let (memory, carried) = (Memory::default(), Carried::Everything);
+    compare_write(attributes, &memory, values, &carried, Leniency::Usual)
+}
+
+/// Whether `stored` is the value `prior` of `attribute`, as far as a read shows it and it is Terraform's.
+pub(super) fn stays(attribute: &'static Attribute, prior: &Value, stored: &Value) -> bool {
+    let [prior, stored] = [prior, stored].map(|one| Value::object([(attribute.name, one.clone())]));
+    let only = std::slice::from_ref(attribute);
+    compare(only, &prior, &stored, Against::Plan)
+        .differences
+        .is_empty()
+}
+
 /// Whether a create of the object `planned` leaves no diff in `attribute` if the server then has `stored`.
 pub(crate) fn settles_after_create(
     attribute: &'static Attribute,
     planned: &Value,
     stored: &Value,
 ) -> bool {
-    let compared = compare_write(
-        std::slice::from_ref(attribute),
-        &Memory::default(),
-        [planned, planned, &Value::Null, stored],
-        &Carried::Everything,
-        Leniency::Usual,
-    );
+    let values = [planned, planned, &Value::Null, stored];
+    let compared = compare_first(std::slice::from_ref(attribute), values);
     compared.differences.is_empty()
 }
 

@@ -7,16 +7,14 @@
 
 use super::node::{Keys, Node, Role, Step};
 use super::tolerance::{Write, includes};
-use super::{Against, Comparison, Leniency};
+use super::{Against, Comparison, Leniency, stays};
 use crate::convergence::memory::Fact;
 use crate::convergence::secrets::is_unread;
 use crate::declaration::{Clear, Equality, Kind, Presence};
 use crate::value::equality::json_text;
 use crate::value::followers::is_link_of_reference;
 use crate::value::secrets::mask;
-use crate::value::{
-    Resemblance, View, changed, elements, enum_members, equal, is_empty, is_zero, member,
-};
+use crate::value::{Resemblance, View, elements, enum_members, equal, is_empty, is_zero, member};
 use tfsdk::Value;
 use tfsdk_conventions::stamp;
 
@@ -59,15 +57,7 @@ impl Comparison<'_> {
                 false => Verdict::Subset(part),
             };
         }
-        // With the members of others, a removed document differs from the prior one although it has stayed.
-        if node.equality == Equality::Subset
-            && node.expected.is_null()
-            && json_text::stated_part(node.kind, node.prior, node.stored)
-                .is_some_and(|part| !changed(node.attribute, &part, node.prior))
-            && node.prior.as_str() != Some("{}")
-        {
-            return Verdict::Drift;
-        }
+
         if let Some(part) = self.without_added_nulls(node) {
             return Verdict::Subset(part);
         }
@@ -246,6 +236,7 @@ impl Comparison<'_> {
         };
         write
             .verdict(node.attribute, node.kind)
+            .min(Resemblance::Different.only_if(keeps_removed(node)))
             .max(self.judge_survivor(node, keys))
     }
 
@@ -348,7 +339,8 @@ impl Comparison<'_> {
                 Write::of(node, &self.stored_before(node, keys)).verdict(node.attribute, node.kind)
                     != Resemblance::Different
             }
-            false => false,
+            // Some servers show a mask also for a secret that is not set.
+            false => Write::of(node, &Value::Null).keeps_secret(),
         }
     }
 
@@ -392,6 +384,17 @@ impl Comparison<'_> {
     }
 }
 
+/// Whether the server still has a removed attribute, though perhaps masked or with the members of others.
+fn keeps_removed(node: &Node<'_>) -> bool {
+    let is_removed =
+        node.config.is_null() && !is_zero(node.prior) && node.prior.as_str() != Some("{}");
+    is_removed
+        && !is_zero(node.stored)
+        && node.prior != node.stored
+        && matches!(node.parent, Some((_, Step::Attribute)))
+        && stays(node.attribute, node.prior, node.stored)
+}
+
 /// Whether `value` equals the stored one by the declared equality. Servers often omit `false`, 0 and empty values.
 fn is_equal(node: &Node<'_>, value: &Value) -> bool {
     is_zero(value) && is_empty(node.stored)
@@ -406,13 +409,8 @@ pub(super) fn is_absent(entry: &Node<'_>, key: &str) -> bool {
 }
 
 fn has_same_elements(node: &Node<'_>, value: &Value) -> bool {
-    equal(
-        node.kind,
-        Equality::Unordered,
-        value,
-        node.stored,
-        View::Whole,
-    )
+    let (kind, stored) = (node.kind, node.stored);
+    equal(kind, Equality::Unordered, value, stored, View::Whole)
 }
 
 /// Whether the stored string is a mask, such as `****1234`, of the expected secret.

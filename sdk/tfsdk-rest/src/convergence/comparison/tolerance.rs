@@ -6,6 +6,7 @@ use super::node::Node;
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::equality::json_text;
 use crate::value::format::unit::lowercase_outside_units;
+use crate::value::secrets::mask;
 use crate::value::{
     Resemblance, decode_quietly, elements, enum_members, is_empty, is_zero, member,
 };
@@ -64,6 +65,7 @@ pub(super) fn includes(whole: &Value, part: &Value) -> bool {
         Value::Object(members) | Value::Map(members) => members
             .iter()
             .all(|(name, one)| includes(member(whole, name), one)),
+
         part => is_zero(part) || whole.is_null() || is_respelled(whole, part),
     }
 }
@@ -206,6 +208,7 @@ impl<'a> Write<'a> {
                 };
                 unproven.only_if(self.in_document && !self.is_secret)
             }
+            (Value::Null, _) if self.keeps_secret() => Resemblance::Different,
             (Value::Null, _) => Resemblance::Different.only_if(
                 !self.sent_before.is_null()
                     && (self.stored == self.stored_before || self.keeps_all_elements()),
@@ -261,6 +264,12 @@ impl<'a> Write<'a> {
             own.grade_values(is_enum)
                 .min(Resemblance::Rearranged.only_if(is_added))
         }
+    }
+
+    /// Whether the server still shows a mask or hash for a removed secret.
+    pub(super) fn keeps_secret(self) -> bool {
+        let is_removed = self.is_secret && self.sent.is_null() && !self.sent_before.is_null();
+        is_removed && self.stored.as_str().is_some_and(mask::is_stand_in)
     }
 
     /// Whether the server still has each element of the prior list, in any order and perhaps with added members.

@@ -5,8 +5,8 @@ use super::conflict::Before;
 use crate::declaration::Operation;
 use crate::exchange::{Exchange, Refusal, Reply, Retries};
 use crate::failure::Failure;
-use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
+use crate::resource::{RestResource, element::Intent, write::Write};
 use crate::value::fill;
 use crate::value::time::{CreationTime, creation_time};
 use crate::wire::request::Content;
@@ -28,10 +28,11 @@ impl RestResource {
         if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
             exchange.writes().patience = Some(exchange.client.first_pause() * 7);
         }
+        let write = Write::new(exchange, create, content.plan, content);
         let failure = loop {
-            match self.send_create(exchange, create, content).await {
+            match self.send_as(write, Intent::Put(content)).await {
                 Ok(Reply::Refused(_, Refusal::Other)) if exchange.writes().withhold_named() => {}
-                Ok(reply) if self.simplify_body(exchange, create, content, &reply) => {}
+                Ok(reply) if self.simplify_body(write, &reply) => {}
                 Ok(Reply::Refused(failure, Refusal::Fault)) => {
                     break failure.and(&format!(
                         "The API may have created the object despite the error: {ORPHAN_ADVICE}."
@@ -54,10 +55,8 @@ impl RestResource {
         create: &'static Operation,
         content: Content<'_>,
     ) -> Result<(), Failure> {
-        match self
-            .read_before_write(exchange, create, content.plan, content)
-            .await
-        {
+        let write = Write::new(exchange, create, content.plan, content);
+        match self.read_before_write(write).await {
             Err(failure)
                 if failure.is_transient() && self.is_unavailable(exchange, content.plan).await =>
             {

@@ -1,14 +1,13 @@
 //! Repeats an update whose change was undone by an alias. A full-body update sends back the properties that Terraform
 //! does not manage, and one of them may contradict an argument, as an undocumented `disabled` does `enabled`.
 
-use crate::declaration::{Attribute, Kind, Operation};
+use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::resource::RestResource;
+use crate::resource::{RestResource, write::Write};
 use crate::wire::request::Content;
 use crate::wire::request::kept::Kept;
 use crate::wire::response::Decoded;
-use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::fold;
 
@@ -20,11 +19,10 @@ impl RestResource {
     /// absence changes nothing is sent back again.
     pub(super) async fn retry_without_aliases(
         &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        (content, known): (Content<'_>, &Value),
+        write: Write<'_>,
         mut stored: Decoded,
     ) -> Decoded {
+        let (exchange, known, content) = (write.exchange, write.arguments, write.content);
         // A read that merely lags would make every property look like an alias.
         let mut retries = self.read_retries(exchange);
         while !self.suspects(exchange, content, &stored).is_empty() && retries.pause().await {
@@ -32,8 +30,8 @@ impl RestResource {
                 stored = found;
             }
         }
-        let write = async || -> Result<Decoded, Failure> {
-            let reply = self.send_planned(exchange, update, known, content).await?;
+        let resend = async || -> Result<Decoded, Failure> {
+            let reply = self.send_planned(write).await?;
             self.read_rewritten(exchange, &reply.accepted_write()?, known)
                 .await
         };
@@ -44,7 +42,7 @@ impl RestResource {
                 break;
             }
             exchange.writes().kept.retain(|one| *one != suspect);
-            let Ok(found) = Box::pin(write()).await else {
+            let Ok(found) = Box::pin(resend()).await else {
                 let withheld = to_restore.into_iter().chain([suspect]);
                 exchange.writes().withheld.extend(withheld);
                 return stored;
@@ -55,7 +53,7 @@ impl RestResource {
             stored = found;
         }
         if to_restore.is_some() {
-            match Box::pin(write()).await {
+            match Box::pin(resend()).await {
                 Ok(found) => return found,
                 Err(_) => exchange.writes().withheld.extend(to_restore),
             }

@@ -5,8 +5,7 @@ use crate::convergence::drop_masks;
 use crate::declaration::{Attribute, Body, Operation, Wire};
 use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
-use crate::resource::RestResource;
-use crate::resource::etag::Write;
+use crate::resource::{RestResource, write::Write};
 use crate::value::{is_zero, member, pointer, put};
 use crate::wire::request::kept::{Kept, Reason};
 use crate::wire::request::{Content, Phase, carries, kind};
@@ -16,11 +15,9 @@ impl RestResource {
     /// Sends an update, and again if the rejection names a property that can be dropped or added.
     pub(in crate::resource) async fn send_update(
         &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
+        write: Write<'_>,
     ) -> Result<Reply, Failure> {
+        let (exchange, update, content) = (write.exchange, write.operation, write.content);
         let attributes = self.declaration.attributes;
         let [mut plan, mut prior] = [content.plan.clone(), content.prior.clone()];
         for object in [&mut plan, &mut prior] {
@@ -28,35 +25,26 @@ impl RestResource {
         }
         loop {
             if exchange.writes().sends_all {
-                for attribute in self.unsent(
-                    update,
-                    Content {
-                        plan: &plan,
-                        ..content
-                    },
-                ) {
+                for attribute in self.unsent(update, content.changing(&plan, content.prior)) {
                     put(&mut prior, attribute.name, Value::Null);
                 }
             }
-            let content = content.changing(&plan, &prior);
-            let reply = self
-                .send_write(exchange, Write::Update(update), arguments, content)
-                .await?;
+            let write = write.changing(&plan, &prior);
+            let reply = self.send_write(write).await?;
             match &reply {
                 Reply::Accepted(_) => {
-                    let sent = self.sent_by(update, content);
+                    let sent = self.sent_by(update, write.content);
                     let write = (update, Phase::Update, sent);
                     exchange.writes().accepted.push(write);
                 }
                 Reply::Refused(failure, Refusal::Other)
-                    if self.adapt_to_rejection(exchange, update, content, failure) =>
+                    if self.adapt_to_rejection(write, failure) =>
                 {
                     continue;
                 }
                 Reply::Refused(failure, Refusal::Other)
                     if failure.is_invalid_request()
-                        && Box::pin(self.keep_demanded(exchange, update, arguments, content))
-                            .await =>
+                        && Box::pin(self.keep_demanded(write)).await =>
                 {
                     continue;
                 }
@@ -70,14 +58,9 @@ impl RestResource {
     }
 
     /// Drops or adds the properties that the rejection names. Returns whether to send the update again.
-    fn adapt_to_rejection(
-        &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        content: Content<'_>,
-        failure: &Failure,
-    ) -> bool {
-        let unsent = self.unsent(update, content);
+    fn adapt_to_rejection(&self, write: Write<'_>, failure: &Failure) -> bool {
+        let (exchange, update) = (write.exchange, write.operation);
+        let unsent = self.unsent(update, write.content);
         let is_named = unsent.into_iter().any(|one| is_named(exchange, one));
         let mut writes = exchange.writes();
         exchange.is_main(update) && writes.withhold_named()
@@ -88,15 +71,10 @@ impl RestResource {
 
     /// Handles a rejection that names arguments for which the state has no value: reads the server's values, and adds
     /// them to `exchange.writes().kept` for the next attempt. Returns whether it found any.
-    async fn keep_demanded(
-        &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
-    ) -> bool {
+    async fn keep_demanded(&self, write: Write<'_>) -> bool {
+        let (exchange, update) = (write.exchange, write.operation);
         let attributes = self.declaration.attributes;
-        let sent = self.sent_by(update, content);
+        let sent = self.sent_by(update, write.content);
         let is_tried = |pointer: &String| {
             let writes = exchange.writes();
             let mut all = writes.kept.iter().chain(&writes.withheld);
@@ -113,18 +91,12 @@ impl RestResource {
         if pointers.is_empty() || kind(update) != Body::Changed {
             return false;
         }
-        let Ok(Some((_, current))) = self.read_whole(exchange, arguments).await else {
+        let Ok(Some((_, current))) = self.read_whole(exchange, write.arguments).await else {
             return false;
         };
         let found = pointers.into_iter().filter_map(|pointer| {
             let value = current.pointer(&pointer).filter(|one| !one.is_null())?;
-            let value = value.clone();
-            Some(Kept {
-                pointer,
-                value,
-                is_doubtful: false,
-                reason: Reason::Demanded,
-            })
+            Some(Kept::new(pointer, value.clone(), Reason::Demanded))
         });
         let found = Vec::from_iter(found.filter(|one| !one.is_masked()));
         exchange.writes().kept.extend_from_slice(&found);
@@ -133,20 +105,15 @@ impl RestResource {
 
     /// After a rejection that names no property to drop or add, switches to the plainest body: all arguments, and no
     /// unmanaged properties. Returns whether to send the write again.
-    pub(in crate::resource) fn simplify_body(
-        &self,
-        exchange: &Exchange<'_>,
-        write: &'static Operation,
-        content: Content<'_>,
-        reply: &Reply,
-    ) -> bool {
-        let (Reply::Refused(failure, refusal), true) = (reply, exchange.is_main(write)) else {
+    pub(in crate::resource) fn simplify_body(&self, write: Write<'_>, reply: &Reply) -> bool {
+        let (exchange, operation, content) = (write.exchange, write.operation, write.content);
+        let (Reply::Refused(failure, refusal), true) = (reply, exchange.is_main(operation)) else {
             return false;
         };
-        let sent = self.sent_by(write, content);
+        let sent = self.sent_by(operation, content);
         let mut arguments = self.declaration.attributes.iter();
         let may_lack = failure.is_invalid_request()
-            && !self.unsent(write, content).is_empty()
+            && !self.unsent(operation, content).is_empty()
             && !arguments.any(|one| sent.contains(&one.name) && is_named(exchange, one));
         let mut writes = exchange.writes();
         // Some frameworks fail with 500 on a property that they do not know. A single failure may have any cause.
@@ -161,7 +128,7 @@ impl RestResource {
         drops || adds
     }
 
-    fn sent_by(&self, operation: &Operation, content: Content<'_>) -> Vec<&'static str> {
+    pub(super) fn sent_by(&self, operation: &Operation, content: Content<'_>) -> Vec<&'static str> {
         self.decision(content).seen_by(operation).sent_by(operation)
     }
 

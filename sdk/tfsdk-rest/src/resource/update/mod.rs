@@ -4,6 +4,7 @@
 mod aliases;
 mod carried;
 mod dialect;
+mod failed;
 mod read_first;
 mod rename;
 mod repair;
@@ -12,15 +13,14 @@ mod unsent;
 
 use super::members::Applied;
 use super::settle::{Written, fill_unknown, plan_or_prior};
-use super::{RestResource, versions};
+use super::{RestResource, versions, write::Write};
 use crate::convergence::{keep_secrets, renew_secrets};
-use crate::declaration::{Attribute, Operation, Presence, Sent, Step};
+use crate::declaration::{Operation, Presence, Sent, Step};
 use crate::exchange::{Accepted, Exchange, check_types, warn_of_misfits};
 use crate::failure::{Failure, Observation, Trait};
 use crate::hooks::Known;
 use crate::value::{at, fill, look_up, member, put};
 use crate::wire::request::Content;
-use crate::wire::request::kept::is_subset;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
@@ -59,19 +59,19 @@ impl RestResource {
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
         let mut members = self.changed_members(request.plan, request.prior);
-        let prior = request.prior;
-        let updated = self.update_in_steps(request, &mut members, response).await;
+        let (plan, prior) = (request.plan, request.prior);
+        let known = Known::nothing()
+            .config(request.config)
+            .plan(plan)
+            .prior(prior);
+        let exchange = self.exchange(self.client()?, request.context, known);
+        exchange.writes().patience = self.lag_left(&exchange);
+        let updated = self
+            .update_in_steps(&exchange, request, &mut members, response)
+            .await;
         if updated.is_err() {
             members.keep_in(&mut response.state);
-            // No read has shown that the removed members are gone, and the next would take them for others'.
-            let has_subset = |one: &&Attribute| is_subset(one) || one.kind.has(is_subset);
-            for one in self.declaration.attributes.iter().filter(has_subset) {
-                put(
-                    &mut response.state,
-                    one.name,
-                    member(prior, one.name).clone(),
-                );
-            }
+            self.record_doubts(&exchange, [plan, prior], &mut response.state);
         }
         updated
     }
@@ -79,17 +79,11 @@ impl RestResource {
     /// Runs the steps. `response.state` is kept current after each, so that a failure saves what has been done.
     async fn update_in_steps(
         &self,
+        exchange: &Exchange<'_>,
         request: UpdateRequest<'_>,
         members: &mut Applied,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
-        let known = Known::nothing()
-            .config(request.config)
-            .plan(request.plan)
-            .prior(request.prior);
-        let exchange = self.exchange(self.client()?, request.context, known);
-        exchange.writes().patience = self.lag_left(&exchange);
-
         let unchanged = versions::unchanged(self.declaration, request.plan, request.prior);
         let planned = Content {
             unchanged: &unchanged,
@@ -101,30 +95,39 @@ impl RestResource {
         let left_out = self.secrets_at_risk(content);
 
         let Some(mut progress) = self
-            .send_requests(&exchange, &request, content, members, response)
+            .send_requests(exchange, &request, content, members, response)
             .await?
         else {
             return Ok(());
         };
-        if self.private.get().imported {
-            self.private.get().left_out.extend(left_out);
-        }
-        self.confirm_rename(&exchange, &request, &mut response.state)
+        self.note_left_out(request.config, left_out);
+        self.confirm_rename(exchange, &request, &mut response.state)
             .await?;
         let known = self.known_after(&request, &progress, &response.state);
-        let has_members = Box::pin(self.write_members(&exchange, planned, &known, members)).await?;
+        let has_members = Box::pin(self.write_members(exchange, planned, &known, members)).await?;
         progress
             .returned
             .take_if(|_| has_members || self.has_further_reads());
+        if has_members {
+            // A repair must not send the former members back.
+            exchange.writes().has_read = false;
+        }
         let written = Written {
-            exchange: &exchange,
+            exchange,
             content: planned,
             known: &known,
         };
+        let memory = self.memory();
         let issued = self
             .confirm_update(written, content, progress, response)
             .await?;
-        self.warn_of_uncarried(&exchange, content, &mut response.diagnostics);
+        if exchange.writes().has_leftovers {
+            self.private.get().memory = memory;
+            return Err(Failure::new(
+                "The update was accepted, but removed values may remain. The state keeps them, so plan and apply again.",
+            ));
+        }
+        self.warn_of_uncarried(exchange, content, &mut response.diagnostics);
         let Some(first) = issued.first() else {
             return Ok(());
         };
@@ -160,9 +163,8 @@ impl RestResource {
             .await?;
         self.check_new_name(exchange, request).await?;
         if let Some(update) = requests.main {
-            let accepted = self
-                .request_update(exchange, update, &progress.arguments, content)
-                .await?;
+            let write = Write::new(exchange, update, &progress.arguments, content);
+            let accepted = self.request_update(write).await?;
             // The update has been accepted, so the state must show it even if a later step fails.
             response.state = plan_or_prior(attributes, request.plan, request.prior);
             self.undo(due, request.prior, &mut response.state);
@@ -200,13 +202,7 @@ impl RestResource {
         let has_written = main.is_some() || progress.has_followed;
         let state = &mut response.state;
         let read = self
-            .read_updated(
-                exchange,
-                (planned, known),
-                progress.returned,
-                has_written,
-                state,
-            )
+            .read_updated(written, progress.returned, has_written, state)
             .await;
         if read.is_err() && exchange.is_cut_short() {
             response.state = plan_or_prior(attributes, known, planned.prior);
@@ -223,9 +219,8 @@ impl RestResource {
             return Ok(Vec::new());
         };
         if let Some(update) = main {
-            stored =
-                Box::pin(self.retry_without_aliases(exchange, update, (decided, known), stored))
-                    .await;
+            let write = Write::new(exchange, update, known, decided);
+            stored = Box::pin(self.retry_without_aliases(write, stored)).await;
         }
         check_types(exchange, &stored)?;
         warn_of_misfits(exchange, &stored, &mut response.diagnostics);
@@ -367,12 +362,12 @@ impl RestResource {
     /// The object after the update. It is read unless the response had all of it.
     async fn read_updated(
         &self,
-        exchange: &Exchange<'_>,
-        (content, known): (Content<'_>, &Value),
+        written: Written<'_>,
         returned: Option<Decoded>,
         has_written: bool,
         state: &mut Value,
     ) -> Result<Option<Decoded>, Failure> {
+        let (exchange, content, known) = (written.exchange, written.content, written.known);
         // The response to an update may leave out the parents that a read expands.
         let blanks_parent = |returned: &Decoded| {
             self.declaration.attributes.iter().any(|one| {

@@ -1,36 +1,28 @@
 //! Reads the object before an update where that is needed: to send back the properties that the update would erase, or
 //! to notice changes that someone else has made since the plan. Most partial updates need no read.
 
-use crate::declaration::{Attribute, Kind, Operation};
+use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::resource::RestResource;
+use crate::resource::{RestResource, write::Write};
 use crate::value::{changed, is_empty, member};
-use crate::wire::request::Content;
 use tfsdk::Value;
 
 impl RestResource {
     /// Reads the object if the update could erase undocumented properties, or leaves a value to the server. Records
     /// what others have changed since the plan, so that their values are not later learned as the server's defaults.
-    pub(super) async fn read_first(
-        &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
-    ) -> Result<(), Failure> {
-        let mut current = self
-            .read_before_write(exchange, update, arguments, content)
-            .await?;
+    pub(super) async fn read_first(&self, write: Write<'_>) -> Result<(), Failure> {
+        let (exchange, content) = (write.exchange, write.content);
+        let mut current = self.read_before_write(write).await?;
         // A conditional update notices other changes by itself.
         let attributes = self.declaration.attributes.iter();
-        let attributes = attributes.filter(|_| update.if_match.is_none());
+        let attributes = attributes.filter(|_| write.operation.if_match.is_none());
         let left_to_server: Vec<_> = attributes
             .filter(|one| leaves_to_server(one, [content.plan, content.prior], true))
             .collect();
         if current.is_none() && !left_to_server.is_empty() {
             // A failed read is ignored: the update may still succeed.
-            let read = self.read_whole(exchange, arguments).await;
+            let read = self.read_whole(exchange, write.arguments).await;
             current = read.ok().flatten().map(|(value, _)| value);
         }
         if let Some(current) = current.filter(|_| !left_to_server.is_empty()) {

@@ -3,17 +3,16 @@
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
+use crate::convergence::removal::null_members;
 use crate::convergence::{Against, compare, own_part, restore_blanked, restore_filled};
 use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
-use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types};
+use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
-use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
+use crate::resource::{RestResource, write::Write};
 use crate::value::{at, changed, elements, is_zero, member, put};
 use crate::wire::request::kept::is_subset;
-use crate::wire::request::{
-    Content, Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls,
-};
+use crate::wire::request::{Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls};
 use crate::wire::response::Decoded;
 use tfsdk::{Diagnostics, Value};
 
@@ -23,7 +22,7 @@ pub(in crate::resource) struct Repair {
     plan: Value,
     prior: Value,
     /// Attributes with removed values that the server kept.
-    kept: Vec<&'static str>,
+    pub kept: Vec<&'static str>,
     /// Attributes with planned values that the server does not have.
     pub lost: Vec<&'static str>,
     /// Whether the server blanked values because the update left them out.
@@ -56,12 +55,8 @@ impl RestResource {
             return None;
         }
         let refreshed = self.as_refreshed(content.plan, observed);
-        let planned = compare(
-            attributes,
-            &self.with_removals(content),
-            &refreshed,
-            Against::Plan,
-        );
+        let decided = self.with_removals(content);
+        let planned = compare(attributes, &decided, &refreshed, Against::Plan);
         let mut target = planned.value;
         // Only a plan that shows them may remove the elements that the server has added.
         for one in attributes
@@ -72,12 +67,8 @@ impl RestResource {
         }
         follow_server(attributes, [content.config, &refreshed], &mut target);
         let mut restored = target.clone();
-        restore_blanked(
-            attributes,
-            &memory,
-            [content.prior, &observed.stored],
-            &mut restored,
-        );
+        let objects = [content.prior, &observed.stored];
+        restore_blanked(attributes, &memory, objects, &mut restored);
         followers.restore_blanked(&mut restored);
         if planned.differences.is_empty()
             && observed.compared.differences.is_empty()
@@ -139,13 +130,9 @@ impl RestResource {
                 && (self.can_send_more(written, update) || is_blank && left_out.contains(&name))
             {
                 repair.lost.push(name);
-                repair.was_blanked |= is_blank
-                    && written.exchange.is_main(update)
-                    && !changed(
-                        attribute,
-                        member(content.plan, name),
-                        member(content.prior, name),
-                    );
+                let [new, old] = [content.plan, content.prior].map(|one| member(one, name));
+                repair.was_blanked |=
+                    is_blank && written.exchange.is_main(update) && !changed(attribute, new, old);
             }
         }
         if repair.was_blanked {
@@ -279,18 +266,16 @@ impl RestResource {
         written: Written<'_>,
         repair: &Repair,
     ) -> Result<Value, Failure> {
-        let Written {
-            exchange, known, ..
-        } = written;
-        let content = written.content.changing(&repair.plan, &repair.prior);
-        let mut reply = self
-            .send_update(exchange, repair.update, known, content)
-            .await?;
-        if let (Reply::Refused(_, Refusal::Other), Some(plan)) = (&reply, &repair.without_nulls()) {
-            reply = self
-                .send_update(exchange, repair.update, known, Content { plan, ..content })
-                .await?;
-        }
+        let (attributes, exchange, known) =
+            (self.declaration.attributes, written.exchange, written.known);
+        let (mut thorough, wanted) = (repair.plan.clone(), self.with_removals(written.content));
+        null_members(attributes, [&repair.prior, &wanted], &mut thorough);
+        let mut plans = vec![thorough, repair.plan.clone()];
+        plans.dedup();
+        plans.extend(repair.without_nulls());
+        let write = Write::new(exchange, repair.update, known, written.content);
+        let attempts = Vec::from_iter(plans.iter().map(|plan| write.changing(plan, &repair.prior)));
+        let reply = self.first_accepted(&attempts).await?;
         let found = self
             .read_rewritten(exchange, &reply.accepted_write()?, known)
             .await?;

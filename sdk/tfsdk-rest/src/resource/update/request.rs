@@ -5,9 +5,9 @@ use crate::convergence::plan::echo_versions;
 use crate::convergence::removal::{self, Removal};
 use crate::convergence::{Followers, Memory, restore_filled};
 use crate::declaration::{Body, Operation};
-use crate::exchange::{Accepted, Exchange, Refusal, Reply};
+use crate::exchange::{Accepted, Refusal, Reply};
 use crate::failure::Failure;
-use crate::resource::RestResource;
+use crate::resource::{RestResource, write::Write};
 use crate::value::{member, put};
 use crate::wire::request::{Content, kind};
 use std::sync::Arc;
@@ -37,24 +37,15 @@ impl RestResource {
     }
 
     /// Sends the main request, after reading the object if that is needed.
-    pub(super) async fn request_update(
-        &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
-    ) -> Result<Accepted, Failure> {
+    pub(super) async fn request_update(&self, write: Write<'_>) -> Result<Accepted, Failure> {
         if let Some(memory) = self
-            .followers(&self.memory(), content)
+            .followers(&self.memory(), write.content)
             .without_outdated_defaults()
         {
             self.private.get().memory = memory.into();
         }
-        Box::pin(self.read_first(exchange, update, arguments, content)).await?;
-        match self
-            .send_planned(exchange, update, arguments, content)
-            .await?
-        {
+        Box::pin(self.read_first(write)).await?;
+        match self.send_planned(write).await? {
             Reply::Gone(failure) => {
                 Err(failure
                     .advise("The object no longer exists. Plan and apply again to recreate it."))
@@ -66,11 +57,9 @@ impl RestResource {
     /// Sends a request. If the server rejects the way in which it clears values, tries the others.
     pub(in crate::resource) async fn send_planned(
         &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
+        write: Write<'_>,
     ) -> Result<Reply, Failure> {
+        let (update, content) = (write.operation, write.content);
         let (attributes, memory) = (self.declaration.attributes, self.memory());
         let [mut plan, mut prior] = [content.plan, content.prior].map(|object| {
             let mut object = object.clone();
@@ -79,7 +68,7 @@ impl RestResource {
         });
         echo_versions(attributes, content.prior, &mut plan);
         let followers = self.followers(&memory, content);
-        if memory.blanks_omitted() && exchange.is_main(update) {
+        if memory.blanks_omitted() && write.exchange.is_main(update) {
             for name in self.attributes_to_resend(content.config, &plan, true) {
                 if member(&plan, name) == member(&prior, name) {
                     put(&mut prior, name, Value::Null);
@@ -110,16 +99,13 @@ impl RestResource {
                 .any(|one| member(plan, one.name) != member(&first[0], one.name))
         });
         others.insert(0, first);
-        let attempts = Vec::from_iter(
-            others
-                .iter()
-                .map(|[plan, prior]| content.changing(plan, prior)),
-        );
-        let send = || self.first_accepted(exchange, update, arguments, &attempts);
+        let attempts = others.iter().map(|[new, old]| write.changing(new, old));
+        let attempts = Vec::from_iter(attempts);
+        let send = || self.first_accepted(&attempts);
         let mut reply = send().await;
         while reply
             .as_ref()
-            .is_ok_and(|reply| self.simplify_body(exchange, update, attempts[0], reply))
+            .is_ok_and(|reply| self.simplify_body(attempts[0], reply))
         {
             reply = send().await;
         }
@@ -127,27 +113,17 @@ impl RestResource {
             matches!(reply, Reply::Refused(_, Refusal::Fault))
         }) {
             Arc::make_mut(&mut self.private.get().memory).mark_missed_write();
+            write.exchange.writes().unanswered = self.sent_by(update, content);
         }
         reply
     }
 
     /// The first response that is no rejection, or else the rejection of the first attempt.
-    async fn first_accepted(
-        &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        attempts: &[Content<'_>],
-    ) -> Result<Reply, Failure> {
-        let first = self
-            .send_update(exchange, update, arguments, attempts[0])
-            .await?;
+    pub(super) async fn first_accepted(&self, attempts: &[Write<'_>]) -> Result<Reply, Failure> {
+        let first = self.send_update(attempts[0]).await?;
         if matches!(first, Reply::Refused(_, Refusal::Other)) {
-            for content in &attempts[1..] {
-                match self
-                    .send_update(exchange, update, arguments, *content)
-                    .await?
-                {
+            for write in &attempts[1..] {
+                match self.send_update(*write).await? {
                     Reply::Refused(_, Refusal::Other) => {}
                     reply => return Ok(reply),
                 }

@@ -9,9 +9,9 @@ use crate::failure::Failure;
 use crate::resource::{RestResource, versions};
 use crate::value::secrets::may_be_secret;
 use crate::value::{at, is_zero, member};
-use crate::wire::request::{Content, Phase, address};
+use crate::wire::request::{Content, Phase, View, address};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
-use tfsdk::{AttributePath, Diagnostics};
+use tfsdk::{AttributePath, Diagnostics, Value};
 
 type Chain = Vec<&'static Attribute>;
 
@@ -33,21 +33,15 @@ impl RestResource {
             ..Content::update(request.config, &plan, &prior)
         };
         for chain in self.uncarried(content, |chain| self.can_update(chain)) {
-            let detail = "No update of this object can send it, so its new value only changes the state. Restore \
-                          the value, or replace the object with `terraform apply -replace`.";
-            warn(
-                &chain,
-                "cannot be updated",
-                detail,
-                &mut response.diagnostics,
-            );
+            warn_of_fixed(&chain, &mut response.diagnostics);
         }
         for secret in self.secrets_at_risk(content) {
             let fix = match unchanged.iter().find(|(own, _)| *own == secret) {
                 Some((_, version)) if !at(request.config, &secret).is_null() => format!(
                     "its version is unchanged, so the provider does not send it. Change `{version}` to send it"
                 ),
-                _ => "the import could not read it. Configure it to keep it".to_owned(),
+                Some(_) => "the configuration no longer has it. Configure it to keep it".to_owned(),
+                None => "the import could not read it. Configure it to keep it".to_owned(),
             };
             response.diagnostics.warning(
                 "The update may erase a secret",
@@ -75,10 +69,10 @@ impl RestResource {
     }
 
     /// The secrets that the requests of an update may erase, and that the object may have: those with a version that a
-    /// partial body lacks, and those that an import could not read and no update has left out since.
+    /// partial body lacks, and those that an import could not read or the configuration has dropped, until one is left out.
     pub(in crate::resource) fn secrets_at_risk(&self, content: Content<'_>) -> Vec<String> {
         let record = self.private.get().clone();
-        let is_imported = record.imported || record.memory.is_imported();
+        let is_imported = record.was_imported();
         if !is_imported && content.unchanged.is_empty() {
             return Vec::new();
         }
@@ -90,18 +84,29 @@ impl RestResource {
             .chain(follow_ups)
             .flat_map(|operation| {
                 let decision = self.decision(content).seen_by(operation);
-                decision.omitted_secrets(operation, record.memory.blanks_omitted())
+                let is_main = requests
+                    .main
+                    .is_some_and(|main| std::ptr::eq(main, operation));
+                let view = match View::of(operation) {
+                    View::Whole if is_main && self.keeps_omitted => View::Top,
+                    view => view,
+                };
+                decision.omitted_secrets(operation, view, record.memory.blanks_omitted())
             });
         let mut all = Vec::from_iter(all.filter(|secret| {
-            let is_unread = is_imported && !record.left_out.contains(secret);
-            is_unread
-                || content
-                    .unchanged
-                    .iter()
-                    .any(|(own, _)| own == secret && !at(content.config, own).is_null())
+            let is_versioned = content.unchanged.iter().any(|(own, _)| own == secret);
+            (is_imported || is_versioned) && !record.left_out.contains(secret)
+                || is_versioned && !at(content.config, secret).is_null()
         }));
         all.dedup();
         all
+    }
+
+    /// Records that an update has left out `secrets`, so that later plans do not warn again unless they were set since.
+    pub(in crate::resource) fn note_left_out(&self, config: &Value, secrets: Vec<String>) {
+        let left_out = &mut self.private.get().left_out;
+        left_out.extend(secrets);
+        left_out.retain(|secret| at(config, secret).is_null());
     }
 
     /// Fails before any request if a value that reads show changes, and the resource has no update.
@@ -123,13 +128,20 @@ impl RestResource {
         }
     }
 
-    /// Warns of each change that no accepted request has carried, and that no read can show.
+    /// Warns of each change that no accepted request has carried, and that no read can show, and of unseen new secrets.
     pub(in crate::resource) fn warn_of_uncarried(
         &self,
         exchange: &Exchange<'_>,
         content: Content<'_>,
         diagnostics: &mut Diagnostics,
     ) {
+        for secret in std::mem::take(&mut exchange.writes().outdated) {
+            let detail = format!(
+                "The response to a follow-up request has a mask for `{secret}` that does not fit the value in the \
+                 state. If the request has renewed it, get the new value from the API."
+            );
+            diagnostics.warning("A secret in the state may be outdated", detail);
+        }
         let is_read = self.declaration.binding.read.is_some();
         let attributes = Kind::Object(self.declaration.attributes);
         if is_read && !attributes.has(|one| one.is_argument() && is_unread(&[one])) {
@@ -187,7 +199,7 @@ impl RestResource {
             }
             let is_stored_only = step.phase == Phase::Update && {
                 let record = self.private.get();
-                let is_imported = record.imported || record.memory.is_imported();
+                let is_imported = record.was_imported();
                 // The plan has found that a create-only value does not really change, and cannot see a write-only one.
                 chain.iter().any(|one| one.replaces || one.write_only)
                     || step.wanted.is_null() && is_zero(step.prior)
@@ -217,6 +229,12 @@ impl RestResource {
             && !self.identity().contains(&address(chain).as_str())
             && !self.has_members(chain[0])
     }
+}
+
+pub(in crate::resource) fn warn_of_fixed(chain: &[&Attribute], diagnostics: &mut Diagnostics) {
+    let detail = "No update of this object can send it, so its new value only changes the state. Restore the value, or \
+                  replace the object with `terraform apply -replace`.";
+    warn(chain, "cannot be updated", detail, diagnostics);
 }
 
 fn warn(chain: &[&Attribute], problem: &str, detail: &str, diagnostics: &mut Diagnostics) {

@@ -3,14 +3,48 @@
 
 mod check;
 
+pub(super) use check::warn_of_fixed;
+
 use super::RestResource;
 use super::replacement::is_already_stored;
 use crate::convergence::{keep_open_secrets, own_part, removal};
 use crate::declaration::{Attribute, Body, Kind, Operation, Sent, When};
+use crate::exchange::Exchange;
 use crate::value::{at, configured, member, put};
 use crate::wire::request::{Content, Decision, Phase, carries, carries_nested, kind};
 use crate::wire::request::{parameter_attribute, path};
 use tfsdk::Value;
+
+/// One request that changes an object, before it is built.
+#[derive(Clone, Copy)]
+pub(super) struct Write<'a> {
+    pub exchange: &'a Exchange<'a>,
+    pub operation: &'static Operation,
+    /// The values for the path, query and headers.
+    pub arguments: &'a Value,
+    pub content: Content<'a>,
+}
+
+impl<'a> Write<'a> {
+    pub(super) fn new(
+        exchange: &'a Exchange<'a>,
+        operation: &'static Operation,
+        arguments: &'a Value,
+        content: Content<'a>,
+    ) -> Self {
+        Self {
+            exchange,
+            operation,
+            arguments,
+            content,
+        }
+    }
+
+    pub(super) fn changing(self, plan: &'a Value, prior: &'a Value) -> Self {
+        let content = self.content.changing(plan, prior);
+        Self { content, ..self }
+    }
+}
 
 /// A request that a write must send after its main one.
 pub(super) struct FollowUp {

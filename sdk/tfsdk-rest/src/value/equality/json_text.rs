@@ -97,6 +97,20 @@ pub(crate) fn keeps_removed(kind: &Kind, [planned, prior, stored]: [&Value; 3]) 
     !prior.is_null() && keeps([planned, prior, stored].map(parsed).each_ref())
 }
 
+/// The document `own` with the members that only `other` has, at every depth.
+pub(crate) fn united(kind: &Kind, own: &Value, other: &Value) -> Option<Value> {
+    fn unite(own: &mut Json, other: Json) {
+        if let (Json::Object(own), Json::Object(other)) = (own, other) {
+            for (name, one) in other {
+                unite(own.entry(name).or_insert(one.clone()), one);
+            }
+        }
+    }
+    let mut both = document(kind, own)?;
+    unite(&mut both, document(kind, other)?);
+    Some(decode_quietly(kind, &both))
+}
+
 fn document(kind: &Kind, value: &Value) -> Option<Json> {
     match (kind, value) {
         (Kind::Json, Value::String(text)) => parse_document(text),

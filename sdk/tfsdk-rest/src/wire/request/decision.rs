@@ -1,8 +1,8 @@
 //! Decides once what a write does to each attribute. Every request is a [`View`](super::view::View) of this decision.
 
 use super::encode::{is_explicit_null, is_sendable};
-use super::{Content, Phase};
-use crate::declaration::{Attribute, Clear, Equality, Kind, Presence};
+use super::{Content, Phase, argument};
+use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
 use crate::value::{at, changed, configured, elements, member, pair, put};
 use std::borrow::Cow;
@@ -113,7 +113,7 @@ impl<'a> Transition<'a> {
     }
 
     pub(crate) fn effect(self, attribute: &Attribute) -> Effect {
-        if self.is_removal(attribute) {
+        if self.is_removal(attribute) || attribute.write_only && is_explicit_null(self.wanted) {
             Effect::Remove
         } else if self.wanted.is_null()
             || self.wanted.is_unknown()
@@ -177,7 +177,8 @@ impl<'a> Transition<'a> {
     ) {
         for attribute in attributes {
             let (part, chain) = (self.of(attribute.name), [outer, &[attribute]].concat());
-            if visitor(attribute, &chain, part) {
+            let exists = !part.prior.is_null() || !is_of_another_variant(attribute, self.wanted);
+            if exists && visitor(attribute, &chain, part) {
                 for object in part.objects(&attribute.kind) {
                     object.walk(attribute.kind.members(), &chain, visitor);
                 }
@@ -190,9 +191,11 @@ impl<'a> Transition<'a> {
 fn wanted(attributes: &[Attribute], config: &Value, plan: &Value) -> Value {
     Value::object(attributes.iter().map(|attribute| {
         let (planned, configured) = (member(plan, attribute.name), configured(attribute, config));
-        let value = if attribute.write_only || planned.is_unknown() && !configured.is_null() {
+        let value = if is_explicit_null(planned) {
+            planned.clone()
+        } else if attribute.write_only || planned.is_unknown() && !configured.is_null() {
             configured.into_owned()
-        } else if planned.is_null() && !is_explicit_null(planned) {
+        } else if planned.is_null() {
             member(config, attribute.name).clone()
         } else {
             completed(&attribute.kind, &configured, planned)
@@ -218,4 +221,14 @@ fn completed(kind: &Kind, config: &Value, plan: &Value) -> Value {
         ),
         _ => plan.clone(),
     }
+}
+
+/// Whether the discriminator in `plan` excludes `attribute`.
+pub(crate) fn is_of_another_variant(attribute: &Attribute, plan: &Value) -> bool {
+    attribute.validators.iter().any(|validator| {
+        let Validator::OnlyWith(name, values) = validator else {
+            return false;
+        };
+        argument(member(plan, name)).is_some_and(|text| !values.contains(&text.as_str()))
+    })
 }

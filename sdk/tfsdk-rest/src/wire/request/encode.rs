@@ -1,6 +1,6 @@
 //! Encodes the values of a write as the JSON of a request body, in one [`View`].
 
-use super::decision::Transition;
+use super::decision::{Transition, is_of_another_variant};
 use super::view::View;
 use super::{Phase, removed};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Sent};
@@ -49,6 +49,8 @@ pub(super) fn object<'a>(
         let is_sent = is_sendable(attribute, step.phase);
         let found = if view != View::Whole && is_sent && part.effect(attribute).is_change() {
             member(attribute, part, view)?.or_else(|| removed::value(attribute, view))
+        } else if part.wanted.is_null() && is_of_another_variant(attribute, step.wanted) {
+            member(attribute, part, view)?.filter(|_| is_sent && view == View::Whole)
         } else if is_repeated || is_sent && view == View::Whole {
             let part = if is_repeated { part.known() } else { part };
             defaulted(attribute, part, View::Whole)?

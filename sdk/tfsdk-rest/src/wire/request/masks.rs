@@ -102,18 +102,18 @@ impl Masks {
         mask::covers(text, "") || is_hidden.unwrap_or_else(|| presumed || looks_hidden())
     }
 
-    /// The names of the properties that `before` has only as a mask or hash, and that `after` has lost.
+    /// The paths of the properties that `before` has only as a mask or hash, and that `after` has lost.
     pub(crate) fn erased(&self, before: &Json, after: &Json) -> Vec<String> {
         let mut names = Vec::new();
         let stripped = [before, after].map(|json| self.strip(json));
-        collect_erased([before, &stripped[0], after, &stripped[1]], &mut names);
+        collect_erased([before, &stripped[0], after, &stripped[1]], "", &mut names);
         names
     }
 }
 
 /// The secrets among `members` that no read returns, and that `json` does not even mask. Nothing can tell whether a
-/// write that replaces others' elements erases them.
-pub(crate) fn unseen_secrets(members: &'static [Attribute], json: &Json) -> Vec<String> {
+/// write that replaces others' elements, which are `at` that path, erases them.
+pub(crate) fn unseen_secrets(members: &'static [Attribute], json: &Json, at: &str) -> Vec<String> {
     fn has(json: &Json, secret: &'static Attribute) -> bool {
         let mut properties = json.as_object().into_iter().flatten();
         let is_secret = |name| find(std::slice::from_ref(secret), name).is_some();
@@ -128,7 +128,7 @@ pub(crate) fn unseen_secrets(members: &'static [Attribute], json: &Json) -> Vec<
         .iter()
         .filter(|one| one.is_argument() && (one.write_only || !one.returned) && may_be_secret(one));
     let unseen = unread.filter(|one| !has(json, one));
-    unseen.map(|one| one.name.to_owned()).collect()
+    unseen.map(|one| format!("{at}/*/{}", one.name)).collect()
 }
 
 /// The attribute of the property `name`, in the API's spelling or in Terraform's.
@@ -143,21 +143,26 @@ fn find(members: &'static [Attribute], name: &str) -> Option<&'static Attribute>
 }
 
 /// Each of the two objects comes with its stripped copy, by which the elements of arrays are matched.
-fn collect_erased([before, shown, after, left]: [&Json; 4], names: &mut Vec<String>) {
+fn collect_erased([before, shown, after, left]: [&Json; 4], path: &str, names: &mut Vec<String>) {
     if let (Json::Array(all), Json::Array(later)) = (before, after) {
         let [shown, left] = [shown, left].map(|one| one.as_array().unwrap_or_default());
         for (one, shown) in all.iter().zip(shown).filter(|(one, shown)| one != shown) {
             if let Some(at) = left.iter().position(|other| other == shown) {
-                collect_erased([one, shown, &later[at], &left[at]], names);
+                let key = ["name", "id"]
+                    .iter()
+                    .find_map(|key| shown.get(key)?.scalar_text());
+                let path = format!("{path}{}/", key.unwrap_or_else(|| at.to_string()));
+                collect_erased([one, shown, &later[at], &left[at]], &path, names);
             }
         }
     }
     for (name, one) in before.as_object().into_iter().flatten() {
+        let path = format!("{path}{name}");
         match [shown, after, left].map(|object| object.get(name)) {
-            [None, None | Some(Json::Null), _] => names.push(name.clone()),
-            [None, Some(now), _] if now.as_str() == Some("") => names.push(name.clone()),
+            [None, None | Some(Json::Null), _] => names.push(path),
+            [None, Some(now), _] if now.as_str() == Some("") => names.push(path),
             [Some(shown), Some(after), Some(left)] if shown != one => {
-                collect_erased([one, shown, after, left], names)
+                collect_erased([one, shown, after, left], &(path + "/"), names)
             }
             _ => {}
         }

@@ -27,7 +27,7 @@ pub(crate) mod whole;
 
 pub(crate) use arguments::parameter_attribute;
 pub(crate) use body::{element_body, is_further_read, is_json_object, is_merge_patch};
-pub(crate) use decision::{Decision, Effect};
+pub(crate) use decision::{Decision, Effect, is_of_another_variant};
 pub(crate) use encode::explicit_null;
 pub(crate) use masks::{Masks, unseen_secrets};
 pub(crate) use path::argument;

@@ -9,7 +9,7 @@
 use super::body::Encoding;
 use super::decision::{Decision, Effect};
 use super::encode::is_sendable;
-use super::{Phase, stated};
+use super::{Masks, Phase, encode, stated};
 use crate::declaration::{Attribute, Body, Kind, Method, Operation};
 use crate::value::secrets::may_be_secret;
 use crate::value::{at, is_empty, pointer, put, secrets::mask};
@@ -120,9 +120,14 @@ impl Decision<'_> {
         names
     }
 
-    /// The addresses of the secrets that `operation` may erase: it replaces them, and has no value for them. With
+    /// The addresses of the secrets that `operation` lacks, and may erase if the server takes it as `view`. With
     /// `replaces_all`, the server is known to erase whatever a partial body lacks.
-    pub(crate) fn omitted_secrets(&self, operation: &Operation, replaces_all: bool) -> Vec<String> {
+    pub(crate) fn omitted_secrets(
+        &self,
+        operation: &Operation,
+        view: View,
+        replaces_all: bool,
+    ) -> Vec<String> {
         let (replaced, mut found) = (self.replaced_by(operation), Vec::new());
         let is_merged = |outer: &&Attribute| !matches!(outer.kind, Kind::List(_) | Kind::Set(_));
         self.walk(&mut |attribute, chain, step| {
@@ -130,7 +135,7 @@ impl Decision<'_> {
                 || replaced.iter().any(|one| one.name == chain[0].name))
                 && carries_nested(operation, chain, step.phase);
             let outer = &chain[..chain.len() - 1];
-            let is_kept = match View::of(operation) {
+            let is_kept = match view {
                 View::Whole => false,
                 View::Top => outer.iter().all(|one| one.inline) && !replaces_all,
                 View::Merge => outer.iter().all(is_merged),
@@ -138,7 +143,12 @@ impl Decision<'_> {
             let is_unread = is_empty(step.wanted) && is_empty(step.prior)
                 || attribute.write_only && step.wanted.is_null()
                 || step.wanted == step.prior && step.prior.as_str().is_some_and(mask::is_stand_in);
-            if is_replaced && !is_kept && is_unread && may_be_secret(attribute) {
+            let drops_mask = matches!(attribute.kind, Kind::Json | Kind::Dynamic) && {
+                let json = |value| encode::json(&attribute.kind, value, step.phase);
+                let [old, new] = [step.prior, step.wanted].map(|one| json(one).unwrap_or_default());
+                !Masks::default().erased(&old, &new).is_empty()
+            };
+            if is_replaced && (drops_mask || !is_kept && is_unread && may_be_secret(attribute)) {
                 found.push(address(chain));
             }
             is_replaced && !step.prior.is_null()

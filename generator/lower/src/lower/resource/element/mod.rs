@@ -24,7 +24,7 @@ use crate::lower::schema::description;
 use crate::mapping::{ElementMapping, ResourceMapping};
 use crate::model::{self, AttributeMap, Element, Operations, Resource};
 use crate::naming;
-use crate::openapi::{Api, Operation, Schema};
+use crate::openapi::{Api, Method, Operation, Schema};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -65,6 +65,35 @@ pub fn lower(
     Ok(resource)
 }
 
+/// Warns of the parent's write-only properties, which a request that replaces the parent cannot send back.
+fn warn_of_unread(
+    api: &Api,
+    (write, body): (&Operation, &Schema),
+    element: &ElementMapping,
+    sink: &mut Sink,
+) {
+    let unread = body
+        .properties()
+        .iter()
+        .filter(|one| api.schema(&one.schema).write_only);
+    for property in unread.filter(|_| write.method != Method::Patch) {
+        let message = format!(
+            "writing an element may erase `{}` of its parent: no read returns it",
+            property.name
+        );
+        let warning = Diagnostic::warning(Code::ResourceIncomplete, message);
+        let warning = warning.at(
+            &element.at.position,
+            "each write replaces the object around this",
+        );
+        sink.push(
+            warning.help(
+                "check that the server keeps an omitted value, or name a `PATCH` under `write`",
+            ),
+        );
+    }
+}
+
 /// The parent's operations, and the element in their bodies.
 struct Parent<'a> {
     read: &'a Operation,
@@ -95,6 +124,7 @@ impl<'a> Parent<'a> {
             envelope::response(api, response, &noun.as_str().into(), own_read.as_ref());
         let (wrap, sent) = envelope::request(api, write, &noun.as_str().into(), None);
         let sent = sent.ok_or_else(|| format!("`{}` takes no body", write.call()))?;
+        warn_of_unread(api, (write, &infer::flat(api, &sent)), element, sink);
         let pointer = json_pointer::normalize(&element.at.value);
         let returned = collection::find(api, (read, &response), element, sink);
         let taken = collection::find(api, (write, &sent), element, sink);

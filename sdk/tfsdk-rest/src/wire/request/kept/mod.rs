@@ -1,14 +1,16 @@
 //! Finds the properties of an object that a write would erase although Terraform never set them, and adds them to the
 //! body: undocumented ones, those that the provider cannot read, and arguments that only the server has a value for.
 
+mod declared;
+
 use super::{Content, Phase, encode};
-use crate::declaration::{Attribute, Equality, Kind, Presence, Validator, Wire};
+use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::followers::{Changes, Tie};
 use crate::value::secrets::mask;
 use crate::value::undocumented::{Claim, claim};
 use crate::value::{
     Weight, changed, decode_exactly, decode_quietly, decode_value, elements, enum_members,
-    is_empty, is_zero, member, pair, pointer, projection, put, variant, wire_form,
+    is_empty, member, pair, pointer, projection, variant, wire_form,
 };
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
@@ -39,6 +41,34 @@ pub(crate) enum Reason {
 }
 
 impl Kept {
+    pub(crate) fn new(pointer: String, value: Json, reason: Reason) -> Self {
+        Self {
+            pointer,
+            value,
+            is_doubtful: false,
+            reason,
+        }
+    }
+
+    /// The top-level `attribute` of the object `json`, unless it is empty.
+    pub(crate) fn as_read(attribute: &'static Attribute, json: &Json) -> Option<Self> {
+        let object = decode_quietly(&Kind::Object(std::slice::from_ref(attribute)), json);
+        let stored = Some(member(&object, attribute.name)).filter(|one| !is_empty(one))?;
+        let place = pointer::in_request(attribute);
+        Self::encoded(attribute, place, stored, Phase::Update)
+    }
+
+    fn encoded(
+        attribute: &Attribute,
+        pointer: String,
+        stored: &Value,
+        phase: Phase,
+    ) -> Option<Self> {
+        let json = encode::json(&attribute.kind, stored, phase).ok()?;
+        let json = projection::written(attribute, wire_form::encode(attribute, json)?);
+        Some(Self::new(pointer, json, Reason::Unset))
+    }
+
     pub(crate) fn name(&self) -> String {
         pointer::unescape(self.pointer.rsplit('/').next().unwrap_or_default())
     }
@@ -121,19 +151,33 @@ pub(crate) fn of(
 ) -> Vec<Kept> {
     let mut finder = Finder {
         phase: content.phase,
-        is_in_follow_up: false,
+
         found: Vec::new(),
     };
     let mut plan = content.plan.clone();
     let stored = decode_quietly(&Kind::Object(attributes), current);
     finder.unconfigured(attributes, "", [content.prior, &stored], &mut plan);
     finder.object(attributes, current, &[], "", [&plan, content.prior]);
-    finder.subsets(
-        &Kind::Object(attributes),
-        "",
-        [content.plan, content.prior, &stored],
-    );
+    for attribute in attributes {
+        finder.member(attribute, "", [content.plan, content.prior, &stored], false);
+        if !attribute.inline && !encode::is_sendable(attribute, content.phase) {
+            let place = pointer::in_request(attribute) + "/";
+            let inside = finder
+                .found
+                .iter_mut()
+                .filter(|one| one.pointer.starts_with(&place));
+            inside.for_each(|one| one.reason = Reason::FollowUp);
+        }
+    }
     finder.found
+}
+
+/// Whether a write can change the attribute, although its main request lacks it.
+fn is_follow_up(attribute: &Attribute, phase: Phase) -> bool {
+    attribute.is_argument()
+        && !attribute.replaces
+        && !attribute.inline
+        && !encode::is_sendable(attribute, phase)
 }
 
 pub(crate) fn is_subset(attribute: &Attribute) -> bool {
@@ -142,55 +186,11 @@ pub(crate) fn is_subset(attribute: &Attribute) -> bool {
 
 struct Finder {
     phase: Phase,
-    is_in_follow_up: bool,
+
     found: Vec<Kept>,
 }
 
 impl Finder {
-    /// Finds the arguments that only `stored` has, and adds them to `plan`.
-    fn unconfigured(
-        &mut self,
-        attributes: &[Attribute],
-        at: &str,
-        [prior, stored]: [&Value; 2],
-        plan: &mut Value,
-    ) {
-        let (phase, is_create) = (self.phase, self.phase == Phase::Create);
-        let sendable = attributes.iter().filter(|one| {
-            one.is_argument()
-                && one.returned
-                && !one.inline
-                && encode::is_sendable(one, phase)
-                && !conflicts_with_others(one)
-        });
-        for attribute in sendable {
-            let [prior, stored] = [prior, stored].map(|object| member(object, attribute.name));
-            let at = format!("{at}{}", pointer::in_request(attribute));
-            let mut planned = member(plan, attribute.name).clone();
-            // An update gets the server's nested values from the private state, and omits zeros on purpose.
-            let has_value = if is_create {
-                !is_empty(stored)
-            } else {
-                !is_zero(stored)
-            };
-            // Other resources may change a collection that the plan leaves open, even during this apply.
-            let is_open =
-                planned.is_unknown() && (prior.is_null() || attribute.kind.element().is_some());
-            if let (Kind::Object(members), Value::Object(_), true) =
-                (attribute.kind, &planned, is_create)
-            {
-                self.unconfigured(members, &at, [prior, stored], &mut planned);
-            } else if (prior.is_null() && planned.is_null() || is_open)
-                && has_value
-                && let Ok(json) = encode::json(&attribute.kind, stored, phase)
-            {
-                self.add(at, projection::written(attribute, json));
-                planned = stored.clone();
-            }
-            put(plan, attribute.name, planned);
-        }
-    }
-
     /// Finds the undocumented members of `json`, which is at `path` in an object with `attributes`.
     fn object(
         &mut self,
@@ -201,7 +201,7 @@ impl Finder {
         values: [&Value; 2],
     ) {
         let has_unknown_variant = path.is_empty() && has_unknown_variant(attributes, json, values);
-        let is_new = (values[1].is_null() || self.is_in_follow_up) && self.phase == Phase::Update;
+
         for (name, json) in json.as_object().into_iter().flatten() {
             let (path, at) = (
                 [path, &[name]].concat(),
@@ -221,27 +221,16 @@ impl Finder {
                     if own.is_argument() && encode::is_sendable(own, self.phase) =>
                 {
                     let values = values.map(|object| member(object, own.name));
-                    // The plan has no value in the entry of a shared map that it takes over, or in a follow-up.
-                    let is_open = values[0].is_unknown() && is_new && !json.is_null();
+
                     match is_unreadable(own, json, values) {
                         true => self.add_unreadable(at, json),
-                        false if is_open && !matches!(own.wire, Wire::Different(_)) => {
-                            self.add(at, json.clone())
-                        }
+
                         false => self.inside(&own.kind, json, &at, values),
                     }
                 }
-                Claim::Attribute(own) if own.is_argument() && !own.replaces && !own.inline => {
-                    let start = self.found.len();
-                    let was_inside = std::mem::replace(&mut self.is_in_follow_up, true);
-                    self.inside(
-                        &own.kind,
-                        json,
-                        &at,
-                        values.map(|one| member(one, own.name)),
-                    );
-                    (self.found[start..].iter_mut()).for_each(|one| one.reason = Reason::FollowUp);
-                    self.is_in_follow_up = was_inside;
+                Claim::Attribute(own) if is_follow_up(own, self.phase) => {
+                    let values = values.map(|one| member(one, own.name));
+                    self.inside(&own.kind, json, &at, values);
                 }
                 _ => {}
             }
@@ -287,91 +276,14 @@ impl Finder {
         }
     }
 
-    /// Finds the members of subsets that neither the plan nor the prior state has. `values` is those two, and the read.
-    fn subsets(&mut self, kind: &Kind, at: &str, values: [&Value; 3]) {
-        match (kind, values) {
-            (Kind::Object(members), [Value::Object(_), ..]) => {
-                for one in members
-                    .iter()
-                    .filter(|one| is_subset(one) || one.kind.has(is_subset))
-                {
-                    let at = format!("{at}{}", pointer::in_request(one));
-                    let values = values.map(|object| member(object, one.name));
-                    // Removing an argument that is not computed removes the whole document.
-                    if !values[0].is_null() || one.presence == Presence::OptionalComputed {
-                        self.subsets(&one.kind, &at, values);
-                    }
-                }
-            }
-            (Kind::Map(element), [Value::Map(planned), ..]) => {
-                for key in planned.keys() {
-                    let at = format!("{at}/{}", pointer::escape(key));
-                    self.subsets(element, &at, values.map(|map| member(map, key)));
-                }
-            }
-            (Kind::List(element) | Kind::Set(element), _) => {
-                let [planned, prior, stored] = values.map(elements);
-                let partners = pair(planned, prior).into_iter().zip(pair(planned, stored));
-                for (index, partners) in partners.enumerate() {
-                    if let (old, Some(read)) = partners {
-                        let old = old.map_or(&Value::Null, |old| &prior[old]);
-                        let values = [&planned[index], old, &stored[read]];
-                        self.subsets(element, &format!("{at}/{index}"), values);
-                    }
-                }
-            }
-            (Kind::Json | Kind::Dynamic, _) => {
-                let [plan, prior, stored] =
-                    values.map(|one| encode::json(kind, one, self.phase).unwrap_or_default());
-                self.unstated(&stored, at, [&plan, &prior]);
-            }
-            _ => {}
-        }
-    }
-
-    fn unstated(&mut self, json: &Json, at: &str, documents: [&Json; 2]) {
-        let [stored, planned, prior] =
-            [json, documents[0], documents[1]].map(|one| one.as_array().unwrap_or_default());
-        // Only an unchanged element is known to be the same one.
-        for (index, element) in planned
-            .iter()
-            .enumerate()
-            .filter(|_| prior.len() == stored.len())
-        {
-            let mut same = std::iter::once(index).chain(0..prior.len());
-            if let Some(old) = same.find(|old| prior.get(*old) == Some(element)) {
-                self.unstated(&stored[old], &format!("{at}/{index}"), [element; 2]);
-            }
-        }
-        for (name, json) in json.as_object().into_iter().flatten() {
-            let at = format!("{at}/{}", pointer::escape(name));
-            match documents.map(|one| one.get(name)) {
-                [None, None] if !json.is_null() => self.add(at, json.clone()),
-                [Some(plan @ (Json::Object(_) | Json::Array(_))), prior] => {
-                    self.unstated(json, &at, [plan, prior.unwrap_or(&Json::Null)])
-                }
-                _ => {}
-            }
-        }
-    }
-
     fn add(&mut self, pointer: String, value: Json) {
-        self.found.push(Kept {
-            pointer,
-            value,
-            is_doubtful: false,
-            reason: Reason::Unset,
-        });
+        self.found.push(Kept::new(pointer, value, Reason::Unset));
     }
 
     fn add_unreadable(&mut self, pointer: String, value: &Json) {
         self.found.retain(|one| one.pointer != pointer);
-        self.found.push(Kept {
-            pointer,
-            value: value.clone(),
-            is_doubtful: false,
-            reason: Reason::Unreadable,
-        });
+        self.found
+            .push(Kept::new(pointer, value.clone(), Reason::Unreadable));
     }
 }
 
@@ -399,16 +311,6 @@ fn has_unknown_variant(attributes: &[Attribute], json: &Json, [plan, _]: [&Value
         && variant::matching(attributes, json).is_empty()
 }
 
-fn conflicts_with_others(attribute: &Attribute) -> bool {
-    let is_exclusive = |rule: &Validator| {
-        matches!(
-            rule,
-            Validator::ConflictsWith(_) | Validator::ExactlyOneOf(_) | Validator::OnlyWith(..)
-        )
-    };
-    attribute.validators.iter().any(is_exclusive)
-}
-
 fn changes_variant(attributes: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
     let mut variants = attributes.iter().filter(|one| one.is_form());
     variants.any(|one| member(plan, one.name).is_null() != member(prior, one.name).is_null())
@@ -428,7 +330,7 @@ fn is_another(members: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
 }
 
 /// Whether the plan changes a string that may identify an element: its key, or else a required one, or else any.
-fn may_be_another(members: &[Attribute], [plan, stored]: [&Value; 2]) -> bool {
+pub(crate) fn may_be_another(members: &[Attribute], [plan, stored]: [&Value; 2]) -> bool {
     let values = |one: &Attribute| [plan, stored].map(|object| member(object, one.name));
     let rank = |one: &Attribute| {
         (

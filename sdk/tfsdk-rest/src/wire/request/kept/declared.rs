@@ -1,0 +1,162 @@
+//! Finds what others have in declared attributes: arguments without a planned value, and further members of subsets.
+
+use super::super::{Phase, encode};
+use super::{Finder, Kept, is_another, is_follow_up, is_subset};
+use crate::declaration::{Attribute, Kind, Presence, Validator};
+use crate::value::{elements, is_empty, is_zero, member, pair, pointer, put};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+impl Finder {
+    /// Finds the arguments that only `stored` has, and adds them to `plan`.
+    pub(super) fn unconfigured(
+        &mut self,
+        attributes: &[Attribute],
+        at: &str,
+        [prior, stored]: [&Value; 2],
+        plan: &mut Value,
+    ) {
+        let (phase, is_create) = (self.phase, self.phase == Phase::Create);
+        let sendable = attributes.iter().filter(|one| {
+            one.is_argument()
+                && one.returned
+                && !one.inline
+                && encode::is_sendable(one, phase)
+                && !conflicts_with_others(one)
+        });
+        for attribute in sendable {
+            let [prior, stored] = [prior, stored].map(|object| member(object, attribute.name));
+            let at = format!("{at}{}", pointer::in_request(attribute));
+            let mut planned = member(plan, attribute.name).clone();
+            // An update gets the server's nested values from the private state, and omits zeros on purpose.
+            let has_value = if is_create {
+                !is_empty(stored)
+            } else {
+                !is_zero(stored)
+            };
+            // Other resources may change a collection that the plan leaves open, even during this apply.
+            let is_open =
+                planned.is_unknown() && (prior.is_null() || attribute.kind.element().is_some());
+            if let (Kind::Object(members), Value::Object(_), true) =
+                (attribute.kind, &planned, is_create)
+            {
+                self.unconfigured(members, &at, [prior, stored], &mut planned);
+            } else if (prior.is_null() && planned.is_null() || is_open) && has_value {
+                self.add_stored(attribute, at, stored);
+                planned = stored.clone();
+            }
+            put(plan, attribute.name, planned);
+        }
+    }
+
+    /// Walks the plan, the prior state and the read. In an object that `is_open` or new to the state, as a taken-over element
+    /// is, an unknown argument keeps what the server has. In any other, the plan has left it to the server on purpose.
+    fn nested(
+        &mut self,
+        attribute: &Attribute,
+        kind: &Kind,
+        at: &str,
+        values: [&Value; 3],
+        is_open: bool,
+    ) {
+        match (kind, values) {
+            (_, [_, _, Value::Null]) => {}
+            (Kind::Object(members), [Value::Object(_), prior, _]) => {
+                let is_open = is_open || prior.is_null() || is_follow_up(attribute, self.phase);
+                members
+                    .iter()
+                    .for_each(|one| self.member(one, at, values, is_open));
+            }
+            (Kind::Map(element), [Value::Map(planned), ..]) => {
+                for key in planned.keys() {
+                    let at = format!("{at}/{}", pointer::escape(key));
+                    let values = values.map(|map| member(map, key));
+                    self.nested(attribute, element, &at, values, is_open);
+                }
+            }
+            (Kind::List(element) | Kind::Set(element), _) => {
+                let [planned, prior, stored] = values.map(elements);
+                let partners = pair(planned, prior).into_iter().zip(pair(planned, stored));
+                for (index, (old, read)) in partners.enumerate() {
+                    let [old, read] =
+                        [old.map(|at| &prior[at]), read.map(|at| &stored[at])].map(|one| {
+                            let same = one.filter(|one| {
+                                !is_another(element.members(), [&planned[index], one])
+                            });
+                            same.unwrap_or(&Value::Null)
+                        });
+                    let (at, values) = (format!("{at}/{index}"), [&planned[index], old, read]);
+                    self.nested(attribute, element, &at, values, is_open);
+                }
+            }
+            (Kind::Json | Kind::Dynamic, _) => {
+                let [plan, prior, stored] =
+                    values.map(|one| encode::json(kind, one, self.phase).unwrap_or_default());
+                self.unstated(&stored, at, [&plan, &prior]);
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn member(
+        &mut self,
+        one: &Attribute,
+        at: &str,
+        objects: [&Value; 3],
+        is_open: bool,
+    ) {
+        let at = format!("{at}{}", pointer::in_request(one));
+        let values @ [plan, _, stored] = objects.map(|object| member(object, one.name));
+        let is_sent =
+            one.returned && encode::is_sendable(one, self.phase) && self.phase == Phase::Update;
+        // Removing an argument that is not computed removes the whole document.
+        let has_subset =
+            is_subset(one) && (!plan.is_null() || one.presence == Presence::OptionalComputed);
+        if is_open && is_sent && plan.is_unknown() && !one.inline && !stored.is_null() {
+            self.add_stored(one, at, stored);
+        } else if one.is_argument() && (has_subset || !one.kind.members().is_empty()) {
+            self.nested(one, &one.kind, &at, values, is_open);
+        }
+    }
+
+    fn add_stored(&mut self, attribute: &Attribute, at: String, stored: &Value) {
+        self.found
+            .extend(Kept::encoded(attribute, at, stored, self.phase));
+    }
+
+    fn unstated(&mut self, json: &Json, at: &str, documents: [&Json; 2]) {
+        let [stored, planned, prior] =
+            [json, documents[0], documents[1]].map(|one| one.as_array().unwrap_or_default());
+        // Only an unchanged element is known to be the same one.
+        for (index, element) in planned
+            .iter()
+            .enumerate()
+            .filter(|_| prior.len() == stored.len())
+        {
+            let mut same = std::iter::once(index).chain(0..prior.len());
+            if let Some(old) = same.find(|old| prior.get(*old) == Some(element)) {
+                self.unstated(&stored[old], &format!("{at}/{index}"), [element; 2]);
+            }
+        }
+        for (name, json) in json.as_object().into_iter().flatten() {
+            let at = format!("{at}/{}", pointer::escape(name));
+            match documents.map(|one| one.get(name)) {
+                [None, None] if !json.is_null() => self.add(at, json.clone()),
+                [Some(plan @ (Json::Object(_) | Json::Array(_))), prior] => {
+                    self.unstated(json, &at, [plan, prior.unwrap_or(&Json::Null)])
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+fn conflicts_with_others(attribute: &Attribute) -> bool {
+    let is_exclusive = |rule: &Validator| {
+        matches!(
+            rule,
+            Validator::ConflictsWith(_) | Validator::ExactlyOneOf(_) | Validator::OnlyWith(..)
+        )
+    };
+    attribute.validators.iter().any(is_exclusive)
+}
