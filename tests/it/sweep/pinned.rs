@@ -93,6 +93,11 @@ fn a_change_can_be_taken_back_after_a_failed_wait() {
 
 #[test]
 fn a_server_that_merges_loses_a_removed_value() {
+    for ty in [Type::Text, Type::Integer, Type::Json, Type::List] {
+        draw(Update::Template, Merge::Top, Place::Top, &[])
+            .field(ty, Plain, &[To])
+            .passes(&[Remove]);
+    }
     draw(Update::Names, Merge::Deep, Place::Object, &[])
         .field(Type::Text, Masked, &[Optional, Sensitive])
         .passes(&[Remove]);
@@ -109,6 +114,14 @@ fn a_server_that_merges_loses_a_removed_value() {
 
 #[test]
 fn a_server_that_merges_loses_all_members_of_a_removed_object() {
+    draw(Update::MergePatch, Merge::Deep, Place::Object, &[])
+        .field(Type::Map, Plain, &[OwnListed])
+        .field(Type::Text, Masked, &[Sensitive])
+        .passes(&[RemoveHolder, RestoreHolder]);
+    draw(Update::Names, Merge::Deep, Place::Object, &[])
+        .field(Type::Json, Plain, &[Subset])
+        .field(Type::Map, Plain, &[OwnListed])
+        .passes(&[RemoveHolder]);
     draw(Update::MergePatch, Merge::Deep, Place::Object, &[])
         .field(Type::Text, Omitted, &[Version])
         .field(Type::Set, Plain, &[OwnListed])
@@ -133,7 +146,10 @@ fn a_server_that_merges_loses_all_members_of_a_removed_object() {
 }
 
 #[test]
-fn an_imported_subset_keeps_its_object_and_the_members_of_others() {
+fn a_subset_keeps_its_object_and_the_members_of_others() {
+    draw(Update::Echo, Merge::Deep, Place::List, &[HolderUnique])
+        .field(Type::Json, Plain, &[Subset, ReadAlways])
+        .passes(&[ChangeLabel]);
     draw(Update::MergePatch, Merge::Deep, Place::Object, &[])
         .field(Type::Json, Plain, &[DefaultServer, Subset])
         .passes(&[Remove, Import, ChangeNote, Change(0)]);
@@ -144,6 +160,9 @@ fn an_imported_subset_keeps_its_object_and_the_members_of_others() {
 
 #[test]
 fn a_variant_takes_its_members_with_it() {
+    draw(Update::Echo, Merge::Top, Place::Variant, &[Flat])
+        .field(Type::Text, Masked, &[ConfiguredVersion])
+        .passes(&[SwitchVariant]);
     draw(Update::Patch, Merge::Deep, Place::Variant, &[])
         .field(Type::Map, Plain, &[OwnListed])
         .passes(&[SwitchVariant, RestoreHolder, RemoveHolder]);

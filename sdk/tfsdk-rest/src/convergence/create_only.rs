@@ -3,7 +3,7 @@
 
 use super::visit::{Peers, visit};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
-use crate::value::is_zero;
+use crate::value::is_empty;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
@@ -41,7 +41,7 @@ pub(crate) fn removed(
         let copy = &mut config.clone();
         visit(attributes, copy, &root, &mut |one, value, peers| {
             let is_default =
-                (one.server_default()).map_or(is_zero(peers.prior), |own| own == *peers.prior);
+                (one.server_default()).map_or(is_empty(peers.prior), |own| own == *peers.prior);
             if value.is_null() && !is_default && keys.contains(&peers.key) {
                 found.insert(peers.address());
             }

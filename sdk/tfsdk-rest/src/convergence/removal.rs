@@ -7,11 +7,12 @@
 use super::comparison::stays;
 use super::import::is_often_on;
 use super::memory::{Fact, Memory};
-use super::visit::{Peers, visit};
+use super::visit::{Peers, attribute_key, visit};
 use crate::declaration::{Attribute, Body, Clear, Equality, Kind, Operation, Presence, Sent};
 use crate::schema::is_valid;
 use crate::value::{is_zero, member, put};
 use crate::wire::request::{Phase, View, carries, explicit_null, kind, may_be_merged};
+use std::borrow::Cow;
 use tfsdk::Value;
 
 /// Sets to null each unknown value in `plan` that stands for a removed optional and computed argument.
@@ -28,6 +29,23 @@ pub(crate) fn mark(
         }
         memory.covers(&peers.key)
     });
+}
+
+/// `state` without the top-level objects that `plan` returns to their default, since their secrets go with them.
+pub(crate) fn without_removed<'a>(
+    attributes: &[Attribute],
+    memory: &Memory,
+    plan: &Value,
+    state: &'a Value,
+) -> Cow<'a, Value> {
+    let mut state = Cow::Borrowed(state);
+    for one in attributes {
+        let is_open = !one.kind.members().is_empty() && member(plan, one.name).is_unknown();
+        if is_open && memory.has(&attribute_key("", one), Fact::Configured) {
+            put(state.to_mut(), one.name, Value::Null);
+        }
+    }
+    state
 }
 
 /// Gives null to the members that have no empty value, in each object that `plan` empties because `wanted` removes it.

@@ -74,11 +74,8 @@ impl Writes {
     pub(crate) fn withhold_named(&mut self) -> bool {
         let (named, others): (Vec<_>, _) =
             std::mem::take(&mut self.kept).into_iter().partition(|one| {
-                self.is_named(&one.name())
-                    || one
-                        .value
-                        .as_str()
-                        .is_some_and(|value| value.len() > 3 && self.is_named(value))
+                let value = one.value.as_str().unwrap_or_default();
+                self.is_named(&one.name()) || value.len() > 3 && self.is_named(value)
             });
         self.kept = others;
         self.rejected

@@ -163,18 +163,9 @@ fn changes(attribute: &Attribute, values: Values<'_>, gaps: StateGaps) -> bool {
         Equality::Unordered | Equality::KeyedBy(_) | Equality::MatchedBy(_)
     );
     let (old, new) = (elements(prior), elements(plan));
-    let sorted = (gaps.is_just_imported
-        && is_unordered
-        && old.len() == new.len()
-        && matches!(prior, Value::List(_)))
-    .then(|| {
-        Value::list(
-            pair(new, old)
-                .into_iter()
-                .flatten()
-                .map(|at| old[at].clone()),
-        )
-    });
+    let is_sortable = is_unordered && old.len() == new.len() && matches!(prior, Value::List(_));
+    let sorted = (gaps.is_just_imported && is_sortable)
+        .then(|| Value::list(pair(new, old).iter().flatten().map(|at| old[*at].clone())));
     let values = [config, sorted.as_ref().unwrap_or(prior), plan];
     !is_computed && !was_unread && differs(&attribute.kind, values, gaps)
 }

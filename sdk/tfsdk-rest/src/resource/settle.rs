@@ -6,7 +6,7 @@ use super::RestResource;
 use crate::convergence::findings::{Finding, Mismatch};
 use crate::convergence::{
     Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
-    keep_secrets, observations, substitutes,
+    keep_secrets, observations, removal, substitutes,
 };
 use crate::declaration::{Attribute, When};
 use crate::exchange::Exchange;
@@ -27,6 +27,12 @@ pub(super) struct Written<'a> {
     pub content: Content<'a>,
     /// The state so far. It has the identity, and the secrets that were returned once.
     pub known: &'a Value,
+}
+
+impl<'a> Written<'a> {
+    fn objects(self) -> [&'a Value; 3] {
+        [self.content.config, self.content.prior, self.content.plan]
+    }
 }
 
 pub(super) struct Observed {
@@ -173,12 +179,8 @@ impl RestResource {
         let (state, earlier) = (&observed.compared.value, self.memory());
         let earlier = Some(&*earlier).filter(|_| written.content.phase == Phase::Update);
         let objects = [state, &self.as_refreshed(state, observed), &observed.stored];
-        substitutes::record(
-            self.declaration.attributes,
-            earlier,
-            objects,
-            &mut observed.compared.learned,
-        );
+        let learned = &mut observed.compared.learned;
+        substitutes::record(self.declaration.attributes, earlier, objects, learned);
     }
 
     /// Compares again, accepting values that the write could not remove if the server may have set them. Warns once.
@@ -220,18 +222,15 @@ impl RestResource {
     /// Compares `stored` with the plan.
     fn observe(&self, written: Written<'_>, mut stored: Value, leniency: Leniency) -> Observed {
         let attributes = self.declaration.attributes;
-        let Content {
-            config,
-            plan,
-            prior,
-            ..
-        } = written.content;
+        let [config, prior, plan] = written.objects();
         match self.declaration.binding.read {
             Some(_) => self.keep_identity(&mut stored, written.known),
             None => fill(&mut stored, &self.identity(), written.known),
         }
-        keep_secrets(attributes, written.known, &mut stored);
-        keep_secrets(attributes, prior, &mut stored);
+        for earlier in [written.known, prior] {
+            let earlier = removal::without_removed(attributes, &self.memory(), plan, earlier);
+            keep_secrets(attributes, &earlier, &mut stored);
+        }
         // A removed element that the server has kept is not one of others.
         self.take_foreign(&[plan, prior], &mut stored);
         let values = [config, plan, prior, &stored];
@@ -283,13 +282,7 @@ impl RestResource {
         diagnostics: &mut Diagnostics,
     ) -> Finding {
         let (exchange, path) = (written.exchange, &difference.path);
-        let Content {
-            config,
-            prior,
-            plan,
-            ..
-        } = written.content;
-        let objects = [config, prior, plan];
+        let objects @ [_, _, plan] = written.objects();
         let address = observations::address(self.declaration, path);
         if let Some(misfit) = exchange.unreadable(path) {
             // The API has a value, and only the provider reads it as null.

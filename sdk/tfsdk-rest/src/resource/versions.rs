@@ -43,7 +43,14 @@ impl RestResource {
                 record.was_imported() && around.iter().rev().skip(1).all(|one| !one.replaces);
             let planned = match text(value) {
                 _ if !stated.is_null() => stated.clone(),
-                _ if is_create_only && !is_new && !is_known && !record.was_imported() => {
+                _ if is_create_only && !is_new && !is_known && !can_start => {
+                    if record.was_imported() && !value.is_null() {
+                        let detail = format!(
+                            "No plan notices a change of `{secret}`, which the import could not read. Set `{version}`, and raise \
+                             it to replace the object with a new value."
+                        );
+                        (response.diagnostics).warning("A write-only value is not tracked", detail);
+                    }
                     prior.clone()
                 }
                 _ if !value.is_wholly_known() => Value::unknown(),

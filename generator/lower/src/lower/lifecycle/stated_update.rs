@@ -5,7 +5,7 @@ use crate::lower::context::Subject;
 use crate::lower::overrides::renaming;
 use crate::mapping::version::Rule;
 use crate::model::{
-    Attribute, AttributeMap, Body, Clear, Kind, PlanRule, Presence, Resource, Sent, Topic,
+    Attribute, AttributeMap, Body, Clear, Kind, PlanRule, Presence, Reset, Resource, Sent, Topic,
     mentioned,
 };
 
@@ -48,6 +48,12 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
         let is_in_template = entry.to.is_some()
             && entry.replace.is_none()
             && matches!(&update.body, Body::Fixed(text) if mentioned(text).contains(&&*address));
+        // It was only kept when removed because no update seemed to take it.
+        let is_kept = attribute.replaces && attribute.presence == Presence::OptionalComputed;
+        let is_inferred = entry.presence.is_none() && !entry.server_default && !attribute.sensitive;
+        if is_in_template && is_kept && is_inferred {
+            attribute.reset.get_or_insert(Reset::Server);
+        }
         attribute.replaces &= !is_in_template;
         let is_stated = entry.replace == Some(false) && update.sends_object();
         if (is_stated || is_in_template) && attribute.sent == Sent::OnCreate {

@@ -185,6 +185,8 @@ impl Comparison<'_> {
         let exact = pairing.partners.iter().map(Option::is_some).collect();
         if let Some(counterparts) = counterparts {
             pairing.by_similarity(&counterparts.configs);
+        } else if kind.has(|one| one.sameness() == Equality::Subset) {
+            pairing.by_similarity(expected);
         }
         (pairing, exact)
     }

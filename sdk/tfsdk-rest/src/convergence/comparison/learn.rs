@@ -97,13 +97,8 @@ impl Comparison<'_> {
                 self.learn(node, fact);
             }
         }
-        let learned = &mut self.result.learned;
-        learned.record(
-            &keys.new,
-            node.kind,
-            [sent, node.stored],
-            node.holds_secret(),
-        );
+        let (learned, pair) = (&mut self.result.learned, [sent, node.stored]);
+        learned.record(&keys.new, node.kind, pair, node.holds_secret());
     }
 
     /// Records that plans must go on showing a similar scalar, or added elements, unless the mapping accepts them.

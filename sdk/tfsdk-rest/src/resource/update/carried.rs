@@ -64,12 +64,10 @@ impl RestResource {
             let state = self.refreshed(content.prior, stored.clone());
             let read = self.refreshed(content.plan, stored.clone());
             let changes = Vec::from_iter(changes);
-            changes
-                .iter()
-                .all(|name| member(&state, name) == member(content.prior, name))
-                && changes
-                    .iter()
-                    .any(|name| member(&read, name) != member(content.plan, name))
+            let agree = |left, right| {
+                (changes.iter()).all(|name| member(left, name) == member(right, name))
+            };
+            agree(&state, content.prior) && !agree(&read, content.plan)
         }
     }
 

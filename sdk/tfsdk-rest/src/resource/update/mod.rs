@@ -320,11 +320,8 @@ impl RestResource {
         if let Some(returned) = &returned {
             let open = [self.returned_attributes(), self.identity()].concat();
             fill_unknown_of(&mut response.state, request.plan, &returned.value, &open);
-            keep_secrets(
-                self.declaration.attributes,
-                request.prior,
-                &mut response.state,
-            );
+            let attributes = self.declaration.attributes;
+            keep_secrets(attributes, request.prior, &mut response.state);
         }
         let waited = self.wait_changed(exchange, &underway, request, &progress.arguments, response);
         let Some(waited) = waited.await? else {

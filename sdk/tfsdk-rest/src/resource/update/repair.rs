@@ -10,7 +10,7 @@ use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::settle::{Observed, Written};
 use crate::resource::{RestResource, write::Write};
-use crate::value::{at, changed, elements, is_zero, member, put};
+use crate::value::{at, changed, elements, is_zero, member, put, put_into};
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls};
 use crate::wire::response::Decoded;
@@ -80,9 +80,16 @@ impl RestResource {
         let removal = self.removal(update, &memory, content.prior);
         let mut wanted = restored.clone();
         // Null for a shared map would also remove the keys of others.
-        for name in binding.owns_listed {
-            if at(&wanted, name).is_null() && at(content.prior, name).as_map().is_some() {
-                put(&mut wanted, name, Value::Map(Default::default()));
+        for (name, _) in self.shared_in(update, content.changing(&decided, content.prior)) {
+            let is_map =
+                binding.owns_listed.contains(&name) && at(&refreshed, name).as_map().is_some();
+            if is_map && at(&wanted, name).is_null() && !at(content.prior, name).is_null() {
+                put_into(
+                    attributes,
+                    &mut wanted,
+                    name,
+                    Value::Map(Default::default()),
+                );
             }
         }
         let plan = removal.second(&wanted, &refreshed);

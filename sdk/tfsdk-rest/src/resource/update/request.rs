@@ -15,11 +15,8 @@ use tfsdk::Value;
 
 impl RestResource {
     pub(super) fn followers<'a>(&self, memory: &'a Memory, content: Content<'a>) -> Followers<'a> {
-        Followers::of(
-            self.declaration.attributes,
-            memory,
-            [content.config, content.prior],
-        )
+        let objects = [content.config, content.prior];
+        Followers::of(self.declaration.attributes, memory, objects)
     }
 
     pub(super) fn removal<'a>(

@@ -1,6 +1,6 @@
 //! Decides once what a write does to each attribute. Every request is a [`View`](super::view::View) of this decision.
 
-use super::encode::{is_explicit_null, is_sendable};
+use super::encode::{explicit_null, is_explicit_null, is_sendable};
 use super::{Content, Phase, argument};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
@@ -177,8 +177,13 @@ impl<'a> Transition<'a> {
     ) {
         for attribute in attributes {
             let (part, chain) = (self.of(attribute.name), [outer, &[attribute]].concat());
-            let exists = !part.prior.is_null() || !is_of_another_variant(attribute, self.wanted);
-            if exists && visitor(attribute, &chain, part) {
+            if part.prior.is_null() && is_of_another_variant(attribute, self.wanted) {
+                // A former variant takes its write-only values with it.
+                if attribute.write_only && self.phase == Phase::Update {
+                    let null = explicit_null();
+                    visitor(attribute, &chain, part.between(&null, part.prior));
+                }
+            } else if visitor(attribute, &chain, part) {
                 for object in part.objects(&attribute.kind) {
                     object.walk(attribute.kind.members(), &chain, visitor);
                 }

@@ -117,12 +117,9 @@ pub(crate) fn unseen_secrets(members: &'static [Attribute], json: &Json, at: &st
     fn has(json: &Json, secret: &'static Attribute) -> bool {
         let mut properties = json.as_object().into_iter().flatten();
         let is_secret = |name| find(std::slice::from_ref(secret), name).is_some();
+        let mut elements = json.as_array().unwrap_or_default().iter();
         properties.any(|(name, one)| is_secret(name) && !one.is_null() || has(one, secret))
-            || json
-                .as_array()
-                .unwrap_or_default()
-                .iter()
-                .any(|one| has(one, secret))
+            || elements.any(|one| has(one, secret))
     }
     let unread = members
         .iter()

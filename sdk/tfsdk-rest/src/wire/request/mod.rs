@@ -194,13 +194,8 @@ impl Request {
         let (path, fixed_query) = path::expand(operation.path, |parameter| {
             arguments::path_value(parameter, source)
         })?;
-        let body = body::build(
-            operation,
-            source.attributes,
-            content,
-            source.arguments,
-            others,
-        )?;
+        let (attributes, known) = (source.attributes, source.arguments);
+        let body = body::build(operation, attributes, content, known, others)?;
         let (body, media_type) = match body {
             Some((body, media_type)) => (Some(body), media_type),
             None => (None, "application/json".to_owned()),

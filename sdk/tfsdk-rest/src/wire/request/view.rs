@@ -148,7 +148,8 @@ impl Decision<'_> {
                 let [old, new] = [step.prior, step.wanted].map(|one| json(one).unwrap_or_default());
                 !Masks::default().erased(&old, &new).is_empty()
             };
-            if is_replaced && (drops_mask || !is_kept && is_unread && may_be_secret(attribute)) {
+            let is_lost = !is_kept && is_unread && !encode::is_explicit_null(step.wanted);
+            if is_replaced && (drops_mask || is_lost && may_be_secret(attribute)) {
                 found.push(address(chain));
             }
             is_replaced && !step.prior.is_null()
