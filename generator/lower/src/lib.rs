@@ -166,6 +166,8 @@ pub fn analyse_again(
             let mut model = before.model.clone();
             model.resources.extend(part.resources);
             model.data_sources.extend(part.data_sources);
+            // The part lacks the types that it refers to.
+            lower::pages::add_references(&api, &mut model, type_name);
             (model, known)
         }
         false => lower_locked(None, &api, &mapping, inputs, sink),

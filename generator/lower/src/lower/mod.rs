@@ -43,7 +43,7 @@ mod lint;
 mod locked;
 mod operation;
 mod overrides;
-mod pages;
+pub(crate) mod pages;
 mod previous;
 mod provider;
 mod reference;

@@ -25,8 +25,15 @@ pub fn add(api: &Api, provider: &mut Provider) {
         let index = Index::new(api);
         categories::add(api, &index, provider);
         nouns::add(api, &index, provider);
-        references::add(api, &index, provider);
+        references::add(api, &index, provider, None);
         add_links(api, provider);
+    }
+}
+
+/// Finds the references of a resource that was lowered alone, and then joined the others.
+pub fn add_references(api: &Api, provider: &mut Provider, type_name: &str) {
+    if provider.docs {
+        references::add(api, &Index::new(api), provider, Some(type_name));
     }
 }
 

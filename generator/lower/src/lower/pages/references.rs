@@ -14,12 +14,13 @@ const REPRESENTATIONS: &str = "abridged base basic brief compact detail details 
     nullable read ref reference request response schema short simple summary writable";
 
 /// Records a `Fact::RefersTo` reason for each attribute whose object has the schema of exactly one resource.
-pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
-    if provider
+pub fn add(api: &Api, index: &Index, provider: &mut Provider, only: Option<&str>) {
+    let is_wanted = |name: &str| only.is_none_or(|only| only == name);
+    let mut wanted = provider
         .resources
-        .values()
-        .all(|one| candidates(one).next().is_none())
-    {
+        .iter()
+        .filter(|(name, _)| is_wanted(name));
+    if wanted.all(|(_, one)| candidates(one).next().is_none()) {
         return;
     }
     let responses =
@@ -40,7 +41,7 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
         }
     }
     for (name, resource) in &mut provider.resources {
-        let Some((_, response)) = responses.get(name) else {
+        let Some((_, response)) = responses.get(name).filter(|_| is_wanted(name)) else {
             continue;
         };
         let found = candidates(resource).filter_map(|(address, place)| {
@@ -51,7 +52,7 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
             };
             Some(Fact::RefersTo.because(format!("`{address}` has the schema of `{target}`")))
         });
-        let found = Vec::from_iter(found);
+        let found = Vec::from_iter(found.filter(|one| !resource.reasons.contains(one)));
         resource.reasons.extend(found);
     }
 }

@@ -19,6 +19,8 @@ pub struct Reference {
     pub key: String,
     /// The name that the attribute's own entry gives it.
     pub name: Option<String>,
+    /// Whether the key may have several types, such as a UUID or an integer.
+    pub takes_mixed_key: bool,
 }
 
 /// `site_id` for `site`, and `tag_slugs` for the list `tags` with the key `slug`.
@@ -101,7 +103,7 @@ impl Reference {
                         .map(str::to_owned),
                 );
                 let found = projection::follow(api, body, &steps)?;
-                is_key(api, &found).then_some((steps, found))
+                self.is_key(api, &found).then_some((steps, found))
             })
         };
         let bodies = &whole.bodies;
@@ -149,11 +151,14 @@ impl Reference {
         )));
         Some(field)
     }
-}
 
-fn is_key(api: &Api, found: &Occurrence) -> bool {
-    match &api.schema(&found.schema).shape {
-        Shape::Array(Some(element)) => infer::is_single(&api.schema(element).shape),
-        shape => infer::is_single(shape),
+    fn is_key(&self, api: &Api, found: &Occurrence) -> bool {
+        let fits = |shape: &Shape| {
+            infer::is_single(shape) || self.takes_mixed_key && matches!(shape, Shape::Scalar(_))
+        };
+        match &api.schema(&found.schema).shape {
+            Shape::Array(Some(element)) => fits(&api.schema(element).shape),
+            shape => fits(shape),
+        }
     }
 }

@@ -73,12 +73,26 @@ pub fn holds(api: &Api, rule: &Rule, places: &[Position]) -> bool {
         };
         let mut found = places.iter().flat_map(|place| api.keyword(place, keyword));
         match wanted {
+            _ if let Some(name) = wanted_property(keyword, wanted) => {
+                found.any(|all| all.get(name).is_some())
+            }
             Tree::Boolean(false) => found.all(|value| value == *wanted),
             _ => {
                 found.any(|value| value.says_the_same(wanted) || value.elements().contains(wanted))
             }
         }
     })
+}
+
+/// The name in `where: {properties: NAME}`.
+fn wanted_property<'t>(keyword: &str, wanted: &'t Tree) -> Option<&'t str> {
+    wanted.as_str().filter(|_| keyword == "properties")
+}
+
+/// Whether the rule selects objects by one of their properties.
+pub fn names_property(rule: &Rule) -> bool {
+    let mut all = rule.conditions.iter();
+    all.any(|(keyword, wanted)| wanted_property(keyword, wanted).is_some())
 }
 
 /// Whether the schema at `place` is, or is composed of, one with such a name.

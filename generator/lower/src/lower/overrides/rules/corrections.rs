@@ -53,6 +53,10 @@ impl Settings<'_> {
                 let combined = combine(self.entry_at(address), &[(rule, keys.collect())]);
                 let entry = combined.as_ref().unwrap_or(&rule.settings);
                 self.add(corrections, plain, (address, entry), resource);
+                // Other rules pass over such objects, and their released schemas depend on that.
+                if let Some(reference) = corrections.references.get_mut(address) {
+                    reference.takes_mixed_key |= condition::names_property(rule);
+                }
             }
         }
         for (address, entry) in entries {
@@ -132,6 +136,7 @@ fn referred(
         wire: object.wire.clone(),
         key: key.to_owned(),
         name: is_named.then(|| name.to_owned()),
+        takes_mixed_key: is_named,
     };
     Some((format!("{prefix}{own}"), reference))
 }
