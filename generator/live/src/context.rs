@@ -4,7 +4,7 @@
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
 use crate::outcome::Step;
-use crate::plan::{Adjustments, Changes, TestPlan};
+use crate::plan::{Adjustments, Changes, Learned, TestPlan};
 use crate::server::{Journal, Server, Store};
 use gen_declared as declared;
 use gen_lower::report::Analysis;
@@ -28,6 +28,8 @@ const LOCAL_POLL: u64 = 100;
 const MOST_ABANDONED: usize = 3;
 /// The exit code of a process that a signal ended.
 const INTERRUPTED: i32 = 130;
+/// Signals within this time are one: `timeout` sends its signal to the process and to the group.
+const REPEATED_SIGNAL: Duration = Duration::from_millis(500);
 
 #[derive(Clone)]
 pub struct Context<'a> {
@@ -40,7 +42,9 @@ pub struct Context<'a> {
     pub sink: String,
     url: Url,
     /// The types that the user agreed to create.
-    confirmed: Rc<BTreeSet<String>>,
+    pub confirmed: Rc<BTreeSet<String>>,
+    /// See [`Learned::objects`].
+    pub looked_up: Rc<RefCell<BTreeMap<(String, String), Json>>>,
     /// Types whose objects stay `pending`, or the like, when the server has finished.
     pub pending: Rc<RefCell<BTreeSet<String>>>,
     /// The types and steps whose wait has timed out before.
@@ -87,6 +91,7 @@ impl<'a> Context<'a> {
             url,
             confirmed: Rc::new(confirmed),
             pending: Rc::default(),
+            looked_up: Rc::default(),
             timed_out: Rc::default(),
             changes: Rc::default(),
             events: Rc::default(),
@@ -161,7 +166,9 @@ impl<'a> Context<'a> {
         analysis: &Analysis,
         type_name: &str,
     ) -> Result<Vec<TestPlan>, String> {
-        let test_plans = self.options.planner(analysis).with_parents(type_name)?;
+        let mut planner = self.options.planner(analysis);
+        planner.learned = self.learned();
+        let test_plans = planner.with_parents(type_name)?;
         match test_plans
             .iter()
             .find(|one| !self.confirmed.contains(&one.type_name))
@@ -171,6 +178,17 @@ impl<'a> Context<'a> {
                 other.type_name
             )),
             None => Ok(test_plans),
+        }
+    }
+
+    fn learned(&self) -> Learned {
+        let adjustments = self.adjustments.borrow();
+        let demanded = adjustments
+            .iter()
+            .flat_map(|(name, one)| one.added.iter().map(|path| (name.clone(), path.clone())));
+        Learned {
+            objects: self.looked_up.borrow().clone(),
+            demanded: demanded.collect(),
         }
     }
 
@@ -365,14 +383,17 @@ fn stop_on_signal(server: Arc<Server>) -> std::io::Result<()> {
         signal(SignalKind::terminate())?,
     );
     tokio::spawn(async move {
-        for _ in 0..2 {
+        let mut first = None;
+        loop {
             tokio::select! {
                 _ = interrupt.recv() => {}
                 _ = terminate.recv() => {}
             }
             server.stop("it was interrupted; run it again for a complete result");
+            if first.get_or_insert_with(std::time::Instant::now).elapsed() > REPEATED_SIGNAL {
+                std::process::exit(INTERRUPTED);
+            }
         }
-        std::process::exit(INTERRUPTED);
     });
     Ok(())
 }

@@ -41,7 +41,7 @@ mod table;
 pub use draft::{Draft, Files, OVERLAY, Rebuild};
 pub use log::Log;
 pub use options::{Options, Selection};
-pub use report::Report;
+pub use report::{Comparison, Record, Report};
 pub use searches::Searches;
 pub use server::{Journal, Store};
 
@@ -69,6 +69,7 @@ pub async fn run(
     environment: Environment<'_>,
 ) -> Result<Report, String> {
     let (store, progress) = (environment.journal, environment.progress);
+    options.check_overrides(&analysis)?;
     let journal = Journal::empty(&options.url, &selection.token);
     let confirmed = selection
         .tests
@@ -76,6 +77,7 @@ pub async fn run(
         .flat_map(|(_, created)| created.clone());
     let context = Context::start(options, journal, store, progress, confirmed.collect()).await?;
     fixture::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
+    fixture::look_up_all(&context, &analysis.model).await?;
     let fixer = std::cell::RefCell::new(Fixer::new(&context, analysis, environment.rebuild));
     let results = schedule::run(&context, &fixer, &selection).await;
     let mut fixer = fixer.into_inner();

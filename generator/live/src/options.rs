@@ -1,6 +1,6 @@
 //! Holds the options of `gen test --live`, and selects the resources to test.
 
-use crate::plan::{self, Planner, TOKEN_LENGTH};
+use crate::plan::{self, Planner, Rules, TOKEN_LENGTH};
 use crate::searches::Searches;
 use gen_lower::report::Analysis;
 use serde_json::Value as Json;
@@ -37,24 +37,27 @@ pub struct Selection {
 }
 
 impl Options {
-    /// How many arguments of a resource are tried, and how many references, each of which needs an object of its own.
-    pub(crate) fn limits(&self) -> [usize; 2] {
-        match self.every_attribute {
-            true => [usize::MAX; 2],
-            false => [80, 6],
-        }
+    /// How many values of a resource are tried, and how many references.
+    pub(crate) fn most_arguments(&self) -> usize {
+        if self.every_attribute { usize::MAX } else { 80 }
     }
 
     pub(crate) fn planner<'a>(&'a self, analysis: &'a Analysis) -> Planner<'a> {
-        Planner {
-            model: &analysis.model,
-            overrides: &self.overrides,
-            named: &self.named,
-            searched: self.searches.pending(),
-        }
+        let mut planner = Planner::new(&analysis.model, &self.overrides, &self.named);
+        planner.searched = self.searches.pending();
+        planner
     }
 
-    /// Chooses the resources and their order. `with_parents` also tests their parents, which may need a fix first.
+    /// Checks `rules` and `fixtures` in the overrides.
+    ///
+    /// # Errors
+    /// The first entry that is malformed, or does not fit the provider.
+    pub fn check_overrides(&self, analysis: &Analysis) -> Result<(), String> {
+        Rules::parse(&self.overrides)?.check(&analysis.model)
+    }
+
+    /// Chooses the resources and their order. `with_parents` also tests their parents, which may need a fix first,
+    /// unless the overrides list them as `fixtures`.
     pub fn select(&self, analysis: &Analysis, with_parents: bool) -> Selection {
         let mut selection = Selection {
             tests: Vec::new(),
@@ -74,7 +77,8 @@ impl Options {
                 Vec::new()
             });
             for own in test_plans.into_iter().map(|one| one.type_name) {
-                if (with_parents || is_wanted(&own))
+                let is_fixture = planner.rules.is_fixture(&analysis.model, &own);
+                if (with_parents && !is_fixture || is_wanted(&own))
                     && selection.tests.iter().all(|(known, _)| *known != own)
                 {
                     let created = planner.with_parents(&own).unwrap_or_default();

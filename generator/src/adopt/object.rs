@@ -3,9 +3,10 @@
 use super::configuration::{Builder, Configuration, Detail};
 use super::discover::Found;
 use super::expression::Expression;
-use super::route::{self, Prefix};
+use super::route;
 use super::{Names, reason};
 use crate::model::{PlanRule, Resource};
+use crate::view::Prefix;
 use std::collections::BTreeMap;
 use tfsdk_testing::{Core, Failure, Value};
 
@@ -64,9 +65,7 @@ impl Importer {
 
     /// The attributes that name a parent: a reference if it is imported too, otherwise its id.
     fn parents(&self, resource: &Resource, found: &Found) -> BTreeMap<String, Expression> {
-        let paths = route::request(resource)
-            .into_iter()
-            .flat_map(route::prefixes);
+        let paths = route::request(resource).into_iter().flat_map(Prefix::all);
         let parent = |prefix: Prefix<'_>| {
             let name = *prefix.attributes.last()?;
             let id = Expression::of(&Value::text(found.keys.get(name)?));
@@ -90,7 +89,7 @@ fn location(path: &Prefix<'_>, found: &Found) -> Option<Location> {
 
 /// The object's location, and the expression by which its children refer to its id.
 fn reference(resource: &Resource, found: &Found) -> Option<(Location, String)> {
-    let path = route::item(resource)?;
+    let path = Prefix::of_object(resource).find(|one| one.identifies(resource))?;
     let id = *path.attributes.last()?;
     // A reference to an id that is unknown in every update's plan would replace the children.
     let is_stable =

@@ -2,6 +2,7 @@
 
 use crate::files::Problem;
 use crate::model::{Fact, Operation, Provider, Resource};
+use crate::view::{Ancestor, Parents, Prefix};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A copy of the model in which a list that only serves to read or find an object also counts as the type's list.
@@ -46,52 +47,8 @@ fn mark_parents_in_query(resource: &mut Resource) {
     }
 }
 
-/// A path up to one of its parameters: `/projects/{}/keys/{}`, and the attributes that fill it.
-#[derive(Clone, Default)]
-pub struct Prefix<'m> {
-    pub shape: String,
-    pub attributes: Vec<&'m str>,
-}
-
-/// The prefixes of the operation's path, one for each parameter, shortest first.
-pub fn prefixes(operation: &Operation) -> Vec<Prefix<'_>> {
-    let (mut all, mut prefix) = (Vec::new(), Prefix::default());
-    for (fixed, parameter) in operation
-        .path
-        .split('}')
-        .filter_map(|part| part.split_once('{'))
-    {
-        prefix.shape += &format!("{fixed}{{}}");
-        prefix.attributes.push(
-            operation
-                .path_parameters
-                .get(parameter)
-                .map_or(parameter, String::as_str),
-        );
-        all.push(prefix.clone());
-    }
-    all
-}
-
 fn ends_in_parameter(operation: &Operation) -> bool {
     operation.path.trim_end_matches('/').ends_with('}')
-}
-
-/// The path of one object, which the paths of its children begin with.
-pub fn item(resource: &Resource) -> Option<Prefix<'_>> {
-    let operations = &resource.operations;
-    let all = [&operations.read, &operations.delete, &operations.update];
-    let operation = all
-        .into_iter()
-        .flatten()
-        .find(|one| one.among.is_empty() && ends_in_parameter(one));
-    let path = prefixes(operation?).pop()?;
-    // A resource that is written through its parent's path has an id that the path lacks.
-    let has_all_ids = resource
-        .import
-        .iter()
-        .all(|name| path.attributes.contains(&name.as_str()));
-    has_all_ids.then_some(path)
 }
 
 /// The operation that finds the type's objects: its list, or a read whose path does not end in an id.
@@ -109,7 +66,7 @@ pub fn scope(resource: &Resource) -> Vec<&str> {
     let Some(request) = request(resource) else {
         return Vec::new();
     };
-    let mut scope = prefixes(request).pop().unwrap_or_default().attributes;
+    let mut scope = Prefix::all(request).pop().unwrap_or_default().attributes;
     let parents = request.path_parameters.values().map(String::as_str);
     for name in parents.chain(unlisted_keys(resource)) {
         if !scope.contains(&name) {
@@ -124,23 +81,16 @@ pub fn unlisted_keys(resource: &Resource) -> Vec<&str> {
     let Some(read) = request(resource).filter(|_| resource.operations.list.is_none()) else {
         return Vec::new();
     };
-    let in_path = prefixes(read).pop().unwrap_or_default().attributes;
+    let in_path = Prefix::all(read).pop().unwrap_or_default().attributes;
     let ids = resource.import.iter().map(String::as_str);
     ids.filter(|name| !in_path.contains(name)).collect()
-}
-
-pub struct Parent<'m> {
-    pub type_name: &'m str,
-    /// Attributes of the child, each with the parent's attribute of the same value.
-    pub attributes: Vec<(&'m str, &'m str)>,
 }
 
 pub struct Routes<'m> {
     pub model: &'m Provider,
     /// The values of `--set` by attribute.
     pub given: BTreeMap<&'m str, Vec<&'m str>>,
-    /// Types that can be listed, by the shape of their objects' path.
-    items: BTreeMap<String, (&'m str, Vec<&'m str>)>,
+    parents: Parents<'m>,
 }
 
 impl<'m> Routes<'m> {
@@ -158,35 +108,19 @@ impl<'m> Routes<'m> {
             }
             given.entry(name.as_str()).or_default().push(value.as_str());
         }
-        let listed = model
-            .resources
-            .iter()
-            .filter(|(_, one)| one.queryable_list().is_some());
-        let items = listed.filter_map(|(name, resource)| {
-            let path = item(resource)?;
-            Some((path.shape, (name.as_str(), path.attributes)))
-        });
         Ok(Self {
             model,
             given,
-            items: items.collect(),
+            parents: Parents::listed(model),
         })
     }
 
     /// The resources above the type whose ids the user has not given, nearest first.
-    pub fn ancestors(&self, child: &str) -> Vec<Parent<'m>> {
-        request(&self.model.resources[child])
-            .into_iter()
-            .flat_map(prefixes)
-            .rev()
-            .filter_map(|prefix| {
-                let (type_name, theirs) = self.items.get(&prefix.shape)?;
-                let is_open = !self.given.contains_key(prefix.attributes.last()?);
-                (is_open && *type_name != child).then(|| Parent {
-                    type_name,
-                    attributes: prefix.attributes.into_iter().zip(theirs.clone()).collect(),
-                })
-            })
+    pub fn ancestors(&self, child: &str) -> Vec<Ancestor<'m, 'm>> {
+        let request = request(&self.model.resources[child]).into_iter();
+        let all = request.flat_map(|one| self.parents.ancestors(child, one, true));
+        let is_open = |(name, _): &(&str, &str)| !self.given.contains_key(name);
+        all.filter(|one| one.attributes.last().is_some_and(is_open))
             .collect()
     }
 

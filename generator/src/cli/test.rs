@@ -39,6 +39,7 @@ const SILENCE: Duration = Duration::from_secs(10);
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
+#[command(group = clap::ArgGroup::new("recorded").args(["lock", "live"]).multiple(true))]
 pub struct Arguments {
     /// The resources to test; the provider's prefix is optional [default: all]
     #[arg(value_name = "RESOURCE")]
@@ -48,12 +49,13 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE")]
     overrides: Option<PathBuf>,
 
-    /// Write the failures to `tests/known_failures.yaml` in the crate of `--lock`, whose `cargo test` then tolerates them
-    #[arg(long, requires = "lock", conflicts_with = "resources")]
+    /// Write the failures to `tests/known_failures.yaml` in the crate of `--lock`, whose `cargo test` then tolerates them;
+    /// with `--live`, write all results to `live.record.yaml` beside the mapping, which later runs must keep
+    #[arg(long, requires = "recorded")]
     record: bool,
 
     /// Also test each attribute on its own, down to DEPTH levels of nesting [default: 1]
-    #[arg(long, value_name = "DEPTH", require_equals = true, num_args = 0..=1, default_missing_value = "1", conflicts_with = "record")]
+    #[arg(long, value_name = "DEPTH", require_equals = true, num_args = 0..=1, default_missing_value = "1")]
     attributes: Option<u8>,
 
     /// The time limit for one test, or with `--live` for one Terraform command [default: 30; 120 with `--live`]
@@ -74,6 +76,16 @@ type NeverRead = BTreeMap<String, Vec<String>>;
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
+    if arguments.record
+        && arguments.live.url.is_none()
+        && (!arguments.resources.is_empty() || arguments.attributes.is_some())
+    {
+        let message =
+            "without `--live`, `--record` cannot be used with resources or `--attributes`\n";
+        let error = clap::Error::raw(clap::error::ErrorKind::ArgumentConflict, message);
+        report::err(&error.to_string());
+        return u8::try_from(error.exit_code()).unwrap_or(WRONG);
+    }
     let analysed = match arguments.live.fix {
         true => input::analyse_by(input, gen_lower::analyse_draft),
         false => input::analyse(input),

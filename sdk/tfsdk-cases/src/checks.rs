@@ -19,6 +19,9 @@ const KEYS: [&str; 3] = ["remove", "data_sources", "live"];
 /// Steps that only `gen test --live` has. It reads the same overrides.
 const LIVE_STEPS: [&str; 3] = ["rename", "reference", "list"];
 
+/// Sections of the overrides that only `gen test --live` reads.
+pub(crate) const LIVE_SECTIONS: [&str; 2] = ["rules", "fixtures"];
+
 /// A step that runs between `drift` and `disappears`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

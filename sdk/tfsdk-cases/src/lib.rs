@@ -95,7 +95,9 @@ impl Cases {
         match &mut patch {
             Json::Null => return Ok(self.clone()),
             // A heading with nothing below it must not remove tests.
-            Json::Object(sections) => sections.retain(|_, section| !section.is_null()),
+            Json::Object(sections) => sections.retain(|name, section| {
+                !section.is_null() && !checks::LIVE_SECTIONS.contains(&name.as_str())
+            }),
             _ => {}
         }
         for (name, case) in patch["resources"].as_object().into_iter().flatten() {

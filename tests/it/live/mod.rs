@@ -1,11 +1,14 @@
 //! `gen test --live` against a loopback server that departs from its document in one way at a time.
 
 mod cases;
+mod controls;
 mod cost;
 mod fix;
 pub(crate) mod hazards;
 mod proof;
 mod real;
+mod record;
+mod references;
 mod refresh;
 mod report;
 mod safety;
@@ -13,6 +16,7 @@ mod search;
 pub(crate) mod shop;
 mod trials;
 mod updates;
+mod values;
 mod variants;
 
 use serde_json::Value as Json;
@@ -46,6 +50,20 @@ impl Project {
 
     pub(crate) fn read(&self, file: &str) -> Option<String> {
         std::fs::read_to_string(self.folder.path().join(file)).ok()
+    }
+
+    fn edit_document(&self, edit: impl FnOnce(&mut Json)) {
+        let text = self.read("openapi.yaml").expect("a document");
+        let mut document = serde_yaml::from_str(&text).expect("YAML");
+        edit(&mut document);
+        self.write("openapi.yaml", &document.to_string());
+    }
+
+    /// The report of a run with these overrides.
+    #[track_caller]
+    fn overridden(&self, words: &str, overrides: &str, code: i32) -> Json {
+        self.write("overrides.yaml", overrides);
+        self.json(&format!("{words} --overrides overrides.yaml"), code)
     }
 
     fn generator(&self, words: &str) -> Command {

@@ -240,10 +240,13 @@ fn a_kill_is_cleaned_up_from_the_journal() {
 }
 
 #[test]
-fn an_interrupt_cleans_up() {
+fn an_interrupt_cleans_up_also_if_it_arrives_twice() {
     let (shop, child, release) = held(|call| call.method == "POST" && call.path.contains("boxes"));
     let signal = Command::new("sh")
-        .args(["-c", &format!("kill -INT {}", child.id())])
+        .args([
+            "-c",
+            &format!("kill -INT {0}; sleep 0.02; kill -INT {0}", child.id()),
+        ])
         .status();
     assert!(signal.expect("sh runs").success());
     drop(release);

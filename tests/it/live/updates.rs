@@ -25,8 +25,48 @@ pub(super) fn shop(
     shop
 }
 
+/// A shop whose vans alone have `properties`, and need those of `required`.
+pub(super) fn vans(
+    properties: &str,
+    required: &[&str],
+    behaviour: impl FnMut(&mut Call) -> Response + Send + 'static,
+) -> Shop {
+    let shop = Shop::start(behaviour);
+    shop.project.write("mapping.yaml", "version: 4\n");
+    shop.project.edit_document(|document| {
+        let renamed = |one: &Json| one.to_string().replace("Shelf", "Van").parse().unwrap();
+        for path in ["/vans", "/vans/{id}"] {
+            document["paths"][path] = renamed(&document["paths"][path]);
+        }
+        let components = &mut document["components"];
+        for kind in ["requestBodies", "responses", "schemas"] {
+            components[kind]["Van"] = renamed(&components[kind]["Shelf"]);
+        }
+        let van = &mut components["schemas"]["Van"];
+        let more: serde_json::Map<_, _> =
+            serde_yaml::from_str(&format!("{{{properties}}}")).unwrap();
+        van["properties"].as_object_mut().unwrap().extend(more);
+        van["required"] = json!([&["name"], required].concat());
+    });
+    shop
+}
+
+/// The different values of the property in the requests since the last call, without null.
+pub(super) fn sent(shop: &Shop, property: &str) -> Vec<Json> {
+    let mut all = Vec::from_iter(
+        shop.api
+            .take()
+            .into_iter()
+            .map(|(_, body)| body[property].clone()),
+    );
+    all.retain(|one| !one.is_null());
+    all.sort_by_key(Json::to_string);
+    all.dedup();
+    all
+}
+
 /// Makes inference take the `PATCH`.
-fn with_merge_patch(shop: &Shop) {
+pub(super) fn with_merge_patch(shop: &Shop) {
     let mut document: Json =
         serde_json::from_str(&shop.project.read("openapi.yaml").unwrap()).unwrap();
     for path in ["/vans/{id}", "/shelves/{id}"] {

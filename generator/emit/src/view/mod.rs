@@ -1,7 +1,8 @@
 //! Computes *views* from the model: structs of finished Rust, TOML and Markdown strings, which the templates print.
 //!
 //! Templates have no `if`, so an optional part is a `Vec` of length 0 or 1. `provider` assembles the crate from `rust`,
-//! which uses `docs`, which uses `examples`. `cases` computes the test data.
+//! which uses `docs`, which uses `examples`. `cases` computes the test data, and `references` finds which resource an
+//! argument refers to.
 
 mod cases;
 mod docs;
@@ -11,6 +12,7 @@ mod kitchen_sink;
 mod manifest;
 mod name;
 mod provider;
+mod references;
 mod rust;
 #[cfg(test)]
 mod tests;
@@ -29,6 +31,11 @@ pub use examples::sample::configuration;
 pub use manifest::{Inherited, Sdk};
 pub use name::package;
 pub use provider::Crate;
+#[doc(hidden)]
+pub use references::{
+    Evidence, References, id_member, is_amount, is_collapsed, key_attribute,
+    parents::{Ancestor, Parents, Prefix},
+};
 pub(crate) use rust::beside::view as beside;
 
 /// The crate-level files, as opposed to those of each resource or data source.

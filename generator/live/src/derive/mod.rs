@@ -154,6 +154,11 @@ impl Fix {
         })
     }
 
+    pub fn forces_replacement(&self) -> bool {
+        let mut all = self.entries.iter();
+        all.any(|(keys, value)| keys.last().is_some_and(|key| key == "replace") && *value != false)
+    }
+
     /// The attribute that it is about; `None` for the whole object.
     pub fn attribute_path(&self) -> Option<&str> {
         match &self.entries.first()?.0[..] {

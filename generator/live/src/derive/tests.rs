@@ -58,13 +58,7 @@ impl Drafts for Offline {
     }
 
     fn test_plan(&self, analysis: &Analysis) -> Option<TestPlan> {
-        let planner = Planner {
-            searched: BTreeSet::new(),
-            model: &analysis.model,
-            overrides: &Json::Null,
-            named: &BTreeSet::new(),
-        };
-        planner.test_plan("acme_widget")
+        Planner::new(&analysis.model, &Json::Null, &BTreeSet::new()).test_plan("acme_widget")
     }
 }
 

@@ -230,7 +230,9 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
         .any(|one| (one.method, &one.path) == (operations.create.method, &operations.create.path));
     let is_update_sound = is_upsert || updates_anything(facts);
     let replacement = |(path, argument): (&String, &Argument)| {
-        facts.attribute(path).filter(|one| !one.replaces)?;
+        facts
+            .attribute(path)
+            .filter(|one| !one.replaces && argument.control.is_none())?;
         in_create(facts, path, argument).filter(|trace| matches!(trace, Trace::At(_)))?;
         let evidence = match argument.update.as_ref()?.rejection() {
             // Otherwise a replacement would hide an update that is broken for every argument.

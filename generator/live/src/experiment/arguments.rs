@@ -16,7 +16,7 @@ const MOST_CHOICES: usize = 8;
 impl Experiment<'_> {
     /// Sets and clears each argument, and records the responses in `self.table`. A reference gets a new target.
     pub(super) async fn update_arguments(&mut self) {
-        let [most, most_references] = self.context.options.limits();
+        let most = self.context.options.most_arguments();
         for path in candidates(self.test_plan) {
             if self.table.arguments.len() < most
                 && let Some(value) = self.sample(&path)
@@ -28,10 +28,11 @@ impl Experiment<'_> {
         let references = self.test_plan.references.iter();
         let references = references.filter(|(path, one)| {
             !one.is_parent
+                && !self.test_plan.is_skipped(path)
                 && self.test_plan.attribute(path).is_some()
                 && !self.fixture.is_withheld(path)
         });
-        for (path, reference) in Vec::from_iter(references.take(most_references)) {
+        for (path, reference) in Vec::from_iter(references.take(most)) {
             if let Ok(target) = self.fixture.create_referenced(reference).await {
                 let value = self
                     .fixture
@@ -41,7 +42,7 @@ impl Experiment<'_> {
                 }
             }
         }
-        self.measure_parent().await;
+
         self.check_merging().await;
     }
 
@@ -57,26 +58,6 @@ impl Experiment<'_> {
                 self.measure_argument(&path, value).await;
             }
         }
-    }
-
-    /// Makes the subject a child of another object of its own type, as in a tree of folders.
-    async fn measure_parent(&mut self) -> Option<()> {
-        let (path, kind) = self
-            .test_plan
-            .own_parent()
-            .filter(|(path, _)| !self.fixture.is_withheld(path))?;
-        let parent = self.create_another(&[]).await.ok()?;
-        let id = self.own_id(parent.index)?;
-        let value = match (kind, id.parse::<i64>()) {
-            (Kind::Integer | Kind::Number, Ok(number)) => number.into(),
-            _ => id.into(),
-        };
-        self.measure_argument(path, value).await?;
-        // Deleting the parent must not take the subject with it.
-        if body::get(&self.subject.instance.config, path).is_null() {
-            self.fixture.discard(&parent.instance).await;
-        }
-        Some(())
     }
 
     /// The operation as a mapping names it, unless the model has it under `then`.
@@ -130,6 +111,7 @@ impl Experiment<'_> {
             let is_stored =
                 self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
             argument.call = self.unmodelled_call(operation.as_ref());
+            argument.control = self.control(path, &write).await;
             argument.update = Some(write);
             if is_stored {
                 self.compare_with_list(&self.subject.clone(), true).await;
@@ -141,6 +123,7 @@ impl Experiment<'_> {
                     ..self.variant()
                 };
                 self.replace_key(path, &argument).await;
+                self.replace_elements(path, &configured, &argument).await;
                 argument.unsorted = self.try_unsorted(&variant, path, &argument.value).await;
                 self.compare_opposite(&variant, path, &argument.value).await;
                 self.measure_removals(path, &configured, &mut argument, &variant)
@@ -191,30 +174,57 @@ impl Experiment<'_> {
         Some((value, read))
     }
 
-    /// Sets the tracer. If the server rejects it and names an allowed value, sets that instead.
+    /// Sets the tracer. If the server rejects it, tries a value that the error allows, and the enumeration's other members.
     async fn set_or_retry(
         &mut self,
         path: &str,
         argument: &mut Argument,
     ) -> Option<(Write, Option<Operation>)> {
         let first = self.set_or_enumerate(path, argument).await?;
-        let rejection = first.0.rejection();
-        let Some(value) = rejection.and_then(|one| asked_for(self.test_plan, path, &one.body))
-        else {
+        let Some(rejection) = first.0.rejection() else {
             return Some(first);
         };
-        let tracer = std::mem::replace(&mut argument.value, value);
-        let second = self.set_or_enumerate(path, argument).await?;
-        if second.0.rejection().is_some() {
-            argument.value = tracer;
-            return Some(first);
+        let tracer = argument.value.clone();
+        let asked = asked_for(self.test_plan, path, &rejection.body);
+        for value in asked.into_iter().chain(self.other_choices(path, &tracer)) {
+            argument.value = value;
+            let next = self.set_or_enumerate(path, argument).await?;
+            if next.0.rejection().is_none() {
+                let mut adjustments = self.context.adjustments(&self.test_plan.type_name);
+                adjustments
+                    .samples
+                    .insert(path.to_owned(), argument.value.clone());
+                self.context.adjust(&self.test_plan.type_name, adjustments);
+                return Some(next);
+            }
         }
-        let mut adjustments = self.context.adjustments(&self.test_plan.type_name);
-        adjustments
-            .samples
-            .insert(path.to_owned(), argument.value.clone());
-        self.context.adjust(&self.test_plan.type_name, adjustments);
-        Some(second)
+        argument.value = tracer;
+        Some(first)
+    }
+
+    /// The members of the argument's enumeration that come after `tried`, and that the subject does not have.
+    fn other_choices(&self, path: &str, tried: &Json) -> Vec<Json> {
+        let instance = &self.subject.instance;
+        let probe = self
+            .fixture
+            .test_values(&instance.marker, path)
+            .filter(|one| one.is_choice());
+        let own = self
+            .requests
+            .decoded(&instance.config, &self.subject.read, &self.table.token);
+        let later = probe
+            .into_iter()
+            .flat_map(|one| one.values)
+            .skip_while(|one| one != tried)
+            .skip(1);
+        later
+            .filter(|one| {
+                [&own, &instance.config]
+                    .iter()
+                    .all(|all| body::get(all, path) != one)
+            })
+            .take(MOST_CHOICES)
+            .collect()
     }
 
     /// Sets the tracer. If responses do not show it and the argument has few values, it tries each of them.
@@ -289,7 +299,9 @@ impl Experiment<'_> {
         match attribute.map(|one| (&one.kind, choices(one))) {
             Some((Kind::Boolean, _)) => vec![true.into(), false.into()],
             Some((Kind::String, Some(all))) if all.len() <= MOST_CHOICES => {
-                all.iter().map(|one| one.as_str().into()).collect()
+                let all = all.iter().map(|one| one.as_str().into());
+                all.filter(|one| self.test_plan.may_choose(path, one))
+                    .collect()
             }
             _ => Vec::new(),
         }
@@ -346,6 +358,7 @@ impl Experiment<'_> {
         };
         let argument = Argument {
             value,
+            control: self.control(path, &write).await,
             update: Some(write),
             call: self.unmodelled_call(operation.as_ref()),
             ..Argument::default()

@@ -8,8 +8,10 @@ use super::{Experiment, Subject};
 use crate::body;
 use crate::fixture::status::Pauses;
 use crate::fixture::{self, Adjustment, Fixture, Instance};
+use crate::plan::candidates;
 use crate::server::{Exchange, Lookup, Parameters, Stage};
 use crate::table::blame::named_arguments;
+use crate::table::trace::Trace;
 use crate::table::{Created, Response, Write};
 use gen_model::model::{Sent, Told};
 use serde_json::Value as Json;
@@ -110,11 +112,10 @@ impl Experiment<'_> {
             }
         }
         match self.fixture.adjust(self.test_plan, instance, rejected) {
-            Some(Adjustment::Missing(path))
-                if fixture::is_demanded(&rejected.body) && !path.contains('.') =>
-            {
-                self.table.demanded.push(path)
-            }
+            Some(Adjustment::Missing(paths)) if fixture::is_demanded(&rejected.body) => self
+                .table
+                .demanded
+                .extend(paths.into_iter().filter(|path| !path.contains('.'))),
             Some(_) => {}
             None if self.table.refused_id.is_some() => return false,
             None => {
@@ -297,11 +298,46 @@ impl Experiment<'_> {
             if name_is_id { &id } else { &instance.config },
             &instance.marker,
         ) {
-            return None;
+            return self.compare_with_other_links().await;
         }
         let twin = self.create_another(&[]).await.ok()?;
         self.table.twin = Some(twin.read.clone());
         Some(self.delete(twin).await)
+    }
+
+    /// The twin of an object that only links others. Each reference in turn gets another target, because a value such as a
+    /// position may be counted within either.
+    async fn compare_with_other_links(&mut self) -> Option<bool> {
+        let (test_plan, paths) = (self.test_plan, candidates(self.test_plan));
+        let ends = Vec::from_iter(
+            test_plan
+                .references
+                .iter()
+                .filter(|(_, one)| one.is_needed && !one.is_parent),
+        );
+        if ends.len() < 2 || paths.is_empty() {
+            return None;
+        }
+        let mut twins = Vec::new();
+        for (path, reference) in ends {
+            let target = self.fixture.create_referenced(reference).await.ok()?;
+            let value = self.fixture.referenced(test_plan, path, reference, &target);
+            let twin = self.create_another(&[(path.clone(), value)]).await.ok()?;
+            twins.push(twin.read.clone());
+            if !self.delete(twin).await {
+                return Some(false);
+            }
+        }
+        let differences = |twin: &Json| {
+            let [own, other] = [&self.subject.read, twin]
+                .map(|read| self.requests.decoded(&Json::Null, read, &self.table.token));
+            paths
+                .iter()
+                .filter(|path| body::get(&own, path) != body::get(&other, path))
+                .count()
+        };
+        self.table.twin = twins.into_iter().max_by_key(differences);
+        Some(true)
     }
 
     /// The tracers that no update has stored, and that a create may still store.
@@ -332,26 +368,52 @@ impl Experiment<'_> {
             let Some(group) = groups.pop_front() else {
                 return;
             };
-            let write = match self.create_another(&group).await {
-                Ok(other) => {
-                    self.compare_with_list(&other, false).await;
-                    self.fixture.discard(&other.instance).await;
-                    self.fixture.delete_without_waiting(other.index).await;
-                    Write::Accepted {
-                        before: self.table.first_read().cloned().unwrap_or_default(),
-                        after: other.read,
-                    }
+            match self.traced_create(&group).await {
+                Some(Write::Rejected(rejected)) if group.len() > 1 => {
+                    groups.extend(self.split(group, &rejected))
                 }
-                Err(Some(rejected)) if group.len() > 1 => {
-                    groups.extend(self.split(group, &rejected));
-                    continue;
-                }
-                Err(Some(rejected)) => Write::Rejected(rejected),
-                Err(None) => return,
-            };
-            for (path, _) in group {
-                self.table.arguments.entry(path).or_default().create = Some(write.clone());
+                Some(write) => self.note_created(&group, &write).await,
+                None => return,
             }
+        }
+    }
+
+    /// Creates an object with the tracers, and deletes it again.
+    async fn traced_create(&mut self, group: &[(String, Json)]) -> Option<Write> {
+        let other = match self.create_another(group).await {
+            Ok(other) => other,
+            Err(rejected) => return rejected.map(Write::Rejected),
+        };
+        self.compare_with_list(&other, false).await;
+        self.fixture.discard(&other.instance).await;
+        self.fixture.delete_without_waiting(other.index).await;
+        Some(Write::Accepted {
+            before: self.table.first_read().cloned().unwrap_or_default(),
+            after: other.read,
+        })
+    }
+
+    /// Records the create for each tracer. If it stored one that an update did not, the update may only have lacked
+    /// another of the group, as a width lacks its unit. So a create with that tracer alone decides.
+    async fn note_created(&mut self, group: &[(String, Json)], write: &Write) {
+        for tracer @ (path, value) in group {
+            let update = self
+                .table
+                .arguments
+                .get(path)
+                .and_then(|one| one.update.as_ref());
+            let needs_control = group.len() > 1
+                && update.is_some_and(|one| !self.is_stored(path, value, one))
+                && matches!(
+                    self.tracer(path, value).in_create(write),
+                    Some(Trace::At(_))
+                );
+            let create = match needs_control {
+                true if self.fixture.is_withheld(path) => None,
+                true => self.traced_create(std::slice::from_ref(tracer)).await,
+                false => Some(write.clone()),
+            };
+            self.table.arguments.entry(path.clone()).or_default().create = create;
         }
     }
 

@@ -52,6 +52,33 @@ impl Experiment<'_> {
         Some(())
     }
 
+    /// Tries the `PUT` if the `PATCH` has only added the tracer's elements to those of the `earlier` list.
+    pub(super) async fn replace_elements(
+        &mut self,
+        path: &str,
+        earlier: &Json,
+        argument: &Argument,
+    ) -> Option<()> {
+        let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
+        let sent = argument.value.as_array()?;
+        let removed = earlier.as_array()?.iter().find(|one| !sent.contains(one))?;
+        let is_kept = |write: &Write| {
+            Some(
+                select(write.reads()?.1, &keys)
+                    .as_array()?
+                    .iter()
+                    .any(|one| body::covers(one, removed)),
+            )
+        };
+        if is_kept(argument.update.as_ref()?)? {
+            self.try_put(put, path, &argument.value, |write| {
+                is_kept(write) == Some(false)
+            })
+            .await;
+        }
+        Some(())
+    }
+
     /// Tries to clear the argument with the `PUT`, if every `PATCH` has failed to.
     pub(super) async fn remove_by_put(&mut self, path: &str, argument: &Argument) -> Option<()> {
         let (put, keys) = (self.put()?, self.response_keys(path, argument)?);

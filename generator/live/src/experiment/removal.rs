@@ -99,6 +99,7 @@ impl Experiment<'_> {
             && !attribute.sensitive
             && !attribute.is(Fact::Needed)
             && !is_overridden_in_create
+            && !self.test_plan.rules.get(path).is_some_and(|one| one.always)
             && !added.iter().any(|name| name == path)
     }
 }

@@ -5,7 +5,7 @@ use super::requests::{Change, Variant};
 use crate::body;
 use crate::fixture::status::Pauses;
 use crate::server::Exchange;
-use crate::table::{Response, Write};
+use crate::table::{Response, Style, Write};
 use gen_model::model::IfMatch;
 use serde_json::Value as Json;
 use std::time::Duration;
@@ -115,6 +115,26 @@ impl Experiment<'_> {
             }
         }
         self.subject = subject;
+    }
+
+    /// After a rejected `change`, sends the update without it. Returns the error if that is rejected too.
+    pub(super) async fn control(&mut self, path: &str, change: &Write) -> Option<Response> {
+        let rejected = change
+            .rejection()
+            .filter(|_| self.test_plan.is_updated(path))?;
+        let is_partial = self.style() == Some(Style::Changed);
+        if is_partial && self.has_updated() {
+            return None;
+        }
+        let request = self.request(&self.variant(), "", &Json::Null).ok()?;
+        let Err(error) = self.write(&request).await else {
+            let mut subject = self.subject.clone();
+            self.refresh(&mut subject, &Json::Null).await?;
+            self.subject = subject;
+            return None;
+        };
+        // A server may reject a partial update only because it is empty.
+        (!is_partial && !self.has_updated() || error == *rejected).then_some(error)
     }
 
     /// Sends a malformed update, to record an error that a `gone` entry must not match.

@@ -140,6 +140,7 @@ impl Lifecycle<'_> {
             !self.can_recreate()
                 || !self.outcome.is_proven(Step::Import, path)
                 || self.has_failed_before(path)
+                || self.has_sampled_member(path)
         });
         paths.retain(|path| !suspects.contains(path));
         // A create may fill in the members that an object lacks, so each object is also created with only one.

@@ -30,7 +30,7 @@ impl Lifecycle<'_> {
         }
         let address = self.subject.address.clone();
         let state = self.fixture.terraform.state(&address);
-        let before = self.look().await.found();
+        let before = Some(self.read().await).filter(|one| !one.is_null());
         // The raw read is better evidence than the provider's warning that the object can still be read.
         let (result, warning) = match self.fixture.terraform.destroy(&address).await {
             Err(failure) if failure.cause != Cause::ProviderWarning => (Err(failure), Ok(())),

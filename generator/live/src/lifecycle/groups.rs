@@ -37,7 +37,10 @@ impl Lifecycle<'_> {
         };
         let is_needed = paths.len() > doubtful.len()
             || self.can_recreate() && doubtful.iter().filter(|one| has_passed(one)).count() > 1;
-        paths.retain(|path| is_needed && (!doubtful.contains(path) || has_passed(path)));
+        paths.retain(|path| {
+            is_needed
+                && (!doubtful.contains(path) || has_passed(path) && !self.has_sampled_member(path))
+        });
         // The name comes last, because the object's URL may change.
         let name = (self.test_plan.name.iter())
             .filter(|path| self.is_updated_in_place(path) && self.is_in_scope(path));
@@ -80,8 +83,18 @@ impl Lifecycle<'_> {
             !self.can_recreate()
                 || self.statuses.get(*path) == Some(&ArgumentStatus::Suspect)
                 || self.has_failed_before(path)
+                || self.has_sampled_member(path)
         };
         paths.iter().filter(is_suspect).cloned().collect()
+    }
+
+    /// Whether the overrides give a part of this object, whose value would replace the samples of its other members.
+    pub(super) fn has_sampled_member(&self, path: &str) -> bool {
+        self.test_plan.overrides["update"][path].is_object()
+            && self
+                .sampled_paths()
+                .iter()
+                .any(|other| other != path && body::is_within(other, path))
     }
 
     /// Checks each group and undoes its changes; a failed group is split and requeued. `false` if the object is lost.

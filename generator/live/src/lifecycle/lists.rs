@@ -39,7 +39,8 @@ impl Lifecycle<'_> {
     fn names_parent(&self, name: &str) -> bool {
         let is_reference = self.test_plan.is_reference(name)
             || self.test_plan.overrides["create"][name].is_number();
-        is_reference && !self.subject.config[name].is_null()
+        let value = &self.subject.config[name];
+        is_reference && body::text(value.get(0).unwrap_or(value)).is_some()
     }
 
     /// The data source's arguments, from the subject's state; `None` if that lacks one.

@@ -36,7 +36,9 @@ impl Lifecycle<'_> {
             () if self.test_plan.name.as_deref() == Some(path) && !self.has_assigned_id() => {
                 Cell::not_applicable(KEEPS_NAME)
             }
-            () if (create_override.is_string() || create_override.is_object()) && !is_text => {
+            () if (create_override.is_string() || create_override.is_object()) && !is_text
+                || self.test_plan.rules.get(path).is_some_and(|one| one.always) =>
+            {
                 Cell::not_tried("the overrides give it to every new object")
             }
             () => return self.ruled_out(Step::Remove),

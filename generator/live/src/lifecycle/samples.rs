@@ -52,7 +52,8 @@ impl Lifecycle<'_> {
                     .iter()
                     .any(|one| one.carried().contains(&root) || one.edited() == Some(root))
         };
-        let all = arguments(&resource.attributes, DEEPEST);
+        let mut all = arguments(&resource.attributes, DEEPEST);
+        all.retain(|(path, _)| !self.test_plan.is_inside_reference(path));
         let is_row = |path: &&String| {
             is_sent(body::root(path))
                 && !self.test_plan.provided.contains(*path)
@@ -104,36 +105,31 @@ impl Lifecycle<'_> {
     /// The arguments that may get a sample, free texts first.
     pub(super) fn sampled_paths(&self) -> Vec<String> {
         let test_plan = self.test_plan;
-        let [most, most_references] = self.context.options.limits();
+        let most = self.context.options.most_arguments();
         let plain = candidates(test_plan).into_iter().filter(|path| {
             let probe = self.fixture.test_values(&self.subject.marker, path);
-            // Others rely on an existing singleton, so only its free texts and the overrides' values are changed.
-            probe.is_some_and(|one| self.original.is_none() || one.is_text() || one.is_given)
+            // Others rely on an existing singleton, so only its free texts, the overrides' values and those that the
+            // first write had to make up are changed.
+            let is_made_up =
+                body::mentions(body::get(&self.base, path), &self.context.server.token);
+            probe.is_some_and(|one| {
+                self.original.is_none() || one.is_text() || one.is_given || is_made_up
+            })
         });
         let references = test_plan.references.keys().map(String::as_str);
-        let references = references.chain(test_plan.own_parent().map(|(path, _)| path));
         let references = references.filter(|path| self.reference(path).is_some());
         let all = plain
             .take(most)
-            .chain(references.take(most_references).map(str::to_owned));
+            .chain(references.take(most).map(str::to_owned));
         all.filter(|path| self.is_in_scope(path)).collect()
     }
 
     /// The type that the argument refers to, if the test may point it at another object.
     fn reference(&self, path: &str) -> Option<Reference> {
         let test_plan = self.test_plan;
-        let own = || {
-            test_plan
-                .own_parent()
-                .filter(|(own, _)| *own == path && self.can_recreate())?;
-            Some(Reference::to(
-                &test_plan.type_name,
-                test_plan.resource.import.last()?,
-            ))
-        };
-        let is_skipped = test_plan.overrides["update"].get(path) == Some(&Json::Null);
-        let reference = test_plan.references.get(path).cloned().or_else(own)?;
-        let may_change = !reference.is_parent && !is_skipped && !self.fixture.is_withheld(path);
+        let reference = test_plan.references.get(path).cloned()?;
+        let may_change =
+            !reference.is_parent && !test_plan.is_skipped(path) && !self.fixture.is_withheld(path);
         (may_change && test_plan.attribute(path).is_some()).then_some(reference)
     }
 
@@ -248,9 +244,17 @@ impl Lifecycle<'_> {
         (own == other && !own.is_null() && is_unmarked).then_some(own)
     }
 
-    /// A sample with the server's own value, so that an argument that must not change is still set and imported.
+    /// A sample with the server's own value, so that an argument that must not change is still set and imported. An id
+    /// that the client may choose gets a new UUID.
     pub(super) fn initial_sample(&self, path: &str) -> Option<Sample> {
-        let attribute = self.test_plan.attribute(path)?;
+        let attribute = self
+            .test_plan
+            .attribute(path)
+            .filter(|_| !self.test_plan.is_skipped(path))?;
+        if self.test_plan.is_own_uuid(path) && !self.fixture.is_withheld(path) {
+            let id = crate::marks::uuid(&self.subject.marker, path);
+            return Some(self.sample(path, id.into(), false));
+        }
         let is_plain = matches!(
             attribute.kind,
             Kind::String | Kind::Integer | Kind::Number | Kind::Boolean

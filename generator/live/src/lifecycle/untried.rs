@@ -25,7 +25,10 @@ impl Lifecycle<'_> {
         }
         for (step, path) in std::mem::take(&mut self.unseen) {
             if !self.outcome.is_proven(step, &path) {
-                let cell = self.unseen_cell(&path);
+                let cell = match step {
+                    Step::Drift => Cell::not_applicable(UNSEEN),
+                    _ => self.unseen_cell(&path),
+                };
                 self.outcome
                     .cells
                     .retain(|key, old| *key != (step, path.clone()) || old.reason().is_none());
@@ -109,6 +112,12 @@ impl Lifecycle<'_> {
         let waiver = self.ruled_out(self.outcome.reported_step(&(step, path.to_owned())));
         match step {
             _ if is_change && is_replaced => Some(Cell::not_applicable(REPLACES)),
+            _ if is_change && self.test_plan.marks_deletion(path, &true.into()) => Some(
+                Cell::not_applicable("its value marks the object as deleted"),
+            ),
+            Step::Update | Step::Drift if self.has_one_choice(path) => {
+                Some(Cell::not_applicable("it has only one value"))
+            }
             Step::Create if self.test_plan.is_singleton() => {
                 Some(Cell::not_applicable("the object always exists"))
             }
@@ -116,10 +125,23 @@ impl Lifecycle<'_> {
                 let around = || self.why_not_removed(body::root(path)).filter(Cell::is_open);
                 self.why_not_removed(path).or_else(around)
             }
-            Step::Drift if self.outcome.unreturned.contains(path) => Some(self.unseen_cell(path)),
+            Step::Drift if self.outcome.unreturned.contains(path) => {
+                Some(Cell::not_applicable(UNSEEN))
+            }
             Step::Create => None,
             _ => waiver,
         }
+    }
+
+    /// Whether every object has the only value that the argument takes.
+    fn has_one_choice(&self, path: &str) -> bool {
+        let choices = self
+            .test_plan
+            .attribute(path)
+            .and_then(crate::plan::choices);
+        choices.is_some_and(|all| all.len() == 1)
+            && !(body::get(&self.base, path).is_null()
+                && body::is_empty(&self.stored(&self.initial, path)))
     }
 
     /// Why the argument cannot be added to the first configuration, if it conflicts with an argument there.
@@ -136,10 +158,6 @@ impl Lifecycle<'_> {
     /// The reason to report for an argument that could have been checked, but was not.
     fn why_untried(&self, path: &str) -> String {
         let test_plan = self.test_plan;
-        let is_skipped = |step: &&str| {
-            let mut overrides = test_plan.overrides[step].as_object().into_iter().flatten();
-            overrides.any(|(own, value)| value.is_null() && body::is_within(path, own))
-        };
         let mut own = (self.outcome.cells.iter())
             .filter(|((_, own), _)| !own.is_empty() && body::is_within(path, own));
         let earlier = own.find_map(|((step, _), cell)| match cell {
@@ -155,7 +173,7 @@ impl Lifecycle<'_> {
             .as_ref()
             .and_then(|one| one.new_value(configured, stored.as_ref(), &self.subject.marker));
         let reason = match self.statuses.get(path) {
-            _ if ["create", "update"].iter().any(is_skipped) => "the overrides skip it",
+            _ if test_plan.is_skipped(path) => "the overrides skip it",
             _ if let Some(reason) = self.conflict(path).or(earlier) => return reason,
             _ if let Some(reason) = test_plan.untried.get(path) => reason,
             _ if self.fixture.is_withheld(path) => {

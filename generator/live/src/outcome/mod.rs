@@ -49,6 +49,15 @@ impl Step {
         Self::Drift,
         Self::Remove,
     ];
+
+    /// The check of an argument that it belongs to. The plan after the create counts as part of the create.
+    pub fn check(self) -> Self {
+        if self == Self::Plan {
+            Self::Create
+        } else {
+            self
+        }
+    }
 }
 
 impl std::fmt::Display for Step {

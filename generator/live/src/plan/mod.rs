@@ -1,17 +1,22 @@
 //! Plans the live test of each resource from the model and the `--overrides` file: which parents to create first, which
 //! argument carries the unique name, and why a resource cannot be tested. Nothing here sends a request.
 
-mod address;
 mod names;
+mod planner;
 mod probes;
 mod references;
+mod risk;
+mod rules;
 mod suspects;
 mod validators;
 mod values;
 
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
-pub use probes::{DEEPEST, Probe, candidates, is_harmless, unsorted};
-pub use references::Reference;
+pub use planner::{Learned, Planner};
+pub use probes::{DEEPEST, Probe, candidates, unsorted};
+pub use references::{Reference, referring};
+pub use risk::is_harmless;
+pub use rules::{Rule, Rules};
 pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits};
 pub use values::{Adjustments, Sampler, is_setting};
@@ -38,130 +43,20 @@ pub struct TestPlan {
     pub references: BTreeMap<String, Reference>,
     /// The references for which this run creates nothing, each with the reason.
     pub untried: BTreeMap<String, String>,
-    /// The resource's entry in the overrides file.
+    /// The resource's entry in the overrides file, with the values of `rules`.
     pub overrides: Json,
+    /// By attribute path. Their values are those of the argument, also after a lookup.
+    pub rules: BTreeMap<String, Rule>,
     /// Arguments that the provider's environment variables supply.
     pub provided: BTreeSet<String>,
     /// Whether the command line names it.
     pub is_named: bool,
     /// The words of the API's paths in the singular, and whether an id follows them.
-    nouns: BTreeMap<String, bool>,
+    nouns: std::rc::Rc<BTreeMap<String, bool>>,
     /// Built on first use, because building a codec leaks its declaration.
     codec: std::cell::OnceCell<Codec>,
     /// Caches the latest decoded objects, because each argument asks for the same few.
     decoded: std::cell::RefCell<Vec<(Json, Json)>>,
-}
-
-/// Makes the test plans of one model.
-pub struct Planner<'a> {
-    pub model: &'a Provider,
-    /// The whole overrides file.
-    pub overrides: &'a Json,
-    pub named: &'a BTreeSet<String>,
-    /// The types whose operations a search has yet to find.
-    pub searched: BTreeSet<String>,
-}
-
-impl Planner<'_> {
-    pub fn test_plan(&self, type_name: &str) -> Option<TestPlan> {
-        let resource = self.model.resources.get(type_name)?;
-        let overrides = values::for_resource(&self.overrides["resources"][type_name], resource);
-        let is_set = |setting: &String| {
-            let parameter = self.model.parameters.get(setting);
-            parameter.is_some_and(|one| std::env::var_os(&one.environment).is_some())
-        };
-        let provided = resource
-            .from_provider
-            .iter()
-            .filter(|(_, setting)| is_set(setting));
-        let provided: BTreeSet<_> = provided.map(|(name, _)| name.clone()).collect();
-        let mut references = references::of(self.model, type_name, resource);
-        references
-            .retain(|name, _| !provided.contains(name) && overrides["create"].get(name).is_none());
-        references.extend(references::in_overrides(self.model, &overrides));
-        let name = names::attribute(resource, &references);
-        let untried = references
-            .iter()
-            .filter_map(|(path, one)| Some((path.clone(), self.why_untried(one)?)));
-        let untried = BTreeMap::from_iter(untried);
-        references.retain(|path, _| !untried.contains_key(path));
-        Some(TestPlan {
-            type_name: type_name.to_owned(),
-            name,
-            untried,
-            resource: with_identity(resource),
-            references,
-            overrides,
-            provided,
-            is_named: self.named.contains(type_name),
-            nouns: references::nouns(self.model),
-            codec: Default::default(),
-            decoded: Default::default(),
-        })
-    }
-
-    /// A run with named resources creates no other type unless the document requires one.
-    fn why_untried(&self, reference: &Reference) -> Option<String> {
-        let target = &reference.type_name;
-        let is_allowed = self.named.is_empty()
-            || self.named.contains(target)
-            || reference.is_needed && reference.is_certain;
-        let kind = match reference.is_needed {
-            true => "only its name suggests a reference",
-            false => "it is an optional reference",
-        };
-        (!is_allowed).then(|| {
-            format!("not tried: {kind} to `{target}`; name that resource too on the command line")
-        })
-    }
-
-    /// The test plans of the resource and of all that it needs, parents first.
-    ///
-    /// # Errors
-    /// Why it is not tested.
-    pub fn with_parents(&self, type_name: &str) -> Result<Vec<TestPlan>, String> {
-        let mut order = Vec::new();
-        self.visit(type_name, &mut Vec::new(), &mut order)?;
-        Ok(order)
-    }
-
-    /// Appends the plans of the type's references to `order`, then its own. Drops untestable optional references.
-    fn visit(
-        &self,
-        type_name: &str,
-        path: &mut Vec<String>,
-        order: &mut Vec<TestPlan>,
-    ) -> Result<(), String> {
-        if order.iter().any(|one| one.type_name == type_name) {
-            return Ok(());
-        }
-        if path.iter().any(|one| one == type_name) {
-            return Err(
-                "its references form a cycle; give one of them a value in the `--overrides` file"
-                    .to_owned(),
-            );
-        }
-        let mut test_plan = self
-            .test_plan(type_name)
-            .ok_or("the provider does not have it")?;
-        test_plan
-            .why_untestable(self.searched.contains(type_name))
-            .map_or(Ok(()), Err)?;
-        path.push(type_name.to_owned());
-        for (name, reference) in test_plan.references.clone() {
-            let mut with_parent = order.clone();
-            match self.visit(&reference.type_name, &mut path.clone(), &mut with_parent) {
-                Ok(()) => *order = with_parent,
-                Err(why) if reference.is_needed => {
-                    return Err(format!("it needs `{}`: {why}", reference.type_name));
-                }
-                Err(_) => drop(test_plan.references.remove(&name)),
-            }
-        }
-        path.pop();
-        order.push(test_plan);
-        Ok(())
-    }
 }
 
 impl TestPlan {
@@ -244,32 +139,51 @@ impl TestPlan {
         is_in_create_path(&self.resource, path) || keys.any(|one| one == path)
     }
 
+    /// Whether the argument is the object's own id, and a UUID.
+    pub fn is_own_uuid(&self, path: &str) -> bool {
+        own_parameter(&self.resource) == Some(path)
+            && !self.is_reference(path)
+            && self
+                .attribute(path)
+                .is_some_and(|one| validators::has_form(one, gen_model::model::Form::Uuid))
+    }
+
     /// Whether every change of the argument replaces the object.
     pub fn replaces(&self, path: &str) -> bool {
         let mut paths = body::parents(path).chain([path]);
         paths.any(|own| self.attribute(own).is_some_and(|one| one.replaces))
     }
 
-    /// The optional argument by which an object refers to another one of its type.
-    pub fn own_parent(&self) -> Option<(&str, &Kind)> {
-        let noun = self.type_name.rsplit('_').next().unwrap_or_default();
-        let mut all = self.resource.attributes.iter();
-        let (name, attribute) = all.find(|(name, one)| {
-            let stem = name.trim_end_matches("_id").trim_end_matches(noun);
-            stem.trim_end_matches('_') == "parent"
-                && matches!(
-                    one.kind,
-                    Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
-                )
-                && matches!(
-                    one.presence,
-                    Presence::Optional | Presence::OptionalComputed
-                )
-                && self.is_updated(name)
-                && !self.is_overridden(name)
-                && !self.is_reference(name)
-        })?;
-        Some((name, &attribute.kind))
+    /// Whether the argument is a member of a reference, such as `site.url`. Only the whole is tested.
+    pub fn is_inside_reference(&self, path: &str) -> bool {
+        let is_looked_up = |outer: &str| {
+            self.rules
+                .get(outer)
+                .is_some_and(|one| one.lookup.is_some())
+        };
+        body::parents(path).any(|outer| self.is_reference(outer) || is_looked_up(outer))
+    }
+
+    /// Whether the overrides leave out the argument, or an object around it.
+    pub fn is_skipped(&self, path: &str) -> bool {
+        let mut paths = body::parents(path).chain([path]);
+        paths.any(|own| {
+            ["create", "update"]
+                .iter()
+                .any(|step| self.overrides[step].get(own) == Some(&Json::Null))
+        })
+    }
+
+    /// Whether the value would mark the object as deleted, according to the mapping's `soft_delete`.
+    pub fn marks_deletion(&self, path: &str, value: &Json) -> bool {
+        self.resource.soft_delete.as_ref().is_some_and(|mark| {
+            let is_listed = mark
+                .values
+                .iter()
+                .any(|one| body::covers(value, &one.as_str().into()));
+            gen_search::tree::pointer(&self.wire_keys(path)) == as_pointer(&mark.field)
+                && (is_listed || mark.values.is_empty() && !body::is_empty(value))
+        })
     }
 
     /// Whether the argument refers to another resource, whether or not the run creates one.
@@ -372,20 +286,6 @@ impl TestPlan {
                 && !self.is_overridden(name)
         })
     }
-}
-
-/// Fills `import` for a resource with custom import formats, which names the attributes of its id only in those.
-fn with_identity(resource: &Resource) -> Resource {
-    let mut resource = resource.clone();
-    if let Some(format) = resource
-        .state
-        .import_formats
-        .first()
-        .filter(|_| resource.import.is_empty())
-    {
-        resource.import = values::placeholders(format).map(str::to_owned).collect();
-    }
-    resource
 }
 
 /// The attribute in the last segment of the object's URL.

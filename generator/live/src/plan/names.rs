@@ -56,6 +56,7 @@ pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) 
             && choices(one).is_none()
             && !has_format
             && !is_parent
+            && !references.contains_key(crate::body::root(path))
             && !references.contains_key(path)
     });
     let rank = |(path, one): &(String, &Attribute)| {

@@ -1,11 +1,12 @@
 //! Chooses the arguments that the live test changes, and their values: from the `--overrides` file, or generated where
 //! that cannot affect other objects. Generated strings contain the object's unique *marker*.
 
+use super::risk::{OTHER_OBJECTS, is_safe};
 use super::validators::{choices, has_form};
-use super::values::{in_days, is_deadline};
+use super::values::{command_in, in_days, is_deadline};
 use super::{Sampler, TestPlan, arguments, is_in_create_path};
 use crate::body::{self, normalised};
-use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent, Validator};
+use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent};
 use serde_json::{Value as Json, json};
 
 /// The deepest nesting of an argument that is changed.
@@ -13,6 +14,8 @@ pub const DEEPEST: usize = 2;
 
 /// The two samples of a map, as a key and the value's suffix. An update from one to the other must remove a key.
 const KEYS: [(&str, &str); 2] = [("tfacc", "a"), ("tfaccb", "b")];
+
+const AMOUNTS: [Form; 3] = [Form::Decimal, Form::Duration, Form::Quantity];
 
 const TEXTS: [&str; 11] = [
     "description",
@@ -36,53 +39,6 @@ const COLLECTIONS: [&str; 6] = [
     "keywords",
 ];
 
-/// Setting these may affect other objects, reach other hosts, or prevent the deletion.
-const RISKY: [&str; 25] = [
-    "archiv",
-    "default",
-    "delet",
-    "destroy",
-    "force",
-    "frozen",
-    "global",
-    "host",
-    "immutable",
-    "lock",
-    "master",
-    "mirror",
-    "notif",
-    "overwrite",
-    "primary",
-    "protect",
-    "prun",
-    "public",
-    "purge",
-    "readonly",
-    "remove",
-    "restore",
-    "send",
-    "server",
-    "sync",
-];
-
-/// A server may create the object that such an argument names, and nothing would delete it.
-const OTHER_OBJECTS: [&str; 14] = [
-    "category",
-    "folder",
-    "group",
-    "name",
-    "namespace",
-    "org",
-    "owner",
-    "parent",
-    "pool",
-    "project",
-    "queue",
-    "role",
-    "team",
-    "user",
-];
-
 /// The values with which one argument is set, changed outside Terraform, and removed.
 #[derive(Clone, Debug)]
 pub struct Probe {
@@ -100,6 +56,11 @@ impl Probe {
     /// Whether it is free text, which no server has a reason to reject.
     pub fn is_text(&self) -> bool {
         self.class == Class::Text && !self.path.contains('.')
+    }
+
+    /// Whether its values are the members of an enumeration.
+    pub fn is_choice(&self) -> bool {
+        self.class == Class::Choice && !self.is_given
     }
 
     /// The first value that an object does not have. `stored` is its property of the argument's name.
@@ -157,6 +118,8 @@ pub enum Class {
     Choice,
     Number,
     Deadline,
+    /// A string in a format that names nothing, such as a duration.
+    Formatted,
     /// Any other string.
     Word,
     /// Any other collection of strings.
@@ -177,12 +140,20 @@ impl Class {
         let is_sent = attribute.presence == Presence::Required && attribute.kind == Kind::String;
         let is_plain = (is_sent || !OTHER_OBJECTS.contains(&last)) && !attribute.sensitive;
         match &attribute.kind {
-            Kind::String if choices(attribute).is_some() => Self::Choice,
+            Kind::String | Kind::Integer | Kind::Number if choices(attribute).is_some() => {
+                Self::Choice
+            }
             Kind::String if TEXTS.contains(&name.as_str()) => Self::Text,
             Kind::String if has_form(attribute, Form::Timestamp) && is_deadline(path) => {
                 Self::Deadline
             }
             Kind::String if has_form(attribute, Form::Date) => Self::Deadline,
+            Kind::String
+                if !attribute.sensitive
+                    && AMOUNTS.iter().any(|form| has_form(attribute, *form)) =>
+            {
+                Self::Formatted
+            }
             Kind::String if is_plain => Self::Word,
             Kind::Boolean => Self::Flag,
             Kind::Integer | Kind::Number => Self::Number,
@@ -209,13 +180,10 @@ pub fn candidates(test_plan: &TestPlan) -> Vec<String> {
     all.retain(|(path, one)| {
         // A text deep inside shows whether updates reach the object around it.
         let is_near = path.matches('.').count() < DEEPEST || Class::of(path, one) == Class::Text;
-        let is_excluded = ["create", "update"]
-            .iter()
-            .any(|step| test_plan.overrides[step].get(path) == Some(&Json::Null));
         let is_given = test_plan.overrides["update"].get(path).is_some();
-        !is_excluded
-            && is_near
-            && test_plan.own_parent().is_none_or(|(name, _)| name != path)
+        !test_plan.is_skipped(path)
+            && (is_near || is_given)
+            && (!test_plan.is_inside_reference(path) || is_given)
             && Some(path) != test_plan.name.as_ref()
             && (!test_plan.is_reference(path) || is_given && test_plan.untried.contains_key(path))
             && !resource.import.contains(path)
@@ -255,6 +223,13 @@ impl Sampler<'_> {
         let mut values: Vec<_> = given
             .into_iter()
             .flatten()
+            .chain(
+                self.test_plan
+                    .rules
+                    .get(path)
+                    .into_iter()
+                    .flat_map(|one| &one.values),
+            )
             .map(|value| self.expand(value))
             .collect();
         let is_given = !values.is_empty();
@@ -271,7 +246,10 @@ impl Sampler<'_> {
                 && is_safe(self.test_plan, path, attribute)
                 && !self.adjustments.exclusive.iter().any(|one| one == path)
         {
-            values.extend(generated(self, path, attribute, class));
+            let made_up = generated(self, path, attribute, class).into_iter();
+            values.extend(made_up.filter(|one| {
+                self.test_plan.may_choose(path, one) && command_in(path, attribute, one).is_none()
+            }));
         }
         (!values.is_empty()).then(|| Probe {
             path: path.to_owned(),
@@ -298,59 +276,6 @@ pub(super) fn is_text(test_plan: &TestPlan, path: &str) -> bool {
     attribute.is_some_and(|one| Class::of(path, one) == Class::Text)
 }
 
-fn is_risky(path: &str) -> bool {
-    let (name, last) = (normalised(path), path.rsplit(['.', '_']).next());
-    let ends = ["id", "ids", "kind", "type", "version", "status", "state"];
-    // A public test object shows nothing but made-up values, unlike a public address or key.
-    let is_risky = |word: &&str| name.contains(word) && (*word, last) != ("public", Some("public"));
-    RISKY.iter().any(is_risky) || ends.iter().any(|end| last == Some(end))
-}
-
-/// Whether any made-up value may be sent for an attribute of which only this name is known.
-pub fn is_harmless(name: &str) -> bool {
-    let last = name.rsplit('_').next().unwrap_or(name);
-    !is_risky(name) && !OTHER_OBJECTS.contains(&last.trim_end_matches('s'))
-}
-
-fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
-    // A member alone would make its object incomplete, unless the first configuration has that.
-    let mut around = body::parents(path);
-    let is_in_simple_object = around.all(|outer| {
-        let object = test_plan
-            .attribute(outer)
-            .filter(|one| !one.is_form() && !one.validators.iter().any(Validator::is_relation));
-        let is_named_here = (test_plan.name.as_ref()).is_some_and(|name| name.starts_with(outer));
-        let is_configured =
-            is_named_here || body::get(&test_plan.overrides["create"], outer).is_object();
-        let members = object.and_then(|one| one.kind.object());
-        members.is_some_and(|all| {
-            is_configured || all.values().all(|one| one.presence != Presence::Required)
-        })
-    });
-    // The overrides give its value, or that of an enclosing object.
-    let is_given = !body::get(&test_plan.overrides["create"], path).is_null()
-        || path
-            .split_once('.')
-            .is_some_and(|(root, _)| test_plan.overrides["update"].get(root).is_some());
-    let selects_others = test_plan.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
-        matches!(check, Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } if attribute == path)
-    });
-    let is_optional_type = ["type", "kind"].contains(&path)
-        && attribute.presence != Presence::Required
-        && choices(attribute).is_some_and(|all| all.len() > 1);
-    is_in_simple_object
-        && !is_given
-        && !selects_others
-        && !matches!(attribute.kind, Kind::Object(_))
-        && !attribute.write_only
-        && attribute.deprecated.is_empty()
-        && attribute.sent != Sent::Never
-        && !attribute.validators.iter().any(Validator::is_relation)
-        && (!is_risky(path) || is_optional_type)
-        && !path.starts_with("timeouts")
-        && path != test_plan.resource.protected_by
-}
-
 /// An unsorted list of five words. A server that keeps a hash set would keep the order of two half of the time.
 pub fn unsorted(marker: &str) -> Json {
     json!(["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}")))
@@ -365,10 +290,13 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
             .filter_map(|word| sampler.text(path, word))
             .collect(),
         (Class::Flag, _) => vec![true.into(), false.into()],
+        (Class::Choice, Kind::Integer | Kind::Number) => {
+            options.iter().filter_map(|one| one.parse().ok()).collect()
+        }
+        (Class::Formatted, _) => sample().into_iter().collect(),
         (Class::Choice, _) => options
             .iter()
             .filter(|one| !one.is_empty())
-            .take(3)
             .map(|one| json!(one))
             .collect(),
         (Class::Number, _) => {
@@ -392,7 +320,7 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
             [8, 9].map(|days| in_days(days)[..10].into()).into()
         }
         (Class::Deadline, _) => [8, 9].map(|days| in_days(days).into()).into(),
-        // An example without the marker may name somebody else's object.
+        // The sampler keeps only an example that names nothing.
         (Class::Word, _) => ["a", "b"]
             .iter()
             .filter_map(|end| {
@@ -402,7 +330,7 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 };
                 other
                     .sample(path.rsplit('.').next()?, attribute)
-                    .filter(|value| body::mentions(value, marker))
+                    .filter(|value| body::mentions(value, marker) || is_example(attribute, value))
             })
             .collect(),
         (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => KEYS
@@ -432,6 +360,21 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => KEYS
             .map(|(key, end)| json!({key: format!("{marker}{end}")}).to_string().into())
             .into(),
-        _ => sample().into_iter().collect(),
+        _ => sample()
+            .filter(|one| !has_empty_element(one))
+            .into_iter()
+            .collect(),
     }
+}
+
+fn is_example(attribute: &Attribute, value: &Json) -> bool {
+    matches!(&attribute.example, Some(Literal::String(example)) if value == example)
+}
+
+/// Whether it is a placeholder such as `[{}]`, which proves nothing.
+fn has_empty_element(collection: &Json) -> bool {
+    let first = collection
+        .get(0)
+        .or_else(|| collection.as_object()?.values().next());
+    first == Some(&json!({}))
 }

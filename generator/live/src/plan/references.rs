@@ -1,11 +1,12 @@
-//! Finds the arguments that refer to other resources, by paths, names and the `--overrides` file, so that the live test
-//! can create those objects first.
+//! Collects the arguments that refer to other resources, from the shared finder and the `--overrides` file, so that the
+//! live test can create those objects first.
 
-use super::address::{self, is_key, is_opaque, segments, target_attribute};
 use super::values::placeholders;
 use super::{arguments, own_parameter};
-use gen_model::model::{Fact, Kind, Operation, Presence, Provider, Resource};
-use serde_json::Value as Json;
+use crate::body;
+use gen_emit::view::{Evidence, Parents, References, id_member, is_collapsed, key_attribute};
+use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Resource};
+use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
 /// The attribute of another resource that an argument refers to.
@@ -22,89 +23,137 @@ pub struct Reference {
 }
 
 impl Reference {
-    /// An optional reference that only a name suggests.
-    pub fn to(type_name: &str, attribute: &str) -> Self {
+    /// The reference of the argument at `path`, which `resource` has.
+    fn new(
+        resource: &Resource,
+        path: &str,
+        (type_name, key): (&str, &str),
+        is_certain: bool,
+    ) -> Self {
+        let operations = &resource.operations;
+        let is_parent = operations
+            .read
+            .iter()
+            .chain([&operations.create])
+            .any(|one| fills(one, path));
+        let is_required = |one: &Attribute| {
+            one.presence == Presence::Required && !path.contains('.') || one.is(Fact::Needed)
+        };
         Self {
             type_name: type_name.to_owned(),
-            attribute: attribute.to_owned(),
-            is_needed: false,
-            is_parent: false,
-            is_certain: false,
+            attribute: key.to_owned(),
+            is_needed: is_parent || resource.attributes.find(path).is_some_and(is_required),
+            is_parent,
+            is_certain,
         }
+    }
+
+    /// The reference that a rule of the overrides states. Without `key`, the argument holds the target's id.
+    pub fn stated(
+        model: &Provider,
+        resource: &Resource,
+        path: &str,
+        (type_name, key): (&str, Option<&str>),
+    ) -> Option<Self> {
+        let address = key_address(path, resource.attributes.find(path)?);
+        let (name, argument) = (
+            address.rsplit('.').next()?,
+            resource.attributes.find(&address)?,
+        );
+        let key = key.or(key_attribute(
+            model.resources.get(type_name)?,
+            name,
+            argument,
+        ))?;
+        Some(Self::new(resource, path, (type_name, key), true))
     }
 
     fn to_parent(type_name: &str, attribute: &str) -> Self {
         Self {
+            type_name: type_name.to_owned(),
+            attribute: attribute.to_owned(),
             is_needed: true,
             is_parent: true,
             is_certain: true,
-            ..Self::to(type_name, attribute)
         }
     }
 }
 
-/// Finds the resource's references, by argument path: parents from the create's path, others from their names.
+fn fills(operation: &Operation, path: &str) -> bool {
+    operation.path_parameters.values().any(|one| one == path)
+}
+
+/// Where the argument has the key of its target: `site.id` for the object `site`.
+fn key_address(path: &str, attribute: &Attribute) -> String {
+    id_member(attribute).map_or(path.to_owned(), |member| format!("{path}.{member}"))
+}
+
+/// The value by which `argument` refers to the object that has `key` in its `state`.
+pub fn referring(argument: &Attribute, state: &Json, key: &str) -> Json {
+    let value = body::get(state, key);
+    let one = match (argument.kind.innermost(), body::text(value)) {
+        (Kind::Object(members), _) if let Some(name) = id_member(argument) => {
+            json!({name: referring(&members[name], state, key)})
+        }
+        (Kind::String | Kind::Scalar(_), Some(text)) => text.into(),
+        (Kind::Json, _) => value.to_string().into(),
+        (Kind::Integer | Kind::Number, Some(text)) => text
+            .parse::<i64>()
+            .map_or_else(|_| state["id"].clone(), Json::from),
+        _ => value.clone(),
+    };
+    match argument.kind {
+        Kind::List(_) | Kind::Set(_) => json!([one]),
+        _ => one,
+    }
+}
+
+/// Whether the argument's shape shows a reference, whatever its target: an id alone, or with a type and a link.
+pub fn is_shaped_as_one(attribute: &Attribute) -> bool {
+    let describes = |name: &String| {
+        ["id", "type", "kind", "url", "uri", "href"]
+            .iter()
+            .any(|end| name.ends_with(end))
+    };
+    is_collapsed(attribute)
+        || id_member(attribute).is_some()
+            && attribute
+                .kind
+                .object()
+                .is_some_and(|all| all.keys().all(describes))
+}
+
+/// Finds the resource's references, by argument path.
 pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<String, Reference> {
-    let operations = &resource.operations;
-    let mut found = by_path(model, type_name, &operations.create);
+    let (operations, finder) = (&resource.operations, References::new(model));
+    let ancestors =
+        Parents::new(model).ancestors(type_name, &operations.create, resource.element.is_some());
+    let mut found = BTreeMap::from_iter(ancestors.iter().take(1).flat_map(|parent| {
+        let all = parent.attributes.iter();
+        all.map(|&(own, theirs)| {
+            (
+                own.to_owned(),
+                Reference::to_parent(parent.type_name, theirs),
+            )
+        })
+    }));
     let parent = found.values().next_back().cloned();
-    let own = own_parameter(resource);
     for (path, attribute) in arguments(&resource.attributes, 1) {
-        let in_path =
-            |operation: &Operation| operation.path_parameters.values().any(|one| *one == path);
-        let is_parent =
-            in_path(&operations.create) || operations.read.as_ref().is_some_and(in_path);
-        let is_own = Some(path.as_str()) == own;
-        let holds_ids = match &attribute.kind {
-            Kind::List(element) | Kind::Set(element) => {
-                matches!(**element, Kind::String | Kind::Integer)
-            }
-            kind => matches!(kind, Kind::String | Kind::Integer | Kind::Number),
-        };
-        if found.contains_key(&path) || !holds_ids || is_own && !is_association(resource, &path) {
+        let is_own = Some(path.as_str()) == own_parameter(resource);
+        if found.contains_key(body::root(&path)) || is_own && !is_association(resource, &path) {
             continue;
         }
-        let is_required = attribute.presence == Presence::Required && !path.contains('.');
-        let is_needed = is_parent || is_required || attribute.is(Fact::Needed);
-        // In a body, `username` is as often the object's own name as a user's.
-        let last = path.rsplit('.').next().unwrap_or(&path);
-        let is_own_name = !is_parent && last.ends_with("name") && !last.ends_with("_name");
-        let is_full_type_name = |other: &str| {
-            let stem = last.trim_end_matches("_name");
-            [stem, stem.trim_end_matches('s')]
-                .iter()
-                .any(|stem| other == format!("{}_{stem}", model.name))
-        };
-        // A server may create an object for an unknown name, but not for an unknown id.
-        let has_assigned_id = |other: &Resource| {
-            let id = own_parameter(other).and_then(|name| other.attributes.get(name));
-            id.is_some_and(|one| one.presence == Presence::Computed) && !last.ends_with("_name")
-        };
-        let is_bare = (model.resources.iter()).any(|(name, other)| {
-            is_full_type_name(name) && (is_opaque(attribute) || has_assigned_id(other))
-        });
-        let named = by_name(model, type_name, last, is_needed || is_bare).filter(|(other, _)| {
-            // Outside the path, a bare `type` or `token_name` must match a whole type name.
-            let is_full_type_name = is_full_type_name(other);
-            !is_own_name
-                && (is_parent || is_full_type_name || last.trim_end_matches('s').ends_with("id"))
-        });
-        let addressed = address::target(model, type_name, (last, attribute), is_parent)
-            .filter(|_| is_needed && !is_own_name);
-        let is_certain = addressed.is_some();
-        // A bare `id` or `key` refers to no other type, whatever that is called.
-        let named = named.filter(|_| !is_key(last));
-        let reference = addressed.or(named).map(|(type_name, attribute)| Reference {
-            type_name,
-            attribute,
-            is_needed,
-            is_parent,
-            is_certain,
-        });
+        let reference = finder
+            .find(type_name, &key_address(&path, attribute))
+            .map(|(target, evidence)| {
+                Reference::new(resource, &path, target, evidence > Evidence::Name)
+            })
+            .filter(|one| one.type_name != type_name || !one.is_needed);
         // The read may have another name for the create's parent: `{owner}` for `{org}`.
-        let alias = parent
-            .clone()
-            .filter(|_| is_parent && !is_own && !in_path(&operations.create));
+        let is_alias = !is_own
+            && !fills(&operations.create, &path)
+            && operations.read.iter().any(|read| fills(read, &path));
+        let alias = parent.clone().filter(|_| is_alias);
         found.extend(reference.or(alias).map(|one| (path, one)));
     }
     found
@@ -150,81 +199,6 @@ fn is_association(resource: &Resource, own: &str) -> bool {
         .trim_end_matches('_');
     let has_body = arguments(&resource.attributes, 0).len() > create.path_parameters.len() + 1;
     is_nested && !stem.is_empty() && !has_body
-}
-
-/// References to the parent: the resource whose URL is the longest prefix of the create's path.
-fn by_path(model: &Provider, type_name: &str, create: &Operation) -> BTreeMap<String, Reference> {
-    let own = segments(create);
-    let is_element = model.resources[type_name].element.is_some();
-    let others = model
-        .resources
-        .iter()
-        .filter(|(name, one)| *name != type_name && one.element.is_none());
-    let urls = others.flat_map(|(name, resource)| {
-        let operations = &resource.operations;
-        let read = operations.read.iter().filter(|read| read.among.is_empty());
-        read.chain(&operations.delete)
-            .map(move |one| (name, resource, segments(one)))
-    });
-    let parents = urls.filter(|(_, _, url)| {
-        let is_start = url.len() < own.len() + usize::from(is_element)
-            && url.iter().zip(&own).all(|(a, b)| a.0 == b.0);
-        is_start && url.last().is_some_and(|(_, attribute)| attribute.is_some())
-    });
-    let best = parents.min_by_key(|(name, resource, url)| {
-        (
-            std::cmp::Reverse(url.len()),
-            resource.operations.delete.is_none(),
-            name.len(),
-        )
-    });
-    let Some((parent, _, url)) = best else {
-        return BTreeMap::new();
-    };
-    let pairs = own
-        .iter()
-        .zip(&url)
-        .filter_map(|(own, theirs)| own.1.zip(theirs.1));
-
-    pairs
-        .map(|(own, theirs)| (own.clone(), Reference::to_parent(parent, theirs)))
-        .collect()
-}
-
-/// The target that a name suggests: `project_id`, `project_ids`, `project_name`, or a required bare `project`.
-fn by_name(
-    model: &Provider,
-    type_name: &str,
-    name: &str,
-    is_needed: bool,
-) -> Option<(String, String)> {
-    let endings = [
-        "_id", "_ids", "_uid", "_uuid", "_name", "_slug", "_key", "name",
-    ];
-    let split = endings.iter().find_map(|end| {
-        Some((
-            name.strip_suffix(end)?,
-            end.trim_matches('_').trim_end_matches('s'),
-        ))
-    });
-    let (stem, key) = split
-        .filter(|(stem, key)| !stem.is_empty() && (is_needed || key.ends_with("id")))
-        .or(is_needed.then_some((name, "")))?;
-    let matches_name = |other: &String| {
-        let short = other.strip_prefix(&model.name).unwrap_or(other);
-        let is_meant = |stem: &&str| match short.strip_suffix(&format!("_{stem}")) {
-            // An optional `role_id` means `role`, or a sibling such as `team_role` of `team_member`.
-            Some(scope) => is_needed || type_name.starts_with(&format!("{}{scope}_", model.name)),
-            None => false,
-        };
-        [stem, stem.trim_end_matches('s')].iter().any(is_meant)
-    };
-    let candidates = model
-        .resources
-        .iter()
-        .filter(|(other, _)| *other != type_name && matches_name(other));
-    let (other, resource) = candidates.min_by_key(|(other, _)| other.len())?;
-    Some((other.clone(), target_attribute(resource, name, key)?))
 }
 
 /// References in placeholders such as `{acme_project.id}`. The key is the attribute if the placeholder is its whole

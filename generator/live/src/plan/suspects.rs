@@ -25,7 +25,10 @@ impl Changes {
     pub fn note(&mut self, test_plan: &TestPlan, marker: &str, path: &str, value: &Json) {
         let sample = match () {
             () if value.is_null() || test_plan.name.as_deref() == Some(path) => return,
-            () if !body::mentions(value, marker) => Sample::Common,
+            // The value may have the marker of an earlier object.
+            () if !body::mentions(value, marker.get(..super::TOKEN_LENGTH).unwrap_or(marker)) => {
+                Sample::Common
+            }
             () if is_text(test_plan, path) => Sample::Text,
             () => Sample::Unique,
         };

@@ -5,7 +5,7 @@ mod meaning;
 mod overrides;
 mod samples;
 
-pub use meaning::{is_amount, is_id, is_setting};
+pub use meaning::{is_command, is_setting};
 pub(super) use overrides::for_resource;
 
 use super::names;
@@ -63,7 +63,7 @@ impl Sampler<'_> {
     /// No valid value was found.
     pub fn configuration(&self) -> Result<Json, String> {
         let (test_plan, resource) = (self.test_plan, &self.test_plan.resource);
-        let given = overrides::nested(&self.expand(&test_plan.overrides["create"]));
+        let given = self.given();
         let mut config = self.required_values(&given)?;
         let name = test_plan
             .name
@@ -92,6 +92,18 @@ impl Sampler<'_> {
         Ok(config)
     }
 
+    /// The overrides' values for a create. An argument that the server has asked for takes that of the update.
+    fn given(&self) -> Json {
+        let overrides = &self.test_plan.overrides;
+        let mut given = overrides["create"].clone();
+        for path in &self.adjustments.added {
+            if let Some(value) = overrides["update"].get(path) {
+                given[path] = value.clone();
+            }
+        }
+        overrides::nested(&self.expand(&given))
+    }
+
     /// Sample values for the required arguments that neither `given` nor a reference supplies.
     fn required_values(&self, given: &Json) -> Result<Json, String> {
         let (test_plan, resource) = (self.test_plan, &self.test_plan.resource);
@@ -109,13 +121,28 @@ impl Sampler<'_> {
         for path in in_path
             .chain(&test_plan.name)
             .chain(&self.adjustments.added)
+            .chain(
+                test_plan
+                    .rules
+                    .iter()
+                    .filter(|(_, one)| one.always)
+                    .map(|(path, _)| path),
+            )
         {
             require(&mut attributes, path);
         }
         let mut config = view::configuration(&attributes)
             .ok_or("no valid value was found for a required argument")?;
         self.make_unique(&attributes, &mut config, given);
-        Ok(config)
+        let command = attributes
+            .iter()
+            .find_map(|(name, one)| command_in(name, one, &config[name]));
+        match command {
+            Some(path) => Err(format!(
+                "the server may run `{path}`, so the test makes up no value for it"
+            )),
+            None => Ok(config),
+        }
     }
 
     /// Puts the marker into the first optional texts.
@@ -231,6 +258,22 @@ impl Sampler<'_> {
         self.make_unique(&alone, &mut config, &Json::Null);
         config.get(name).cloned()
     }
+}
+
+/// The path of a free string in the argument's `value` that a server may run.
+pub fn command_in(path: &str, attribute: &Attribute, value: &Json) -> Option<String> {
+    let Some(members) = attribute.kind.object() else {
+        let is_free = choices(attribute).is_none() && !body::texts(value).is_empty();
+        return (is_free && is_command(path)).then(|| path.to_owned());
+    };
+    let object = match attribute.kind {
+        Kind::Object(_) => value,
+        Kind::Map(_) => value.as_object()?.values().next()?,
+        _ => value.get(0)?,
+    };
+    members
+        .iter()
+        .find_map(|(name, one)| command_in(&format!("{path}.{name}"), one, object.get(name)?))
 }
 
 pub fn is_deadline(name: &str) -> bool {

@@ -84,10 +84,15 @@ impl Repair<'_, '_> {
             let spare = self.spare.iter().filter(|one| {
                 is_failed && is_about(&one.fix, key) && one.kind != Kind::Optimisation
             });
-            let proposed = proposals
-                .of(key, cell)
-                .into_iter()
-                .map(|fix| Line::new(fix, Kind::Remedy));
+            let proposed =
+                proposals
+                    .of(key, cell)
+                    .into_iter()
+                    .map(|fix| match fix.forces_replacement() {
+                        // It ends any failed update, so only the experiment's controls can justify it.
+                        true => Line::new(fix, Kind::Advice),
+                        false => Line::new(fix, Kind::Remedy),
+                    });
             // Only a failure justifies a line that overrides the user's own.
             let line = spare.cloned().chain(proposed).find(|Line { fix, .. }| {
                 let is_same = |other: &Fix| other.entries == fix.entries;

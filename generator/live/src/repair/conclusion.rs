@@ -14,6 +14,10 @@ use std::collections::BTreeMap;
 pub struct Tested {
     /// With the mapping as it is now.
     pub outcome: Outcome,
+    /// The checks that the overrides accept or skip. Their cells do not apply, for the user's reason.
+    pub accepted: Vec<Key>,
+    /// Whether it is a singleton with arguments of its own, which only an update can prove.
+    pub is_singleton: bool,
     /// The lines that repair a failed cell, and that were not written.
     pub remedies: BTreeMap<Key, Vec<Addition>>,
     /// The lines that have not helped.
@@ -111,12 +115,35 @@ impl Repair<'_, '_> {
             outcome.notes.append(&mut self.notes);
         }
         Tested {
+            accepted: self.accept_stated(&mut outcome),
+            is_singleton: self
+                .test_plan()
+                .is_some_and(|one| one.is_singleton() && !crate::plan::candidates(&one).is_empty()),
             outcome,
             remedies,
             unused: self.unused_calls(),
             tried: self.tried,
             requests: self.context.server.own_requests(),
         }
+    }
+
+    /// Closes the cells that a rule of the overrides accepts or skips, and returns them. A skip hides no failure.
+    fn accept_stated(&self, outcome: &mut Outcome) -> Vec<Key> {
+        let rules = self.test_plan().map(|one| one.rules).unwrap_or_default();
+        let accept = |(key, cell): (&Key, &mut Cell)| {
+            let path =
+                attribute_of(key).filter(|_| cell.is_open() || matches!(cell, Cell::Failed(_)))?;
+            let mut own = body::parents(path)
+                .chain([path])
+                .filter_map(|one| rules.get(one));
+            let reason = own.find_map(|rule| {
+                let skip = rule.skip.as_ref().filter(|_| cell.is_open());
+                rule.accept.get(&key.0.check().to_string()).or(skip)
+            })?;
+            *cell = Cell::not_applicable(reason);
+            Some(key.clone())
+        };
+        outcome.cells.iter_mut().filter_map(accept).collect()
     }
 
     /// Drops a search's lines, which had no trial, unless the provider finds and deletes its objects with them.

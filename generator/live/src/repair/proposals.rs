@@ -34,10 +34,12 @@ impl Proposals<'_> {
             (Cell::Failed(failure) | Cell::Limited(failure), _) => failure,
             (Cell::NotApplicable(_), Step::Update) => return self.unused_updates(path),
             (Cell::NotApplicable(_), Step::Destroy) => return self.unused_deletes(),
+            (Cell::NotTried(_), Step::Import) => return self.unread_property(path),
             _ => return Vec::new(),
         };
         let mut all = Vec::new();
         if let Some(keys) = &failure.place {
+            all.extend(self.envelope_by_name(keys));
             all.extend(derive::relocations(
                 self.table,
                 self.analysis,
@@ -65,6 +67,48 @@ impl Proposals<'_> {
         }
         all.extend(failure.advice.iter().map(fix_from_advice));
         all
+    }
+
+    /// Proposes to read an argument that got no value, if a new object has its property.
+    fn unread_property(&self, path: &str) -> Vec<Fix> {
+        let is_unread = self
+            .test_plan
+            .attribute(path)
+            .is_some_and(|one| !one.is_readable() && !one.sensitive && !one.write_only);
+        let pointer = self.test_plan.envelope() + &tree::pointer(&self.test_plan.wire_keys(path));
+        let value = self
+            .table
+            .first_read()
+            .and_then(|read| read.pointer(&pointer));
+        let evidence = "responses have the value, although the document omits it";
+        let Some(value) = value.filter(|one| is_unread && !one.is_null()) else {
+            return Vec::new();
+        };
+        let read = Fix::attribute(path, "read", "always", evidence);
+        match body::is_empty(value) {
+            true => vec![read],
+            false => vec![
+                read.clone(),
+                read.and(&["attributes", path, "default"], "server"),
+            ],
+        }
+    }
+
+    /// Proposes an envelope if the `keys` of a value lead through the object's own name.
+    fn envelope_by_name(&self, keys: &[String]) -> Vec<Fix> {
+        let Some(at) = keys
+            .iter()
+            .position(|key| key.to_lowercase().contains(&self.table.token))
+        else {
+            return Vec::new();
+        };
+        let envelope = tree::spelled(&[&keys[..at], &["*".to_owned()]].concat());
+        let fix = Fix::new(
+            &["read", "unwrap"],
+            envelope,
+            "the read returns the object under its name",
+        );
+        vec![fix.clone(), fix.and(&["read", "undocumented"], true)]
     }
 
     fn unused(&self, all: impl Fn(&Family) -> &Vec<Operation>) -> Vec<String> {

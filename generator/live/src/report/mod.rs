@@ -1,8 +1,13 @@
-//! Holds the result of `gen test --live` as data, free of secrets. `text` and `junit` print it.
+//! Holds the result of `gen test --live` as data, free of secrets. `text` and `junit` print it, `causes` groups its
+//! findings, and `record` compares it with an earlier run.
 
+mod causes;
 mod junit;
+mod record;
 mod resource;
 mod text;
+
+pub use record::{Comparison, Record};
 
 use crate::context::Context;
 use crate::draft::Addition;
@@ -47,7 +52,7 @@ pub struct Report {
     pub log: Option<String>,
 }
 
-/// Adds `incomplete` to the JSON. A further field in the struct would break programs that construct a report.
+/// Adds two counts to the JSON. A further field in the struct would break programs that construct a report.
 impl Serialize for Report {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         #[derive(Serialize)]
@@ -55,11 +60,13 @@ impl Serialize for Report {
             #[serde(flatten, with = "Report")]
             report: &'a Report,
             incomplete: usize,
+            accepted: usize,
         }
         let incomplete = self.incomplete();
         Counted {
             report: self,
             incomplete,
+            accepted: self.count_checks(|one| matches!(one, Check::Accepted(_))),
         }
         .serialize(serializer)
     }
@@ -84,12 +91,17 @@ pub enum Check {
     Failed(String),
     NotTried(String),
     NotApplicable(String),
+    /// Not proven, for the reason in the user's overrides.
+    Accepted(String),
 }
 
 #[derive(Debug, Default, Serialize)]
 pub struct ResourceReport {
     pub verdict: Status,
     pub skipped: Option<String>,
+    /// Whether it was skipped as a singleton that the command line does not name.
+    #[serde(skip)]
+    needs_naming: bool,
     /// The steps that were reached.
     pub steps: BTreeMap<Step, Verdict>,
     /// By the argument's path.
@@ -228,12 +240,19 @@ impl Report {
             skipped: Some(context.server.mask(reason)),
             ..ResourceReport::default()
         };
-        report.resources.extend(
-            selection
-                .skipped
-                .iter()
-                .map(|(name, reason)| (name.clone(), skipped(reason))),
-        );
+        let planner = context.options.planner(&fixer.analysis);
+        for (name, reason) in &selection.skipped {
+            let needs_naming = planner
+                .test_plan(name)
+                .is_some_and(|one| !one.is_named && one.is_singleton());
+            report.resources.insert(
+                name.clone(),
+                ResourceReport {
+                    needs_naming,
+                    ..skipped(reason)
+                },
+            );
+        }
         for (name, _) in &selection.tests {
             let resource = match results.get(name) {
                 Some(Ok(tested)) => Writer {
@@ -284,14 +303,28 @@ impl Report {
             .count()
     }
 
+    fn count_checks(&self, is_counted: fn(&Check) -> bool) -> usize {
+        let arguments = self
+            .resources
+            .values()
+            .flat_map(|one| one.arguments.values());
+        arguments
+            .flat_map(BTreeMap::values)
+            .filter(|one| is_counted(one))
+            .count()
+    }
+
     /// How many resources have no failure, but a check that was not tried.
     pub fn incomplete(&self) -> usize {
         self.count(Status::Incomplete)
     }
 
-    /// A run in which everything was skipped has proved nothing.
+    /// A run in which everything was skipped, or is a singleton without an update, has proved nothing.
     pub fn is_success(&self) -> bool {
-        let has_worked = self.passed + self.incomplete() > 0
+        let is_unchanged =
+            |one: &&ResourceReport| one.verdict == Status::Incomplete && one.skipped.is_some();
+        let has_worked = self.passed + self.incomplete()
+            > self.resources.values().filter(is_unchanged).count()
             || self.journaled.is_some()
             || self.replayed && (self.unresolved.is_empty() || !self.fixes.is_empty());
         has_worked && self.failed == 0 && self.stopped.is_none() && self.leftovers.is_empty()

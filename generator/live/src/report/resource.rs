@@ -16,6 +16,8 @@ use std::collections::BTreeMap;
 const LONGEST_BODY: usize = 600;
 /// An error is shown whole, unless it is a page of its own.
 const LONGEST_ERROR: usize = 8000;
+const NO_UPDATE: &str =
+    "no update was verified; give a value under `update` in the `--overrides` file";
 pub const STOPPED: &str = "the run stopped before its test had finished; run it again";
 
 pub struct Writer<'a> {
@@ -73,8 +75,22 @@ impl Writer<'_> {
         report.skipped = self
             .why_inconclusive(outcome, &report)
             .filter(|_| !outcome.has_failures());
+        let is_unchanged_singleton = self.tested.is_singleton
+            && outcome.is_finished
+            && outcome.is_proven(Step::Plan, "")
+            && !outcome.has_failures()
+            && !self.has_changed(&report)
+            && self
+                .tested
+                .accepted
+                .iter()
+                .all(|(step, _)| *step != Step::Update);
+        if is_unchanged_singleton {
+            report.waived.insert(Step::Update, NO_UPDATE.to_owned());
+        }
         report.verdict = match () {
             () if outcome.has_failures() => Status::Failed,
+            () if is_unchanged_singleton => Status::Incomplete,
             () if report.skipped.is_some() => Status::Skipped,
             () if outcome.cells.values().any(Cell::is_open) => Status::Incomplete,
             () => Status::Passed,
@@ -82,7 +98,7 @@ impl Writer<'_> {
         report
     }
 
-    /// The results by argument and check. The plan after the create counts as part of the check `create`.
+    /// The results by argument and check.
     fn arguments(&self) -> BTreeMap<String, BTreeMap<Step, Check>> {
         let mut all = BTreeMap::<String, BTreeMap<Step, Check>>::new();
         for (key, cell) in &self.tested.outcome.cells {
@@ -91,47 +107,48 @@ impl Writer<'_> {
             };
             let reason = self.masked_line(cell.reason().unwrap_or_default());
             let check = match cell {
+                _ if self.tested.accepted.contains(key) => Check::Accepted(reason),
                 Cell::Proven => Check::Proven,
                 Cell::Failed(failure) => Check::Failed(failure.cause.to_string()),
                 Cell::Limited(_) | Cell::NotTried(_) => Check::NotTried(reason),
                 Cell::NotApplicable(_) => Check::NotApplicable(reason),
             };
-            let step = if key.0 == Step::Plan {
-                Step::Create
-            } else {
-                key.0
-            };
-            all.entry(path.to_owned()).or_default().insert(step, check);
+            let checks = all.entry(path.to_owned()).or_default();
+            checks.insert(key.0.check(), check);
         }
         all
     }
 
     /// Why a test in which nothing failed has proved too little to pass.
     fn why_inconclusive(&self, outcome: &Outcome, report: &ResourceReport) -> Option<String> {
-        let has_run = |step: Step| {
-            matches!(report.steps.get(&step), Some(Verdict::Passed))
-                || self.waiver_reason(step).is_some()
-        };
         let resource = self.fixer.analysis.model.resources.get(self.type_name);
         let is_updatable = |path: &String| {
             let root = resource.and_then(|one| one.attributes.get(body::root(path)));
             outcome.cell(Step::Update, path).is_some_and(Cell::is_open)
                 && root.is_none_or(|one| !one.replaces)
         };
-        let has_changed = [Step::Update, Step::Rename, Step::Reference]
-            .into_iter()
-            .any(has_run);
         let reason = match () {
             () if !outcome.is_finished => STOPPED,
-            () if !has_run(Step::Plan) => {
+            () if !self.has_run(report, Step::Plan) => {
                 "no operation reads the object, so nothing shows that the server stored it; set `read` in the mapping"
             }
-            () if !has_changed && report.unverified.keys().any(is_updatable) => {
-                "no update was verified; give a value under `update` in the `--overrides` file"
+            () if !self.has_changed(report) && report.unverified.keys().any(is_updatable) => {
+                NO_UPDATE
             }
             () => return None,
         };
         Some(reason.to_owned())
+    }
+
+    fn has_run(&self, report: &ResourceReport, step: Step) -> bool {
+        matches!(report.steps.get(&step), Some(Verdict::Passed))
+            || self.waiver_reason(step).is_some()
+    }
+
+    fn has_changed(&self, report: &ResourceReport) -> bool {
+        [Step::Update, Step::Rename, Step::Reference]
+            .into_iter()
+            .any(|step| self.has_run(report, step))
     }
 
     fn waiver_reason(&self, step: Step) -> Option<&str> {
@@ -241,20 +258,22 @@ impl Writer<'_> {
         }
     }
 
-    /// The entry to fill in in the overrides file. It names the argument that the server's error names, or the object's
+    /// The entry to fill in in the overrides file. It names the arguments that the server's error names, or the object's
     /// name if the create was not sent.
     fn override_for(&self, step: Step, failure: &Failure) -> String {
         let planner = self.context.options.planner(&self.fixer.analysis);
         let mentioned = planner.test_plan(self.type_name).and_then(|test_plan| {
             let error = match (failure.rejection(), failure.cause) {
                 (Some(rejection), _) => rejection.body.clone(),
-                (None, Cause::ProviderError) if test_plan.name.is_some() => return test_plan.name,
+                (None, Cause::ProviderError) if test_plan.name.is_some() => {
+                    return Some(Vec::from_iter(test_plan.name));
+                }
                 (None, _) => failure.message.as_str().into(),
             };
             let named = named_arguments(&test_plan, &error)
                 .into_iter()
                 .map(|(name, _)| name);
-            let named = named.min_by_key(|name| failure.config.get(name).is_none());
+            let named = Vec::from_iter(named.cloned());
             let mut members = arguments(&test_plan.resource.attributes, 1)
                 .into_iter()
                 .filter(|(path, one)| {
@@ -262,7 +281,9 @@ impl Writer<'_> {
                         && body::words(&body::texts(&error).into())
                             .contains(&body::normalised(&one.request_property()))
                 });
-            named.cloned().or_else(|| Some(members.next()?.0))
+            Some(named)
+                .filter(|all| !all.is_empty())
+                .or_else(|| Some(vec![members.next()?.0]))
         });
         let own = Some(body::root(&failure.attribute)).filter(|name| !name.is_empty());
         let key = if step == Step::Create {
@@ -270,11 +291,14 @@ impl Writer<'_> {
         } else {
             "update"
         };
-        format!(
-            "resources: {{{}: {{{key}: {{{}: VALUE}}}}}}",
-            self.type_name,
-            own.or(mentioned.as_deref()).unwrap_or("ARGUMENT")
-        )
+        let mut names = mentioned
+            .filter(|_| step == Step::Create || own.is_none())
+            .unwrap_or_default();
+        if names.is_empty() || own.is_some_and(|own| names.iter().all(|one| one != own)) {
+            names = vec![own.unwrap_or("ARGUMENT").to_owned()];
+        }
+        let values = Vec::from_iter(names.iter().map(|name| format!("{name}: VALUE"))).join(", ");
+        format!("resources: {{{}: {{{key}: {{{values}}}}}}}", self.type_name)
     }
 
     fn masked_line(&self, text: &str) -> String {

@@ -1,5 +1,6 @@
 //! Prints the live test's report for a terminal.
 
+use super::causes::Causes;
 use super::{Check, Fault, Problem, Report, ResourceReport, Status, Verdict};
 use crate::draft::OVERLAY;
 use crate::outcome::Step;
@@ -9,12 +10,13 @@ use std::collections::{BTreeMap, BTreeSet};
 impl Report {
     /// `verbose` adds all arguments, each failed check with its requests, and why steps do not apply.
     pub fn text(&self, verbose: bool) -> String {
-        let mut text = String::new();
+        let causes = Causes::of(self);
+        let mut text = causes.text();
         if !self.resources.is_empty() {
             text += &self.table();
         }
         for (name, resource) in &self.resources {
-            let lines = details(name, resource, verbose);
+            let lines = details(name, resource, &causes, verbose);
             if !lines.is_empty() {
                 text += &format!(
                     "\n{name}\n{}",
@@ -63,7 +65,8 @@ impl Report {
                 self.fixes.len()
             ),
             None => format!(
-                "\n{} passed, {} failed, {} skipped, {} incomplete; {} requests\n",
+                "\n{}{} passed, {} failed, {} skipped, {} incomplete; {} requests\n",
+                self.unproven(),
                 self.passed,
                 self.failed,
                 self.skipped,
@@ -72,6 +75,26 @@ impl Report {
             ),
         };
         harmless(&text)
+    }
+
+    /// The lines before the totals, on what a run without a failure still leaves open.
+    fn unproven(&self) -> String {
+        let all = self.count_checks(|one| !matches!(one, Check::NotApplicable(_)));
+        let untried = self.count_checks(|one| matches!(one, Check::NotTried(_)));
+        let accepted = self.count_checks(|one| matches!(one, Check::Accepted(_)));
+        let open = self.incomplete() + self.skipped;
+        let lines = [
+            (accepted > 0).then(|| format!("accepted without proof: {accepted} of {all} checks\n")),
+            (untried > 0)
+                .then(|| format!("not proven: {untried} of {all} checks were not tried\n")),
+            (open > 0).then(|| {
+                format!(
+                    "not proven: {open} of {} resources may still be broken\n",
+                    self.resources.len()
+                )
+            }),
+        ];
+        lines.into_iter().flatten().collect()
     }
 
     fn table(&self) -> String {
@@ -120,6 +143,7 @@ fn arguments(resource: &ResourceReport, verbose: bool) -> Vec<String> {
             Some(Check::Proven) => "ok",
             Some(Check::Failed(_)) => "FAIL",
             Some(Check::NotTried(_)) => "untried",
+            Some(Check::Accepted(_)) => "accepted",
             Some(Check::NotApplicable(_)) | None => "n/a",
         });
         [&[path.as_str()], &cells[..]].concat()
@@ -135,8 +159,17 @@ fn arguments(resource: &ResourceReport, verbose: bool) -> Vec<String> {
     }
 }
 
-fn details(type_name: &str, resource: &ResourceReport, verbose: bool) -> Vec<String> {
-    let mut lines = Vec::from_iter(resource.skipped.iter().map(|why| format!("skipped: {why}")));
+fn details(
+    type_name: &str,
+    resource: &ResourceReport,
+    causes: &Causes,
+    verbose: bool,
+) -> Vec<String> {
+    let skipped = resource
+        .skipped
+        .iter()
+        .filter(|_| resource.verdict == Status::Skipped);
+    let mut lines = Vec::from_iter(skipped.map(|why| format!("skipped: {why}")));
     lines.extend(arguments(resource, verbose));
     lines.extend(faults(resource, verbose));
     lines.extend(resource.notes.iter().map(|note| format!("note: {note}")));
@@ -148,7 +181,7 @@ fn details(type_name: &str, resource: &ResourceReport, verbose: bool) -> Vec<Str
             names.join(", ")
         ));
     }
-    lines.extend(untried(type_name, resource));
+    lines.extend(untried(type_name, resource, causes));
     if verbose {
         lines.push(format!("{} requests", resource.requests));
     }
@@ -209,8 +242,8 @@ fn faults(resource: &ResourceReport, verbose: bool) -> Vec<String> {
     lines
 }
 
-/// Lists the arguments that were not verified, in one line for each reason.
-fn untried(type_name: &str, resource: &ResourceReport) -> Vec<String> {
+/// Lists the arguments that were not verified, in one line for each reason, unless `causes` has them.
+fn untried(type_name: &str, resource: &ResourceReport, causes: &Causes) -> Vec<String> {
     let mut by_reason = BTreeMap::<&str, Vec<String>>::new();
     let mut wants_value = false;
     for (path, reason) in &resource.unverified {
@@ -228,6 +261,7 @@ fn untried(type_name: &str, resource: &ResourceReport) -> Vec<String> {
                 continue;
             }
             () if resource.unreturned.contains(path) && open.is_empty() => continue,
+            () if causes.has_unverified(path, reason) => continue,
             () if checks.clone().any(|(_, one)| matches!(one, Check::Proven)) => {
                 let open = Vec::from_iter(open.iter().map(Step::to_string));
                 format!("`{path}` ({})", open.join(", "))

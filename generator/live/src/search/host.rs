@@ -220,13 +220,11 @@ impl gen_search::Server for Host<'_> {
     }
 
     fn may_set(&self, name: &str) -> bool {
-        let overrides = &self.fixture.test_plan.overrides;
         gen_model::naming::attribute(name).is_ok_and(|name| {
-            let is_excluded = ["create", "update"]
-                .iter()
-                .any(|step| overrides[step].get(&name) == Some(&Json::Null));
             is_harmless(&name)
-                && !is_excluded
+                && !self.fixture.test_plan.is_skipped(&name)
+                && !self.fixture.test_plan.rules.contains_key(&name)
+                && !self.fixture.test_plan.marks_deletion(&name, &true.into())
                 && !self.fixture.test_plan.is_reference(&name)
                 && !self.fixture.is_withheld(&name)
         })

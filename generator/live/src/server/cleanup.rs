@@ -119,8 +119,14 @@ impl Server {
             _ => self.look_everywhere(index).await,
         };
         let object = self.object(index);
-        let was_never_found =
-            object.read.is_some() && object.ids.is_empty() && object.stage == Stage::Created;
+        // A create at the object's own URL gives it an id that no read has confirmed.
+        let is_unseen = object.creation.is_some()
+            && !object.history.has_seen()
+            && object.history.deletion.is_none()
+            && !object.is_singleton();
+        let was_never_found = object.read.is_some()
+            && (object.ids.is_empty() || is_unseen)
+            && object.stage == Stage::Created;
         match found {
             Lookup::Found(found) if !object.is_soft_deleted(&found) => {
                 self.delete(index, &found, patience).await?;
@@ -140,10 +146,59 @@ impl Server {
                 self.delete(index, &created.unwrap_or_default(), patience)
                     .await?;
             }
-            _ => return Err(object.why_not_deleted().to_owned()),
+            _ => return Err(self.with_failed_read(&object, object.why_not_deleted())),
         }
         self.mark_gone(index).await;
         Ok(())
+    }
+
+    /// Puts the error of the object's latest read before `reason`.
+    fn with_failed_read(&self, object: &Object, reason: &str) -> String {
+        let is_its = |one: &super::Exchange| {
+            !one.is_write() && object.paths().any(|path| path == one.request.path)
+        };
+        match self.traffic().into_iter().rfind(is_its) {
+            Some(read) if read.status >= 400 => {
+                format!("{} returned {}, so {reason}", read.line(), read.status)
+            }
+            _ => reason.to_owned(),
+        }
+    }
+
+    /// Journals a copy of the object for each value that its writes had for one of `parameters`, the optional query
+    /// parameters of its delete. A write by name may have stored it in that namespace, where its own routes do not look.
+    pub fn journal_copies(&self, index: usize, parameters: &[&str]) {
+        let object = self.object(index);
+        let Some(creation) = object
+            .creation
+            .as_ref()
+            .filter(|one| one.is_success() && object.is_named_by(object.id()))
+        else {
+            return;
+        };
+        let created = super::history::strings(&creation.sent);
+        for pair in created
+            .union(&object.history.strings)
+            .filter(|(name, _)| parameters.contains(&name.as_str()))
+        {
+            let scoped =
+                |route: &Option<super::Route>| route.as_ref()?.with_query(&pair.0, &pair.1);
+            let Some((read, delete)) = scoped(&object.read).zip(scoped(&object.delete)) else {
+                continue;
+            };
+            let mut copy = object.clone();
+            (copy.read, copy.delete, copy.list) = (Some(read), Some(delete), None);
+            (copy.stage, copy.history) = (Stage::Created, Default::default());
+            // If no read has found the object, the copy takes its place, and is reported unless it is found.
+            let has_moved = created.contains(pair) && !object.history.has_seen();
+            copy.creation.take_if(|_| !has_moved);
+            self.state().objects.push(copy);
+            self.update(index, |object| {
+                if has_moved {
+                    object.stage = Stage::Gone;
+                }
+            });
+        }
     }
 
     /// Whether a new element of the list may be this object, which has no name and whose create got no response.

@@ -24,6 +24,9 @@ pub struct History {
     /// The latest update that the server has accepted.
     #[serde(skip)]
     pub accepted: Option<Exchange>,
+    /// The [`strings`] of all accepted updates.
+    #[serde(skip)]
+    pub strings: BTreeSet<(String, String)>,
     /// The latest response that is proven to show the object.
     #[serde(skip)]
     seen: Option<Json>,
@@ -49,6 +52,17 @@ pub struct Traits {
     creation_times: BTreeMap<String, String>,
     /// The properties that have had the marker.
     marked: BTreeSet<String>,
+}
+
+/// The top-level properties of a request that are non-empty strings.
+pub fn strings(sent: &Json) -> BTreeSet<(String, String)> {
+    let all = sent
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter(|(_, one)| *one != "");
+    all.filter_map(|(name, one)| Some((name.clone(), one.as_str()?.to_owned())))
+        .collect()
 }
 
 impl History {
@@ -80,6 +94,7 @@ impl History {
     pub fn note_write(&mut self, write: &Exchange, marker: &str) {
         if write.is_success() {
             self.accepted = Some(write.clone());
+            self.strings.extend(strings(&write.sent));
         }
         if !(400..500).contains(&write.status) {
             self.written = Some(write.sent.clone());

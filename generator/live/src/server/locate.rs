@@ -8,6 +8,7 @@ use crate::marks;
 use gen_model::model::Told;
 use serde_json::Value as Json;
 use tfsdk_conventions::absence::OF_TEST_OBJECTS;
+use tfsdk_rest::observe::HttpRequest;
 
 const MOST_GUESSES: usize = 10;
 const MOST_PAGES: usize = 50;
@@ -114,7 +115,39 @@ impl Server {
     }
 
     pub(super) async fn read_raw(&self, object: &Object, id: &Parameters) -> Option<Exchange> {
-        self.fetch(&object.read.as_ref()?.request(id)?).await
+        let request = object.read.as_ref()?.request(id)?;
+        match self.take_providers_read(&request) {
+            Some(read) => Some(read),
+            None => self.fetch(&request).await,
+        }
+    }
+
+    /// The response that the provider has just got for the same `GET`. It is as raw as a new one, and serves once.
+    fn take_providers_read(&self, request: &HttpRequest) -> Option<Exchange> {
+        let last = self.worker().traffic.last()?.clone();
+        let parts = |one: &HttpRequest| {
+            (
+                one.method,
+                one.path.clone(),
+                one.query.clone(),
+                one.server.clone(),
+            )
+        };
+        if last.is_raw
+            || last.is_write()
+            || !matches!(last.status, 200 | 404)
+            || parts(&last.request) != parts(request)
+            || last.request.body != request.body
+        {
+            return None;
+        }
+        let read = Exchange {
+            is_raw: true,
+            ..last
+        };
+        self.follow_wait(&read);
+        self.worker().traffic.push(read.clone());
+        Some(read)
     }
 
     /// Tries the ids that the create and the list suggest.

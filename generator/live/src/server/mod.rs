@@ -282,6 +282,11 @@ impl Server {
         self.state().secrets.learn(configuration, &self.token);
     }
 
+    /// Lets the report show these ids, although they may look like tokens.
+    pub fn learn_ids(&self, ids: impl IntoIterator<Item = String>) {
+        self.state().secrets.ids.extend(ids);
+    }
+
     pub fn is_hidden(&self, name: &str, value: &Json) -> bool {
         self.state().secrets.is_hidden(name, value)
     }

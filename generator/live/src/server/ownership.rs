@@ -246,6 +246,7 @@ impl Server {
         id: &Parameters,
         found: Option<&serde_json::Value>,
     ) {
+        self.learn_ids(id.values().cloned());
         let journaled = |one: &Object| (one.stage, one.ids.clone(), one.history.traits.clone());
         let has_changed = {
             let object = &mut self.state().objects[index];

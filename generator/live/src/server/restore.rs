@@ -30,6 +30,17 @@ impl Original {
         }
     }
 
+    /// Disregards the numbers that the test's writes have raised, and that a write of the original raises again.
+    fn note_counters(&mut self, before: &Json, after: &Json) {
+        let mut counters = self.lost(after);
+        counters.retain(|pointer| {
+            let [first, second, third] = [&self.body, before, after]
+                .map(|read| body::text(read.pointer(pointer)?)?.parse::<u64>().ok());
+            first.is_some() && first < second && second < third
+        });
+        self.volatile.extend(counters);
+    }
+
     /// The JSON pointers at which `now` has another value.
     fn lost(&self, now: &Json) -> Vec<String> {
         let mut all = differences(&self.body, now, "");
@@ -56,7 +67,7 @@ impl Server {
     pub(super) async fn restore(&self, index: usize) -> Result<(), String> {
         let object = self.object(index);
         let unverified = "it existed before, and its values may not have been restored";
-        let original = object.original.as_ref().ok_or(unverified)?;
+        let mut original = object.original.clone().ok_or(unverified)?;
         let mut now = self.current(&object).await.ok_or(unverified)?;
         // A server may reject its read-only properties, so the second round sends only those that are needed.
         let mut wanted = BTreeSet::new();
@@ -74,10 +85,12 @@ impl Server {
                 if let Some(body) =
                     write_back(&original.body, &now.body, &template.sent, wanted, added)
                 {
-                    now = self
+                    let after = self
                         .write(&object, template, &body, &now)
                         .await
                         .ok_or(unverified)?;
+                    original.note_counters(&now.body, &after.body);
+                    now = after;
                 }
             }
         }

@@ -221,6 +221,20 @@ impl Route {
         })
     }
 
+    /// The route with a further query parameter; `None` if it always sends that one.
+    pub(super) fn with_query(&self, name: &str, value: &str) -> Option<Self> {
+        let mut route = self.clone();
+        let earlier = route
+            .query
+            .insert(name.to_owned(), Argument::Constant(value.to_owned()));
+        earlier
+            .is_none_or(|one| {
+                one.attribute()
+                    .is_some_and(|name| self.optional.contains(name))
+            })
+            .then_some(route)
+    }
+
     /// The attributes that it needs.
     pub fn attributes(&self) -> Vec<&str> {
         let in_path = self.path.split(['{', '}']).skip(1).step_by(2);

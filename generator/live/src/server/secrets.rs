@@ -31,6 +31,8 @@ pub struct Secrets {
     /// Normalised property names of attributes that are or may be secrets.
     names: BTreeSet<String>,
     values: BTreeSet<String>,
+    /// The ids of the run's objects. They may look like tokens, but are secrets only under the name of one.
+    pub ids: BTreeSet<String>,
     /// The credentials of every provider that the run has configured, because each obtains its own tokens.
     pub credentials: CredentialMask,
 }
@@ -152,7 +154,7 @@ impl Secrets {
             Json::String(text) if text.to_lowercase().contains(token) => {}
             Json::String(text)
                 if is_secret && text.len() >= SHORTEST_LEARNED
-                    || is_token(text) && !is_uuid(text) =>
+                    || is_token(text) && !is_uuid(text) && !self.ids.contains(text) =>
             {
                 self.values.insert(text.clone());
                 // As it appears inside JSON text.
@@ -264,7 +266,11 @@ impl Secrets {
             false => self.redact(one, token),
         };
         match value {
-            Json::String(text) if is_token(text) && !text.to_lowercase().contains(token) => {
+            Json::String(text)
+                if is_token(text)
+                    && !self.ids.contains(text)
+                    && !text.to_lowercase().contains(token) =>
+            {
                 MASK.into()
             }
             Json::String(text) => match embedded(text) {

@@ -142,6 +142,9 @@ pub struct Argument {
     /// The tracer, as a configuration has it.
     pub value: Json,
     pub update: Option<Write>,
+    /// The error of an update without any change, after `update` was rejected. The argument is then not to blame.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub control: Option<Response>,
     /// The operation of `update`, if the model's own did not store the tracer and this one did.
     pub call: Option<String>,
     /// A create with the tracer. Its `before` is the object with only what is required.

@@ -1,6 +1,7 @@
 //! Checks the options of `gen test --live`, asks for confirmation, runs `gen-live`, and writes the reports.
 
 mod files;
+mod record;
 
 use super::Arguments;
 use crate::cli::arguments::{Format, InputArguments};
@@ -12,9 +13,11 @@ use crate::report::Analysis;
 use crate::source;
 use files::{mapping_path, read_journal, read_mapping, save_mapping, store, write};
 use gen_live::{
-    self as live, Draft, Environment, Files, Log, Options, Rebuild, Report, Searches, Selection,
+    self as live, Comparison, Draft, Environment, Files, Log, Options, Rebuild, Report, Searches,
+    Selection,
 };
 use indicatif::{ProgressBar, ProgressStyle};
+use record::RecordFile;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -29,13 +32,7 @@ const SILENCE: Duration = Duration::from_secs(10);
 #[command(next_help_heading = "Live test")]
 pub struct LiveArguments {
     /// Test against the real server at this URL; credentials come from the provider's environment variables
-    #[arg(
-        long = "live",
-        id = "live",
-        group = "observed",
-        value_name = "URL",
-        conflicts_with = "record"
-    )]
+    #[arg(long = "live", id = "live", group = "observed", value_name = "URL")]
     pub url: Option<String>,
 
     /// Search the server for each resource's operations, and add the mapping entries that repair a check
@@ -59,8 +56,12 @@ pub struct LiveArguments {
     yes: bool,
 
     /// Only delete what an earlier run has left in the journal
-    #[arg(long, requires = "live", conflicts_with_all = ["fix", "resources"])]
+    #[arg(long, requires = "live", conflicts_with_all = ["fix", "resources", "record"])]
     cleanup: bool,
+
+    /// Test only the resources that `live.record.yaml` does not have as passed; the others are created where needed
+    #[arg(long, requires = "live", conflicts_with = "cleanup")]
+    remaining: bool,
 
     /// The record of the objects that may exist; removed when none does
     #[arg(
@@ -133,14 +134,19 @@ pub fn run(
     };
     let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
     let name = analysis.model.name.clone();
-    let result = runtime.block_on(execute(arguments, url, analysis, environment));
+    let record = RecordFile::open(arguments, &mapping)?;
+    let result = runtime.block_on(execute(arguments, url, analysis, environment, &record));
     progress.bar.finish_and_clear();
     let mut result = result?;
     if !result.fixes.is_empty() {
         result.changes = changes(input, &name).unwrap_or_default();
     }
-    publish(arguments, &result)?;
-    let code = if result.is_success() { DONE } else { WRONG };
+    let comparison = record.compare(&result);
+    publish(arguments, &result, comparison.as_ref())?;
+    let is_success = record.conclude(&result, comparison.as_ref())?;
+    let code = if is_success { DONE } else { WRONG };
+    // `--strict` tolerates no recorded failure.
+    let complete = complete && !(is_success && result.failed > 0);
     let is_all_tested =
         complete && result.skipped + result.incomplete() == 0 && result.unresolved.is_empty();
     Ok(report::enforce_strict(input, is_all_tested, code))
@@ -152,6 +158,7 @@ async fn execute(
     url: &str,
     analysis: Analysis,
     environment: Environment<'_>,
+    record: &RecordFile<'_>,
 ) -> Result<Report, Problem> {
     let live_arguments = &arguments.live;
     let rebuild = environment.rebuild.as_ref().filter(|_| live_arguments.fix);
@@ -193,7 +200,14 @@ async fn execute(
             "delete them with `--cleanup`; if you have dealt with them yourself, remove the file",
         ));
     } else {
-        let selection = options.select(&analysis, live_arguments.fix);
+        options.check_overrides(&analysis).map_err(|why| {
+            let path = super::overrides_path(arguments).unwrap_or_default();
+            problem(
+                format!("`{}`: {why}", path.display()),
+                "correct or remove that entry; `gen model` lists the resources and their arguments",
+            )
+        })?;
+        let selection = record.narrow(options.select(&analysis, live_arguments.fix));
         confirm(arguments, &options, &analysis, &selection)?;
         live::run(&options, analysis, selection, environment).await
     };
@@ -298,16 +312,30 @@ fn confirm(
     }
 }
 
-fn publish(arguments: &Arguments, result: &Report) -> Result<(), Problem> {
+fn publish(
+    arguments: &Arguments,
+    result: &Report,
+    record: Option<&Comparison>,
+) -> Result<(), Problem> {
+    #[derive(serde::Serialize)]
+    struct Compared<'a> {
+        #[serde(flatten)]
+        result: &'a Report,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        record: Option<&'a Comparison>,
+    }
     let (live_arguments, input) = (&arguments.live, &arguments.input);
     match input.format {
-        Format::Json => report::json(result),
+        Format::Json => report::json(&Compared { result, record }),
         _ if result.changes.is_empty() => report::out(&result.text(input.verbose)),
         _ => report::out(&format!(
             "{}\nchanges to the generated crate:\n{}",
             result.text(input.verbose),
             crate::cli::diff::text(&result.changes)
         )),
+    }
+    if let Some(comparison) = record.filter(|_| input.format != Format::Json) {
+        report::out(&harmless(&comparison.to_string()));
     }
     let save = |path: &Path, text: &str| {
         write(path, text).map_err(|why| problem(why, "check the folder and its permissions"))

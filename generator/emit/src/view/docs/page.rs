@@ -8,7 +8,7 @@ use super::schema::{self, Shown};
 use super::{Documentation, import, timeouts, wait_note};
 use crate::model::{self, Fact, Page};
 use crate::view::PageView;
-use crate::view::examples::parents::Subject;
+use crate::view::references::parents::Subject;
 use tfsdk_conventions::control::{EXISTS, IGNORE_NOT_FOUND};
 use tfsdk_conventions::default_values;
 

@@ -1,9 +1,9 @@
 //! Chooses the optional arguments that a documentation example sets besides the required ones.
 
 use super::literals;
-use super::references::is_id;
 use super::sample::{Member, allowed, members_with};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Sent, Validator};
+use crate::view::references::is_id;
 use std::collections::BTreeSet;
 
 /// Optional arguments with an OpenAPI example are added until the main block has this many.

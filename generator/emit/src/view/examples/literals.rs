@@ -1,10 +1,11 @@
 //! Chooses realistic literals for documentation examples: from the OpenAPI example, the default, the format, or the
 //! argument's name (`my-pet` for `name`). A value that merely passes the validators is not used.
 
+use super::hcl;
 use super::sample::{self, Sample, allowed};
-use super::{hcl, references};
 use crate::model::{Attribute, Equality, Fact, Form, Kind, Literal, Validator};
 use crate::naming;
+use crate::view::references;
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
 

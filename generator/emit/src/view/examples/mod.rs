@@ -8,8 +8,6 @@ mod choice;
 pub mod example;
 pub mod hcl;
 pub mod literals;
-pub mod parents;
-pub mod references;
 pub mod sample;
 pub mod usage;
 mod variables;

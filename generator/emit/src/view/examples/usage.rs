@@ -1,14 +1,14 @@
 //! Writes the "Example Usage" configuration of each type, with the resources and variables that it refers to.
 
 use super::example::{self, named};
-use super::parents::{Parents, Subject, Target};
-use super::references::{self, References, Site};
 use super::sample::{self, Member, Sample};
 use super::variables::Variables;
 use super::{choice, hcl, literals};
 use crate::model::{self, Attribute, AttributeMap, Fact, Kind, Presence, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
+use crate::view::references::parents::{Parents, Subject, Target};
+use crate::view::references::{self, References, Site};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 

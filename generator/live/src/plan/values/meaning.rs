@@ -2,6 +2,7 @@
 //! replaces such samples, because they could address somebody else's object.
 
 use super::choices;
+use gen_emit::view::is_amount;
 use gen_model::model::{Attribute, BYTES, Equality, Literal, Validator};
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
@@ -55,9 +56,9 @@ pub fn is_numeric_key(name: &str) -> bool {
     is_among(name, NUMERIC_KEYS) && !name.ends_with("numbers")
 }
 
-pub fn is_amount(name: &str) -> bool {
-    let mut words = name.split('_');
-    words.any(|word| ["max", "min", "num", "count", "limit", "per", "total"].contains(&word))
+/// Whether a server may run the value.
+pub fn is_command(name: &str) -> bool {
+    is_among(name, "cmd command entrypoint exec script")
 }
 
 pub fn number_may_refer(name: &str, attribute: &Attribute) -> bool {
@@ -98,6 +99,7 @@ pub fn is_setting(name: &str, attribute: &Attribute, value: &Json) -> bool {
             !number_may_refer(name, attribute) && number.as_f64() < Some(EARLIEST_TIME)
         }
         Json::String(text) if text == "server" => false,
+        Json::String(text) if is_range(text) => true,
         Json::String(text) => {
             let is_short = text.len() <= 12 && !text.contains(['-', ':']);
             choices(attribute).is_some() || is_short && !text_may_identify(name, attribute, text)
@@ -107,6 +109,14 @@ pub fn is_setting(name: &str, attribute: &Attribute, value: &Json) -> bool {
         }
         _ => false,
     }
+}
+
+/// `1-4094`, but not a year and a month.
+fn is_range(text: &str) -> bool {
+    let bounds = text
+        .split_once('-')
+        .and_then(|(low, high)| low.parse::<u32>().ok().zip(high.parse().ok()));
+    bounds.is_some_and(|(low, high)| low < high)
 }
 
 /// Whether the sample looks like a name, unlike expressions, documents, amounts such as `10GB` or `1.2`, and keywords.

@@ -4,8 +4,8 @@
 use super::{Sampler, choices, fits, has_form, in_days, is_deadline, meaning};
 use crate::body;
 use crate::marks;
-use crate::plan::is_argument;
 use crate::plan::names::{self, random_letters};
+use crate::plan::{is_argument, is_harmless};
 use gen_model::model::{Attribute, AttributeMap, Form, Kind, Literal, Validator};
 use serde_json::{Value as Json, json};
 use std::net::IpAddr;
@@ -34,6 +34,9 @@ impl Sampler<'_> {
             (Kind::Object(members), value) => {
                 self.make_unique(members, value, &Json::Null);
                 self.name_target(members, value);
+                if !matches!(attribute.kind, Kind::Object(_)) && body::is_empty(value) {
+                    self.fill_element(members, value);
+                }
             }
             (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
                 let count = all.len();
@@ -85,6 +88,22 @@ impl Sampler<'_> {
         }
     }
 
+    /// Sets one harmless member of an element that requires none.
+    fn fill_element(&self, members: &AttributeMap, element: &mut Json) {
+        let mut plain = members.iter().filter(|(name, one)| {
+            is_argument(one)
+                && is_harmless(name)
+                && one.kind == Kind::String
+                && !one.sensitive
+                && !one.validators.iter().any(Validator::is_relation)
+        });
+        if let Some((name, value)) =
+            plain.find_map(|(name, one)| Some((name, self.sample(name, one)?)))
+        {
+            body::set(element, name, value);
+        }
+    }
+
     fn make_json_unique(&self, name: &str, attribute: &Attribute, value: &mut Json) {
         if value.is_null() || value.to_string().contains("://") {
             *value = json!({});
@@ -120,7 +139,7 @@ impl Sampler<'_> {
     /// Whether an argument is called like one of the API's collections.
     fn names_objects(&self, name: &str) -> bool {
         let last = name.rsplit(['_', '.']).next().unwrap_or(name);
-        self.test_plan.nouns.get(last) == Some(&true) && !meaning::is_amount(name)
+        self.test_plan.nouns.get(last) == Some(&true) && !gen_emit::view::is_amount(name)
     }
 
     /// A replacement for a number that may be an id or a key; `None` if the sample can stay.

@@ -17,8 +17,8 @@ use super::Documentation;
 use super::markdown::{Block, code};
 use super::prose::line;
 use crate::model::{Attribute, Fact, Operation, Page};
-use crate::view::examples::parents::Target;
-use crate::view::examples::references::{self, Site};
+use crate::view::references::parents::Target;
+use crate::view::references::{self, Site};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Mutex, PoisonError};
 

@@ -2,7 +2,7 @@
 //! describes none of them, so registry pages omit it.
 
 use crate::model::{Attribute, AttributeMap, Kind, Provider};
-use crate::view::examples::references::is_collapsed;
+use crate::view::references::is_collapsed;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 /// A shared description has at least this many different nouns, and as many different sets of members.

@@ -3,7 +3,7 @@
 use super::{Entry, text, values};
 use crate::model::{Attribute, Validator};
 use crate::view::docs::markdown::print_item;
-use crate::view::examples::references::Site;
+use crate::view::references::Site;
 use proptest::prelude::*;
 use pulldown_cmark::{Event, Options, Parser};
 

@@ -6,8 +6,8 @@ use crate::model::{Attribute, Kind};
 use crate::naming;
 use crate::view::docs::lead::{plural, stems};
 use crate::view::docs::markdown::{Block, code};
-use crate::view::examples::parents::Target;
-use crate::view::examples::references::{self, Site};
+use crate::view::references::parents::Target;
+use crate::view::references::{self, Site};
 use tfsdk_conventions::id;
 
 /// Words that add nothing to the description of a key.

@@ -14,8 +14,8 @@ use crate::model::{
     DataSource, Fact, Lookup, Operation, Page, Presence, Provider, Reason, Resource, Validator,
 };
 use crate::naming;
-use crate::view::examples::parents::Parents;
 use crate::view::name::without_prefix;
+use crate::view::references::parents::Parents;
 use grammar::{indefinite, inflected, with_article};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;

@@ -1,14 +1,29 @@
-//! Finds the resource that an argument such as `team_id` refers to, for examples and for links on pages. A matching
-//! name is not enough: it takes the schema of the referenced object, a collection of that name beside or above the
-//! argument's own, or a key of the same name.
+//! Finds the resource that an argument such as `team_id` refers to, for pages, tests and `gen import`.
+//!
+//! `parents` goes by the paths of operations. For other arguments the schema of the referenced object decides, then a
+//! collection of that name beside or above the argument's own. `distant` looks in the rest of the API.
 
-use super::parents::{Target, converts, shape};
-use super::sample;
+mod distant;
+pub mod parents;
+
 use crate::model::{Attribute, Fact, Form, Kind, Literal, Presence, Provider, Resource, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
+use parents::{Target, converts, shape};
 use std::collections::BTreeMap;
 use tfsdk_conventions::id;
+
+/// What shows the target of a reference, from the weakest to the strongest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Evidence {
+    /// Only a similar name.
+    Name,
+    /// The argument spells the target's collection or path parameter, and holds its key.
+    Operations,
+    /// Responses have the object with the target's schema.
+    Schema,
+}
 
 /// Where an attribute is.
 #[derive(Clone, Copy)]
@@ -30,7 +45,7 @@ impl Name {
     fn of(site: Site<'_>) -> Self {
         let holder = naming::singular(site.object.rsplit('.').next().unwrap_or_default());
         let whole = match site.name {
-            "id" if !holder.is_empty() => format!("{holder}_id"),
+            key if id::PLAIN.contains(&key) && !holder.is_empty() => format!("{holder}_{key}"),
             name => naming::singular(name),
         };
         Self { whole, holder }
@@ -65,10 +80,40 @@ impl<'a> References<'a> {
         Self { provider, by_noun }
     }
 
-    /// The target of the attribute at `site` in the type `owner`.
-    pub fn target(&self, owner: &str, site: Site<'_>, attribute: &Attribute) -> Option<Target<'a>> {
+    /// The type and the attribute that the argument at the dotted `address` of the resource `owner` refers to.
+    pub fn find(&self, owner: &str, address: &str) -> Option<(Target<'a>, Evidence)> {
+        let attributes = &self.provider.resources.get(owner)?.attributes;
+        let attribute = attributes.find(address).filter(|one| may_hold_key(one))?;
+        let (object, name) = address.rsplit_once('.').unwrap_or(("", address));
+        let prefix = &address[..address.len() - name.len()];
+        let has_sibling = |name: &str| attributes.find(&format!("{prefix}{name}")).is_some();
+        let site = Site {
+            object,
+            name,
+            has_sibling: &has_sibling,
+        };
+        let argument = distant::Argument::new(self.provider, owner, site, attribute)?;
+        let nearby = || {
+            let (type_name, _) = self.target(owner, site, attribute)?;
+            Some((type_name, argument.evidence_for(type_name)))
+        };
+        let by_schema = self
+            .by_schema(owner, site)
+            .map(|one| (one, Evidence::Schema));
+        let (type_name, evidence) = by_schema.or_else(nearby).or_else(|| argument.target())?;
+        let key = key_attribute(&self.provider.resources[type_name], name, attribute)?;
+        Some(((type_name, key), evidence))
+    }
+
+    /// The target of the attribute at `site` in the type `owner`, if it is certain enough to publish without a test.
+    pub(crate) fn target(
+        &self,
+        owner: &str,
+        site: Site<'_>,
+        attribute: &Attribute,
+    ) -> Option<Target<'a>> {
         let is_possible = site.object.is_empty() || may_refer_when_nested(site.name, attribute);
-        if !is_possible || !is_key(&attribute.kind) || sample::allowed(attribute).is_some() {
+        if !is_possible || !may_hold_key(attribute) {
             return None;
         }
         let name = Name::of(site);
@@ -209,6 +254,59 @@ impl<'a> References<'a> {
         };
         (!self.provider.resources.iter().any(is_nearer)).then_some(best)
     }
+}
+
+fn may_hold_key(attribute: &Attribute) -> bool {
+    let mut validators = attribute.validators.iter();
+    is_key(&attribute.kind) && !validators.any(|one| matches!(one, Validator::OneOf(_)))
+}
+
+/// The member by which an object such as `{id, type, url}`, or each in a list, selects another. It requires no other.
+pub fn id_member(attribute: &Attribute) -> Option<&'static str> {
+    let Kind::Object(members) = element(&attribute.kind) else {
+        return None;
+    };
+    let is_argument = |one: &Attribute| may_hold_key(one) && one.presence != Presence::Computed;
+    let key = id::PLAIN
+        .iter()
+        .find(|key| members.get(**key).is_some_and(is_argument))?;
+    let mut others = members.iter().filter(|(name, _)| name != key);
+    (!attribute.inline && others.all(|(_, one)| one.presence != Presence::Required)).then_some(key)
+}
+
+/// The attribute of `target` whose value goes into the argument `name`.
+pub fn key_attribute<'r>(
+    target: &'r Resource,
+    name: &str,
+    argument: &Attribute,
+) -> Option<&'r str> {
+    let parsed = Name {
+        whole: naming::singular(name),
+        holder: String::new(),
+    };
+    let is_key = parsed.key().is_some() || name.ends_with("name") || id::PLAIN.contains(&name);
+    // The optional `parent_id` of the target is a reference itself.
+    let namesake = target.attributes.iter().find(|(own, one)| {
+        let is_always_set = matches!(one.presence, Presence::Required | Presence::Computed);
+        is_key && *own == name && (is_always_set || target.import.contains(own))
+    });
+    namesake
+        .map(|(own, _)| own.as_str())
+        .or_else(|| {
+            key_for(
+                target,
+                parsed.key().or_else(|| implied_key(argument)),
+                argument,
+            )
+        })
+        .or_else(|| parents::Prefix::of_object(target).next()?.attributes.pop())
+        .or(target.import.last().map(String::as_str))
+}
+
+/// Whether the name is that of a quantity, as `rate_limit` is.
+pub fn is_amount(name: &str) -> bool {
+    let mut words = name.split('_');
+    words.any(|word| ["max", "min", "num", "count", "limit", "per", "total"].contains(&word))
 }
 
 /// The name-like key that an attribute holds, judging by its JSON pointer or its description. `None` for an id.

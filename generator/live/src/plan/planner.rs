@@ -1,0 +1,282 @@
+//! Builds each resource's [`TestPlan`], and finds the other types that its test creates.
+
+use super::{Reference, Rule, Rules, TestPlan, arguments, names, references, referring, values};
+use crate::body;
+use gen_model::model::{Attribute, Fact, Presence, Provider, Resource};
+use serde_json::Value as Json;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+const NO_TARGET: &str = "not tried: it is a reference, and no resource was found for it; give it a `reference` or a \
+    `lookup` under `rules` in the `--overrides` file";
+
+/// What a run has found out on the server.
+#[derive(Default)]
+pub struct Learned {
+    /// The result of each lookup, by the data source and the JSON text of its arguments.
+    pub objects: BTreeMap<(String, String), Json>,
+    /// The types and paths of the optional arguments that a create has needed.
+    pub demanded: BTreeSet<(String, String)>,
+}
+
+/// Makes the test plans of one model.
+pub struct Planner<'a> {
+    model: &'a Provider,
+    /// The whole overrides file.
+    overrides: &'a Json,
+    named: &'a BTreeSet<String>,
+    pub rules: Rules,
+    /// The types whose operations a search has yet to find.
+    pub searched: BTreeSet<String>,
+    pub learned: Learned,
+    nouns: Rc<BTreeMap<String, bool>>,
+    /// Many types have the same parents.
+    plans: RefCell<BTreeMap<String, Option<TestPlan>>>,
+}
+
+impl<'a> Planner<'a> {
+    pub fn new(model: &'a Provider, overrides: &'a Json, named: &'a BTreeSet<String>) -> Self {
+        Self {
+            model,
+            overrides,
+            named,
+            // A run reports malformed rules before it starts.
+            rules: Rules::parse(overrides).unwrap_or_default(),
+            searched: BTreeSet::new(),
+            learned: Learned::default(),
+            nouns: references::nouns(model).into(),
+            plans: RefCell::default(),
+        }
+    }
+
+    pub fn test_plan(&self, type_name: &str) -> Option<TestPlan> {
+        let mut plans = self.plans.borrow_mut();
+        plans
+            .entry(type_name.to_owned())
+            .or_insert_with(|| self.build(type_name))
+            .clone()
+    }
+
+    fn build(&self, type_name: &str) -> Option<TestPlan> {
+        let resource = self.model.resources.get(type_name)?;
+        let mut plan = TestPlan {
+            type_name: type_name.to_owned(),
+            name: None,
+            untried: BTreeMap::new(),
+            resource: with_identity(resource),
+            references: references::of(self.model, type_name, resource),
+            overrides: values::for_resource(&self.overrides["resources"][type_name], resource),
+            rules: BTreeMap::new(),
+            provided: self.provided(resource),
+            is_named: self.named.contains(type_name),
+            nouns: self.nouns.clone(),
+            codec: Default::default(),
+            decoded: Default::default(),
+        };
+        for (path, rule) in self.rules.by_argument(self.model, type_name) {
+            self.apply(&mut plan, path, rule);
+        }
+        let given = plan.overrides["create"]
+            .as_object()
+            .into_iter()
+            .flat_map(|all| all.keys());
+        let supplied = Vec::from_iter(given.chain(&plan.provided));
+        plan.references
+            .retain(|path, _| !supplied.iter().any(|one| body::is_within(one, path)));
+        plan.references
+            .extend(references::in_overrides(self.model, &plan.overrides));
+        plan.name = names::attribute(resource, &plan.references);
+        plan.untried = self.untried(&plan);
+        plan.references
+            .retain(|path, _| !plan.untried.contains_key(path));
+        Some(plan)
+    }
+
+    /// The arguments that the provider's environment variables supply.
+    fn provided(&self, resource: &Resource) -> BTreeSet<String> {
+        let is_set = |setting: &String| {
+            let parameter = self.model.parameters.get(setting);
+            parameter.is_some_and(|one| std::env::var_os(&one.environment).is_some())
+        };
+        let all = resource
+            .from_provider
+            .iter()
+            .filter(|(_, setting)| is_set(setting));
+        all.map(|(name, _)| name.clone()).collect()
+    }
+
+    /// Adds the rule to the plan's overrides and references. The resource's own entry comes first.
+    fn apply(&self, plan: &mut TestPlan, path: String, mut rule: Rule) -> Option<()> {
+        let attribute = plan.attribute(&path)?.clone();
+        let is_required =
+            |one: &Attribute| one.presence == Presence::Required || one.is(Fact::Needed);
+        let in_create = rule.always
+            || body::parents(&path)
+                .chain([path.as_str()])
+                .all(|own| plan.attribute(own).is_some_and(is_required));
+        let has_own =
+            |given: &Json| given.get(&path).is_some() || !body::get(given, &path).is_null();
+        if has_own(&plan.overrides["create"]) || has_own(&plan.overrides["update"]) {
+            rule = Rule::accepting(rule.accept);
+        }
+        match rule.target(self.model) {
+            Some((source, key)) if rule.lookup.is_some() => {
+                let found = |arguments: &Json| {
+                    let object = self
+                        .learned
+                        .objects
+                        .get(&(source.clone(), arguments.to_string()));
+                    // Before the run, it only matters that there is a value.
+                    object.map_or("".into(), |one| {
+                        referring(&attribute, one, key.unwrap_or("id"))
+                    })
+                };
+                rule.values = rule.values.iter().map(found).collect();
+            }
+            Some((target, key)) => {
+                let reference =
+                    Reference::stated(self.model, &plan.resource, &path, (&target, key))?;
+                plan.references.insert(path.clone(), reference);
+            }
+            None => {}
+        }
+        let steps = &["create", "update"][usize::from(!in_create)..];
+        for (step, value) in steps.iter().zip(&rule.values) {
+            plan.overrides[step][&path] = value.clone();
+            plan.references.remove(&path);
+        }
+        if rule.skip.is_some() {
+            plan.overrides["update"][&path] = Json::Null;
+        }
+        if let Some(reference) = plan.references.get_mut(&path) {
+            reference.is_needed |= rule.always;
+        }
+        plan.rules.insert(path, rule);
+        Some(())
+    }
+
+    /// The references for which this run creates nothing, each with the reason.
+    fn untried(&self, plan: &TestPlan) -> BTreeMap<String, String> {
+        let reason = |(path, attribute): (String, &Attribute)| {
+            let reason = match plan.references.get(&path) {
+                Some(reference) => self.why_untried(plan, &path, reference)?,
+                None if plan.is_overridden(&path) || plan.is_key(&path) => return None,
+                None => references::is_shaped_as_one(attribute)
+                    .then_some(NO_TARGET)?
+                    .to_owned(),
+            };
+            Some((path, reason))
+        };
+        arguments(&plan.resource.attributes, 1)
+            .into_iter()
+            .filter_map(reason)
+            .collect()
+    }
+
+    /// A run with named resources creates no other type unless the document or the overrides require one.
+    fn why_untried(&self, plan: &TestPlan, path: &str, reference: &Reference) -> Option<String> {
+        if !reference.is_needed && plan.is_skipped(path) {
+            return Some("skipped by the overrides".to_owned());
+        }
+        let target = &reference.type_name;
+        let is_allowed = self.named.is_empty()
+            || self.named.contains(target)
+            || *target == plan.type_name
+            || self.rules.is_fixture(self.model, target)
+            || plan
+                .rules
+                .get(path)
+                .is_some_and(|one| one.reference.is_some())
+            || reference.is_needed && reference.is_certain;
+        let kind = match reference.is_needed {
+            true => "only its name suggests a reference",
+            false => "it is an optional reference",
+        };
+        (!is_allowed).then(|| {
+            format!(
+                "not tried: {kind} to `{target}`; name that resource too on the command line, \
+                or under `fixtures` in the `--overrides` file"
+            )
+        })
+    }
+
+    /// The test plans of all that the resource refers to, parents first, and then its own. The optional references of
+    /// those are not followed, because they may lead through the whole API.
+    ///
+    /// # Errors
+    /// Why it is not tested.
+    pub fn with_parents(&self, type_name: &str) -> Result<Vec<TestPlan>, String> {
+        let mut order = Vec::new();
+        self.visit(type_name, &[], &mut order)?;
+        let own = order.len() - 1;
+        for (path, reference) in order[own].references.clone() {
+            let result = match reference.type_name == type_name && !order[own].can_delete() {
+                true => Err("it cannot be deleted".to_owned()),
+                false => self.visit(&reference.type_name, &[], &mut order),
+            };
+            if let Err(why) = result {
+                order[own].references.remove(&path);
+                order[own].untried.insert(
+                    path,
+                    format!("not tried: it needs `{}`: {why}", reference.type_name),
+                );
+            }
+        }
+        order[own..].rotate_left(1);
+        Ok(order)
+    }
+
+    /// Appends the plans that the type's create needs to `order`, then its own. After an error, `order` is unchanged.
+    fn visit(
+        &self,
+        type_name: &str,
+        children: &[&str],
+        order: &mut Vec<TestPlan>,
+    ) -> Result<(), String> {
+        if order.iter().any(|one| one.type_name == type_name) {
+            return Ok(());
+        }
+        if children.contains(&type_name) {
+            return Err(
+                "its references form a cycle; give one of them a value in the `--overrides` file"
+                    .to_owned(),
+            );
+        }
+        let plan = self
+            .test_plan(type_name)
+            .ok_or("the provider does not have it")?;
+        plan.why_untestable(self.searched.contains(type_name))
+            .map_or(Ok(()), Err)?;
+        let (count, children) = (order.len(), [children, &[type_name]].concat());
+        for (path, reference) in &plan.references {
+            let is_demanded = self
+                .learned
+                .demanded
+                .contains(&(type_name.to_owned(), path.clone()));
+            if (reference.is_needed || is_demanded)
+                && let Err(why) = self.visit(&reference.type_name, &children, order)
+                && reference.is_needed
+            {
+                order.truncate(count);
+                return Err(format!("it needs `{}`: {why}", reference.type_name));
+            }
+        }
+        order.push(plan);
+        Ok(())
+    }
+}
+
+/// Fills `import` for a resource with custom import formats, which names the attributes of its id only in those.
+fn with_identity(resource: &Resource) -> Resource {
+    let mut resource = resource.clone();
+    if let Some(format) = resource
+        .state
+        .import_formats
+        .first()
+        .filter(|_| resource.import.is_empty())
+    {
+        resource.import = values::placeholders(format).map(str::to_owned).collect();
+    }
+    resource
+}

@@ -1,0 +1,224 @@
+//! Reads the sections of the `--overrides` file that apply to many types: `rules`, which give values, targets and skips to
+//! the arguments that a pattern matches, and `fixtures`.
+
+use super::{DEEPEST, arguments};
+use gen_model::diagnostic::nearest;
+use gen_model::model::Provider;
+use gen_model::source::glob;
+use serde::Deserialize;
+use serde_json::Value as Json;
+use std::collections::BTreeMap;
+
+const CHECKS: [&str; 5] = ["create", "import", "update", "drift", "remove"];
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(
+    default,
+    deny_unknown_fields,
+    expecting = "a rule such as `{match: '*:colour', values: [red, blue]}`"
+)]
+pub struct Rule {
+    /// `RESOURCE:ARGUMENT`, as in the mapping's rules.
+    #[serde(rename = "match")]
+    selector: String,
+    /// With `lookup`, the arguments of the data source.
+    pub values: Vec<Json>,
+    /// A data source, and after a dot its attribute.
+    pub lookup: Option<String>,
+    /// A resource, and after a dot its attribute.
+    pub reference: Option<String>,
+    /// Whether every object gets the argument, although it is optional.
+    pub always: bool,
+    pub skip: Option<String>,
+    /// The reason, by check.
+    pub accept: BTreeMap<String, String>,
+}
+
+#[derive(Default)]
+pub struct Rules {
+    pub all: Vec<Rule>,
+    /// Patterns for the types that a run may create without testing them.
+    fixtures: Vec<String>,
+}
+
+impl Rules {
+    /// # Errors
+    /// Where the overrides are malformed, and how.
+    pub fn parse(overrides: &Json) -> Result<Self, String> {
+        Ok(Self {
+            all: section(overrides, "rules")?,
+            fixtures: section(overrides, "fixtures")?,
+        })
+    }
+
+    /// # Errors
+    /// The first entry that contradicts itself or the provider.
+    pub fn check(&self, model: &Provider) -> Result<(), String> {
+        for (index, rule) in self.all.iter().enumerate() {
+            rule.check(model).map_err(|why| {
+                format!(
+                    "entry {} of `rules` (`{}`): {why}",
+                    index + 1,
+                    rule.selector
+                )
+            })?;
+        }
+        let is_unused = |one: &&String| {
+            !model
+                .resources
+                .keys()
+                .any(|name| names_type(one, model, name))
+        };
+        let unused = self.fixtures.iter().find(is_unused);
+        unused.map_or(Ok(()), |one| {
+            Err(format!("`{one}` in `fixtures` matches no resource"))
+        })
+    }
+
+    pub fn is_fixture(&self, model: &Provider, type_name: &str) -> bool {
+        self.fixtures
+            .iter()
+            .any(|one| names_type(one, model, type_name))
+    }
+
+    /// The combined rule for each argument of the type that has one. Of two sources of values, the later wins.
+    pub fn by_argument(&self, model: &Provider, type_name: &str) -> BTreeMap<String, Rule> {
+        let mut all = BTreeMap::<String, Rule>::new();
+        for rule in &self.all {
+            for path in rule.matches(model, type_name) {
+                let own = all.entry(path).or_default();
+                if rule.source_count() > 0 {
+                    *own = Rule {
+                        accept: own.accept.clone(),
+                        always: own.always,
+                        ..rule.clone()
+                    };
+                }
+                own.always |= rule.always;
+                own.accept.extend(rule.accept.clone());
+            }
+        }
+        all
+    }
+}
+
+fn section<'j, T: Deserialize<'j>>(overrides: &'j Json, key: &str) -> Result<Vec<T>, String> {
+    let entry = |(index, one)| {
+        T::deserialize(one).map_err(|why| format!("entry {} of `{key}`: {why}", index + 1))
+    };
+    match &overrides[key] {
+        Json::Null => Ok(Vec::new()),
+        Json::Array(all) => all.iter().enumerate().map(entry).collect(),
+        _ => Err(format!("`{key}` is not a list")),
+    }
+}
+
+impl Rule {
+    pub fn accepting(accept: BTreeMap<String, String>) -> Self {
+        Self {
+            accept,
+            ..Self::default()
+        }
+    }
+
+    /// The paths of the type's arguments that it applies to.
+    pub fn matches(&self, model: &Provider, type_name: &str) -> Vec<String> {
+        let halves = self
+            .selector
+            .split_once(':')
+            .filter(|(types, _)| names_type(types, model, type_name));
+        let patterns = halves.and_then(|(_, paths)| glob::alternatives(paths.trim()));
+        let Some((patterns, resource)) = patterns.zip(model.resources.get(type_name)) else {
+            return Vec::new();
+        };
+        let paths = arguments(&resource.attributes, DEEPEST)
+            .into_iter()
+            .map(|(path, _)| path);
+        paths
+            .filter(|path| patterns.iter().any(|one| glob::segments(one, path, '.')))
+            .collect()
+    }
+
+    /// The full name of the type in `lookup` or `reference`, and its attribute if that is given.
+    pub fn target(&self, model: &Provider) -> Option<(String, Option<&str>)> {
+        let text = self.lookup.as_deref().or(self.reference.as_deref())?;
+        let (name, key) = text
+            .split_once('.')
+            .map_or((text, None), |(name, key)| (name, Some(key)));
+        Some((format!("{}_{}", model.name, short(model, name)), key))
+    }
+
+    fn source_count(&self) -> usize {
+        usize::from(!self.values.is_empty()) + self.reference.iter().chain(&self.skip).count()
+    }
+
+    fn check(&self, model: &Provider) -> Result<(), String> {
+        let mut reasons = self.skip.iter().chain(self.accept.values());
+        let has_searches = !self.values.is_empty() && self.values.iter().all(Json::is_object);
+        let fault = match () {
+            () if model
+                .resources
+                .keys()
+                .all(|name| self.matches(model, name).is_empty()) =>
+            {
+                "it matches no argument; write `match` as `RESOURCE:ARGUMENT`, such as `'*:colour'`"
+            }
+            () if self.source_count() > 1 => "keep only one of `values`, `reference` and `skip`",
+            () if self.lookup.is_some() && !has_searches => {
+                "`lookup` needs the data source's arguments under `values`, such as `[{name: Active}]`"
+            }
+            () if self.source_count() == 0 && self.accept.is_empty() && !self.always => {
+                "it has no effect; add `values`, `reference`, `always`, `skip` or `accept`"
+            }
+            () if self.values.contains(&Json::Null) => {
+                "null is not a value; to leave the argument out, give a reason under `skip`"
+            }
+            () if reasons.any(|one| one.trim().is_empty()) => "its reason is empty",
+            () if self
+                .accept
+                .keys()
+                .any(|one| !CHECKS.contains(&one.as_str())) =>
+            {
+                "`accept` takes the checks `create`, `import`, `update`, `drift` and `remove`"
+            }
+            () => return self.check_target(model),
+        };
+        Err(fault.to_owned())
+    }
+
+    fn check_target(&self, model: &Provider) -> Result<(), String> {
+        let Some((name, key)) = self.target(model) else {
+            return Ok(());
+        };
+        let (kind, known) = match self.lookup {
+            Some(_) => ("data source", Vec::from_iter(model.data_sources.keys())),
+            None => ("resource", Vec::from_iter(model.resources.keys())),
+        };
+        if !known.contains(&&name) {
+            let near = nearest(known.iter().map(|one| one.as_str()), &name)
+                .map(|one| format!("; did you mean `{one}`?"));
+            return Err(format!(
+                "the provider has no {kind} `{name}`{}",
+                near.unwrap_or_default()
+            ));
+        }
+        let unknown = key.filter(|key| {
+            self.lookup.is_none() && model.resources[&name].attributes.find(key).is_none()
+        });
+        unknown.map_or(Ok(()), |key| {
+            Err(format!("`{name}` has no attribute `{key}`"))
+        })
+    }
+}
+
+fn short<'n>(model: &Provider, type_name: &'n str) -> &'n str {
+    type_name
+        .strip_prefix(&format!("{}_", model.name))
+        .unwrap_or(type_name)
+}
+
+/// The provider's prefix is optional.
+fn names_type(pattern: &str, model: &Provider, type_name: &str) -> bool {
+    let mut all = glob::alternatives(pattern.trim()).into_iter().flatten();
+    all.any(|one| glob::text(&one, type_name) || glob::text(&one, short(model, type_name)))
+}

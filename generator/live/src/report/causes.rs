@@ -1,0 +1,77 @@
+//! Groups the findings that several resources of a live test share, so that the report shows each once.
+
+use super::{Check, Report, ResourceReport};
+use crate::outcome::Cause;
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Finding<'r> {
+    /// An argument, and how it fails.
+    Failed(&'r str, Cause),
+    /// The message of a failure of the whole object.
+    Blocked(&'r str),
+    /// An argument, and why it is not verified.
+    Unverified(&'r str, &'r str),
+}
+
+/// The findings of two or more resources, each with their names.
+pub struct Causes<'r>(BTreeMap<Finding<'r>, BTreeSet<&'r str>>);
+
+impl<'r> Causes<'r> {
+    pub fn of(report: &'r Report) -> Self {
+        let mut all = BTreeMap::<_, BTreeSet<_>>::new();
+        for (name, resource) in &report.resources {
+            for finding in findings(resource) {
+                all.entry(finding).or_default().insert(name.as_str());
+            }
+        }
+        all.retain(|_, names| names.len() > 1);
+        Self(all)
+    }
+
+    pub fn has_unverified(&self, path: &str, reason: &str) -> bool {
+        self.0.contains_key(&Finding::Unverified(path, reason))
+    }
+
+    /// The finding that blocks the most resources comes first.
+    pub fn text(&self) -> String {
+        let mut all = Vec::from_iter(&self.0);
+        all.sort_by_key(|(_, names)| std::cmp::Reverse(names.len()));
+        let entries = String::from_iter(all.into_iter().map(|(finding, names)| {
+            let what = match finding {
+                Finding::Failed(path, cause) => format!("failed: `{path}`: {cause}"),
+                Finding::Blocked(message) => format!("failed: {message}"),
+                Finding::Unverified(path, reason) => format!("not verified: `{path}`: {reason}"),
+            };
+            let names = Vec::from_iter(names.iter().copied());
+            format!(
+                "  {} resources: {what}\n    in {}\n",
+                names.len(),
+                names.join(", ")
+            )
+        }));
+        match entries.is_empty() {
+            true => entries,
+            false => format!(
+                "shared causes, each for one of the `rules` in the overrides or the mapping:\n{entries}\n"
+            ),
+        }
+    }
+}
+
+fn findings(resource: &ResourceReport) -> impl Iterator<Item = Finding<'_>> {
+    let failed = resource.problems().map(|(_, one)| match &one.attribute {
+        Some(path) => Finding::Failed(path, one.cause),
+        None => Finding::Blocked(&one.detail),
+    });
+    let open = resource.unverified.iter().filter(|(path, _)| {
+        let mut checks = resource
+            .arguments
+            .get(*path)
+            .into_iter()
+            .flat_map(BTreeMap::values);
+        checks.clone().any(|one| matches!(one, Check::NotTried(_)))
+            && !checks.any(|one| matches!(one, Check::Failed(_)))
+    });
+    failed.chain(open.map(|(path, reason)| Finding::Unverified(path, reason)))
+}

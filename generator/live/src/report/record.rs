@@ -1,0 +1,236 @@
+//! Stores the result of each check of a live test in a file that the user commits, and compares a later run with it.
+
+use super::{Check, Report, ResourceReport, Status, Verdict};
+use crate::outcome::Step;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+const FORMAT: u32 = 1;
+/// The row for the steps of the whole object. No argument can have this name.
+const OBJECT: &str = "(object)";
+
+/// From the worst to the best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Grade {
+    Failed,
+    Untried,
+    Accepted,
+    NotApplicable,
+    Proven,
+}
+
+impl fmt::Display for Grade {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(f)
+    }
+}
+
+/// By argument and check.
+type Rows = BTreeMap<String, BTreeMap<String, Grade>>;
+
+/// The results that later runs must keep.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Record {
+    format: u32,
+    #[serde(default)]
+    resources: BTreeMap<String, Rows>,
+}
+
+/// How a run differs from the [`Record`].
+#[derive(Debug, Default, Serialize)]
+pub struct Comparison {
+    worse: Vec<Difference>,
+    better: Vec<Difference>,
+}
+
+#[derive(Debug, Serialize)]
+struct Difference {
+    resource: String,
+    argument: String,
+    check: String,
+    recorded: Grade,
+    now: Grade,
+}
+
+impl Default for Record {
+    fn default() -> Self {
+        Self {
+            format: FORMAT,
+            resources: BTreeMap::new(),
+        }
+    }
+}
+
+impl Record {
+    /// # Errors
+    /// Malformed text, or another format.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let record: Self = gen_model::source::from_yaml(text)?;
+        match record.format {
+            FORMAT => Ok(record),
+            other => Err(format!(
+                "it has format {other}, and this version reads format {FORMAT}"
+            )),
+        }
+    }
+
+    /// Takes the results of `report`. Those of other resources stay, unless it `is_whole`.
+    pub fn update(&mut self, report: &Report, is_whole: bool) {
+        self.resources.retain(|name, _| {
+            report
+                .resources
+                .get(name)
+                .map_or(!is_whole, |one| one.needs_naming)
+        });
+        let tested = report
+            .resources
+            .iter()
+            .filter(|(_, one)| !one.steps.is_empty());
+        self.resources
+            .extend(tested.map(|(name, one)| (name.clone(), rows(one))));
+    }
+
+    pub fn has_passed(&self, type_name: &str) -> bool {
+        let is_closed = |rows: &Rows| {
+            rows.values()
+                .flat_map(BTreeMap::values)
+                .all(|one| *one > Grade::Untried)
+        };
+        self.resources.get(type_name).is_some_and(is_closed)
+    }
+
+    /// Compares the resources of `report`, and if it `is_whole` also the recorded ones that it lacks.
+    pub fn compare(&self, report: &Report, is_whole: bool) -> Comparison {
+        let (mut comparison, none) = (Comparison::default(), Rows::new());
+        let recorded = self.resources.keys().filter(|_| is_whole);
+        for name in BTreeSet::from_iter(report.resources.keys().chain(recorded)) {
+            let resource = report.resources.get(name);
+            if resource.is_some_and(|one| one.needs_naming) {
+                continue;
+            }
+            let now = resource.map(rows).unwrap_or_default();
+            comparison.add(name, [self.resources.get(name).unwrap_or(&none), &now]);
+        }
+        comparison
+    }
+}
+
+fn rows(resource: &ResourceReport) -> Rows {
+    let of_check = |(step, check): (&Step, &Check)| {
+        (
+            step.to_string(),
+            match check {
+                Check::Proven => Grade::Proven,
+                Check::Failed(_) => Grade::Failed,
+                Check::NotTried(_) => Grade::Untried,
+                Check::NotApplicable(_) => Grade::NotApplicable,
+                Check::Accepted(_) => Grade::Accepted,
+            },
+        )
+    };
+    let of_step = |(step, verdict): (&Step, &Verdict)| {
+        (
+            step.to_string(),
+            match verdict {
+                Verdict::Passed => Grade::Proven,
+                Verdict::Failed(_) => Grade::Failed,
+                _ if resource.waived.contains_key(step) || resource.verdict == Status::Skipped => {
+                    Grade::Untried
+                }
+                Verdict::NotApplicable(_) => Grade::NotApplicable,
+            },
+        )
+    };
+    let arguments = resource
+        .arguments
+        .iter()
+        .map(|(path, checks)| (path.clone(), checks.iter().map(of_check).collect()));
+    arguments
+        .chain([(
+            OBJECT.to_owned(),
+            resource.steps.iter().map(of_step).collect(),
+        )])
+        .collect()
+}
+
+/// The file's text, with one line for each argument.
+impl fmt::Display for Record {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(
+            f,
+            "# Written by `gen test --live --record`. A run fails if a check is worse."
+        )?;
+        writeln!(f, "format: {FORMAT}\nresources:")?;
+        for (name, rows) in &self.resources {
+            writeln!(f, "  {name}:")?;
+            for (path, checks) in rows {
+                let checks = Vec::from_iter(
+                    checks
+                        .iter()
+                        .map(|(check, grade)| format!("{check}: {grade}")),
+                );
+                writeln!(
+                    f,
+                    "    {}: {{{}}}",
+                    serde_json::json!(path),
+                    checks.join(", ")
+                )?;
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Comparison {
+    pub fn is_worse(&self) -> bool {
+        !self.worse.is_empty()
+    }
+
+    /// A check that one side lacks is untried there.
+    fn add(&mut self, resource: &str, sides: [&Rows; 2]) {
+        let keys = sides
+            .into_iter()
+            .flatten()
+            .flat_map(|(path, checks)| checks.keys().map(move |check| (path, check)));
+        for (path, check) in BTreeSet::from_iter(keys) {
+            let grades = sides.map(|rows| rows.get(path)?.get(check).copied());
+            let [recorded, now] = grades.map(|one| one.unwrap_or(Grade::Untried));
+            let list = match grades {
+                [Some(Grade::NotApplicable), None] | [None, Some(Grade::NotApplicable)] => continue,
+                _ if now < recorded => &mut self.worse,
+                _ if now > recorded.max(Grade::Untried) => &mut self.better,
+                _ => continue,
+            };
+            list.push(Difference {
+                resource: resource.to_owned(),
+                argument: path.clone(),
+                check: check.clone(),
+                recorded,
+                now,
+            });
+        }
+    }
+}
+
+impl fmt::Display for Comparison {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (word, all) in [("better", &self.better), ("worse", &self.worse)] {
+            for one in all {
+                writeln!(
+                    f,
+                    "{word}: {} {} {}: {} -> {}",
+                    one.resource, one.argument, one.check, one.recorded, one.now
+                )?;
+            }
+        }
+        writeln!(
+            f,
+            "{} worse and {} better than recorded",
+            self.worse.len(),
+            self.better.len()
+        )
+    }
+}

@@ -1,0 +1,82 @@
+//! The recorded result of a live test, and the checks that the user accepts.
+
+use super::printed;
+use super::shop::{Call, Response, Shop};
+use super::updates::vans;
+use serde_json::json;
+
+const OWNER: &str = "owner: {type: string, nullable: true}";
+const VALUES: &str = "rules: [{match: '*:owner', values: [ann, bob]}]";
+const FILE: &str = "live.record.yaml";
+
+fn keeping_owner(call: &mut Call) -> Response {
+    match call.body.get("owner") {
+        Some(owner) if owner.is_null() || owner == "" => (400, json!({"owner": ["stays"]})),
+        _ => call.usual(),
+    }
+}
+
+#[test]
+fn a_run_lists_better_checks_and_fails_for_one_that_is_no_longer_tried() {
+    let shop = vans(OWNER, &[], |call| call.usual());
+    shop.project.json("--record", 0);
+    let report = shop.project.overridden("--remaining --record", VALUES, 0);
+    assert_eq!(report["passed"], 1, "{report}");
+    assert_eq!(report["record"]["better"].as_array().unwrap().len(), 5);
+    let recorded = shop.project.read(FILE).unwrap();
+    assert!(
+        recorded.contains("shop_shelf:") && !recorded.contains("untried"),
+        "{recorded}"
+    );
+    let text = printed(&shop.project.output("van -y", 1));
+    assert!(
+        text.contains("worse: shop_van owner drift: proven -> untried"),
+        "{text}"
+    );
+    assert_eq!(shop.project.read(FILE).unwrap(), recorded);
+    assert_eq!(shop.project.json("--remaining", 0)["requests"], 0);
+}
+
+#[test]
+fn a_recorded_failure_is_tolerated_and_only_an_accepted_one_is_strict() {
+    let shop = vans(OWNER, &[], keeping_owner);
+    shop.project
+        .write("mapping.yaml", "version: 4\nignore: [/settings]");
+    shop.project.overridden("van", VALUES, 1);
+    shop.project.overridden("van --record", VALUES, 0);
+    assert_eq!(shop.project.overridden("van", VALUES, 0)["failed"], 1);
+    shop.project
+        .output("van -y --strict --overrides overrides.yaml", 1);
+    let accepting = VALUES.replace("]}", "], accept: {remove: a van keeps its owner}}");
+    let report = shop.project.overridden("van --strict", &accepting, 0);
+    assert_eq!([&report["passed"], &report["accepted"]], [1, 1]);
+}
+
+#[test]
+fn a_stopped_run_records_nothing_and_a_damaged_record_is_an_error() {
+    let shop = Shop::start(|call| call.usual());
+    shop.project.json("van --record --max-requests 5", 1);
+    assert_eq!(shop.project.read(FILE), None);
+    shop.project.write(FILE, "format: 2");
+    let error = printed(&shop.project.output("van -y", 1));
+    assert!(
+        error.contains(FILE) && error.contains("format 2"),
+        "{error}"
+    );
+}
+
+#[test]
+fn a_singleton_without_values_is_incomplete() {
+    let shop = Shop::start(|call| call.usual());
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Settings"]["properties"] =
+            json!({"size": {"type": "integer"}})
+    });
+    shop.store()
+        .insert("/settings".to_owned(), json!({"size": 3}));
+    shop.project.write(
+        "mapping.yaml",
+        "version: 4\nresources: {settings: /settings}",
+    );
+    assert_eq!(shop.project.json("settings", 1)["incomplete"], 1);
+}

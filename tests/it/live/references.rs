@@ -1,0 +1,180 @@
+//! A reference gets an object of the run, or one that the user has looked up.
+
+use super::printed;
+use super::shop::{Call, Response, Shop};
+use super::updates::{sent, vans};
+use serde_json::json;
+
+const LINK: &str = "{type: object, properties: {id: {oneOf: [{type: string, format: uuid}, {type: integer}]}, kind: {type: string}}}";
+const SHELF: &str = "{$ref: '#/components/schemas/Shelf'}";
+
+/// Takes the id of a shelf, alone or in an object, and returns it in an object.
+fn resolving(call: &mut Call) -> Response {
+    for name in ["shelf", "home", "start", "finish"] {
+        let Some(value) = call.body.get_mut(name).filter(|one| !one.is_null()) else {
+            continue;
+        };
+        let id = value.get("id").unwrap_or(value).clone();
+        if !call.objects.contains_key(&format!("/shelves/{id}")) {
+            return (400, json!({name: ["no such object"]}));
+        }
+        *value = json!({"id": id});
+    }
+    match call.body.get("start") {
+        Some(start) if *start == call.body["finish"] => (400, json!("the ends are equal")),
+        _ => call.usual(),
+    }
+}
+
+#[track_caller]
+fn assert_passes(shop: &Shop, overrides: &str, argument: &str) {
+    let report = shop.project.overridden("van", overrides, 0);
+    assert_eq!(report["passed"], 1, "{report}");
+    assert_eq!(
+        report["resources"]["shop_van"]["arguments"][argument]["update"], "proven",
+        "{report}"
+    );
+}
+
+#[test]
+fn an_object_with_an_id_is_a_reference_with_or_without_a_mapping() {
+    for (mapping, argument) in [
+        ("", "shelf"),
+        (
+            "resources: {van: {attributes: {shelf_id: {type: reference}}}}",
+            "shelf_id",
+        ),
+        (
+            "rules: [{match: '*:*', where: {properties: kind}, type: reference}]",
+            "shelf_id",
+        ),
+    ] {
+        let shop = vans(&format!("shelf: {LINK}"), &["shelf"], resolving);
+        shop.project
+            .write("mapping.yaml", &format!("version: 4\n{mapping}"));
+        assert_passes(&shop, "", argument);
+        shop.assert_untouched();
+    }
+}
+
+#[test]
+fn the_schema_names_the_target_and_two_references_get_two_objects() {
+    let shop = vans(
+        &format!("start: {SHELF}, finish: {SHELF}"),
+        &["start", "finish"],
+        resolving,
+    );
+    shop.project.write(
+        "mapping.yaml",
+        "version: 4\nignore: ['/shelves/*/boxes/**']\nrules: [{match: 'van:*', type: reference}]",
+    );
+    assert_passes(&shop, "", "finish_id");
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_reference_without_a_target_gets_no_value_until_the_user_names_one() {
+    let shop = vans(&format!("home: {LINK}"), &[], resolving);
+    let report = shop.project.json("van", 0);
+    let reason = report["resources"]["shop_van"]["unverified"]["home"].to_string();
+    assert!(reason.contains("`reference`"), "{report}");
+    assert!(sent(&shop, "home").is_empty());
+    shop.project.write(
+        "mapping.yaml",
+        "version: 4\nrules: [{match: 'van:home', clear: send_null}]",
+    );
+    assert_passes(
+        &shop,
+        "rules: [{match: '*:home', reference: shelf}]",
+        "home",
+    );
+}
+
+#[test]
+fn a_lookup_supplies_existing_objects_and_changes_none() {
+    let shop = vans(&format!("shelf: {LINK}"), &["shelf"], resolving);
+    shop.store().get_mut("/shelves/2").unwrap()["name"] = "top".into();
+    let rules = "rules: [{match: '*:shelf', lookup: shelf, values: [{name: top}, {id: 1}]}]";
+    assert_passes(&shop, rules, "shelf");
+    assert!(shop.writes().iter().all(|line| line.contains("/vans")));
+    shop.project
+        .write("overrides.yaml", &rules.replace("top", "low"));
+    let error = printed(&shop.project.output("van -y --overrides overrides.yaml", 1));
+    assert!(error.contains(r#"the lookup of {"name":"low"}"#), "{error}");
+    assert!(shop.writes().is_empty());
+}
+
+#[test]
+fn a_fixture_is_created_for_an_optional_reference_and_is_not_tested() {
+    let shop = vans("shelf_id: {type: integer, nullable: true}", &[], |call| {
+        call.usual()
+    });
+    let report = shop.project.overridden("van --fix", "fixtures: [shelf]", 0);
+    assert_eq!(
+        report["resources"]["shop_van"]["steps"]["reference"],
+        "passed"
+    );
+    assert!(report["resources"]["shop_shelf"].is_null());
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_create_that_cannot_work_fails_quickly_and_asks_for_all_values() {
+    let shop = vans(
+        "depot: {type: string}, route: {type: string}",
+        &["depot", "route"],
+        |call| match call.method {
+            "POST" => (400, json!({"depot": ["unknown"], "route": ["unknown"]})),
+            _ => call.usual(),
+        },
+    );
+    let report = shop.project.json("van --fix", 1);
+    assert!(
+        report.to_string().contains("{depot: VALUE, route: VALUE}"),
+        "{report}"
+    );
+    assert!(shop.writes().len() <= 8);
+}
+
+#[test]
+fn the_defaults_of_an_object_that_only_links_others_are_found() {
+    let properties = format!(
+        "top_shelf: {LINK}, low_shelf: {LINK}, weight: {{type: integer}}, lanes: {{type: string}}"
+    );
+    let shop = vans(&properties, &[], |call| {
+        for (name, default) in [("weight", json!(100)), ("lanes", json!("1-4"))] {
+            match call.body.get(name) {
+                None if (call.method, call.path) == ("POST", "/vans") => call.body[name] = default,
+                Some(one) if one.is_null() || one == "" => {
+                    return (400, json!({name: ["invalid"]}));
+                }
+                _ => {}
+            }
+        }
+        call.usual()
+    });
+    shop.project.edit_document(|document| {
+        let van = &mut document["components"]["schemas"]["Van"];
+        van["required"] = json!(["top_shelf", "low_shelf"]);
+        van["properties"]
+            .as_object_mut()
+            .unwrap()
+            .retain(|name, _| name != "name" && name != "description");
+    });
+    let rules = "{fixtures: [shelf], rules: [{match: 'van:lanes', values: [1-2]}]}";
+    shop.project.overridden("van --fix", rules, 0);
+    assert_eq!(
+        super::updates::entry(&shop, "van")["attributes"],
+        json!({"weight": {"default": 100}, "lanes": {"default": "1-4"}})
+    );
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_parent_of_the_same_type_is_another_object() {
+    let shop = vans("parent_id: {type: integer, nullable: true}", &[], |call| {
+        call.usual()
+    });
+    assert_passes(&shop, "", "parent_id");
+    shop.assert_untouched();
+}

@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# Nautobot 3.2 (PyPI) with PostgreSQL on PORT+1 and Redis on PORT+2, without a worker. "Authorization: Token ..."; OpenAPI 3.0 at /api/swagger.json.
+# shellcheck source=tests/servers/lib.sh
+. "$(dirname "$0")/../lib.sh"
+
+# shellcheck disable=SC2317,SC2329 # `install_once` calls it.
+packages() { python_packages; debian_packages redis-server redis-tools; }
+install_once packages
+start_postgres nautobot
+spawn storage-redis env LD_LIBRARY_PATH="$ROOT/usr/lib/$(uname -m)-linux-gnu" "$ROOT/usr/bin/redis-server" --bind 127.0.0.1 --port $((PORT + 2)) --save ''
+
+TOKEN=0123456789abcdef0123456789abcdef01234567
+export NAUTOBOT_ROOT=$DATA NAUTOBOT_CONFIG=$DATA/nautobot_config.py
+cat >"$NAUTOBOT_CONFIG" <<SETTINGS
+from nautobot.core.settings import *
+ALLOWED_HOSTS = ['127.0.0.1']
+SECRET_KEY = 'not-a-secret' * 5
+DATABASES = {'default': {'ENGINE': 'django.db.backends.postgresql', 'NAME': 'nautobot', 'USER': 'postgres', 'HOST': '127.0.0.1', 'PORT': $((PORT + 1)), 'CONN_MAX_AGE': 300}}
+CACHES = {'default': {'BACKEND': 'django_redis.cache.RedisCache', 'LOCATION': 'redis://127.0.0.1:$((PORT + 2))/1', 'TIMEOUT': 300}}
+CELERY_BROKER_URL = 'redis://127.0.0.1:$((PORT + 2))/0'
+INSTALLATION_METRICS_ENABLED = False
+SETTINGS
+
+# The migrations take minutes, so their result is cached.
+if [[ -f $ROOT/migrated.dump ]]; then
+  pg_restore -d "$POSTGRES_URL" "$ROOT/migrated.dump"
+else
+  "$ROOT/bin/nautobot-server" migrate --noinput >&2
+  pg_dump -Fc -f "$ROOT/migrated.$$" "$POSTGRES_URL"
+  mv "$ROOT/migrated.$$" "$ROOT/migrated.dump"
+fi
+"$ROOT/bin/nautobot-server" shell --command "from nautobot.users.models import Token, User
+Token.objects.get_or_create(user=User.objects.get_or_create(username='admin', is_superuser=True, is_staff=True)[0], key='$TOKEN')" >&2
+spawn server "$ROOT/bin/nautobot-server" runserver "127.0.0.1:$PORT" --noreload --insecure
+wait_http "$URL/api/extras/statuses/" -H "Authorization: Token $TOKEN"
+ready "OPENAPI_URL=$URL/api/swagger.json" "TOKEN=$TOKEN"
