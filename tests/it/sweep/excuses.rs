@@ -10,6 +10,8 @@ pub enum Excuse {
     CreateOnlyRemoved,
     /// An import shows no value for a secret and the configuration lacks it, so a write of its object may clear it.
     UnreadAfterImport,
+    /// An import finds the members of others in a removed subset that is not computed, and the plan resets them.
+    ResetAfterImport,
     /// No update takes the value, and after an import nothing proves that it has changed.
     UnprovenAfterImport,
     /// A write-only value whose configured version is unchanged may be another one now, so a partial update omits it.
@@ -77,11 +79,7 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
                 after.is_imported
                     && is_create_only
                     && field.is_versioned()
-                    && (transition.changes(index)
-                        || is_set
-                            && field.is_nested
-                            && field.has(Key::Version)
-                            && !draw.update.exists()),
+                    && (transition.changes(index) || is_set && field.has(Key::Version)),
             ),
             (
                 Excuse::UnchangedVersion,
@@ -100,6 +98,14 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
                     && !is_set
                     && is_written_along
                     && *step != Step::Remove,
+            ),
+            (
+                Excuse::ResetAfterImport,
+                *step == Step::Import
+                    && field.has(Key::Subset)
+                    && field.has(Key::Optional)
+                    && was_set
+                    && !is_set,
             ),
             (Excuse::HiddenValuesOfOthers, is_shared(draw, field)),
         ];

@@ -41,6 +41,9 @@ impl Pinned {
 
 #[test]
 fn an_element_keeps_its_unconfigured_members() {
+    draw(Update::Full, Merge::Top, Place::List, &[HolderUnique])
+        .field(Type::Integer, Plain, &[Computed, ReadAlways])
+        .passes(&[Remove, ChangeLabel]);
     draw(Update::JsonPatch, Merge::Deep, Place::List, &[HolderUnique])
         .field(Type::Text, Omitted, &[DefaultServer, SensitiveReadNever])
         .passes(&[Remove, ChangeLabel]);
@@ -70,6 +73,9 @@ fn a_removal_is_completed_after_a_failed_request() {
 
 #[test]
 fn a_change_can_be_taken_back_after_a_failed_wait() {
+    draw(Update::MergePatch, Merge::Deep, Place::Object, &[Wait])
+        .field(Type::Map, Omitted, &[ReadNever])
+        .passes(&[Revert(FinalRead)]);
     draw(Update::Patch, Merge::Top, Place::Top, &[Wait])
         .field(Type::Map, Plain, &[OwnListed])
         .field(Type::Json, Plain, &[Subset])

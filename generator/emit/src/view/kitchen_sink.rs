@@ -326,7 +326,7 @@ pub fn provider(text: &str) -> Provider {
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))
         .collect(),
-        reasons: vec![Fact::RefreshesFromList.because(text), Reason {
+        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],

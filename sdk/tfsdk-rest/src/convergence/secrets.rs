@@ -59,7 +59,11 @@ pub(crate) fn forget_unread(
         let is_hidden = !attribute.returned || attribute.sensitive && value.as_str().is_some();
         if is_sent && is_hidden && !peers.prior.is_null() && changed(attribute, peers.prior, value)
         {
-            *value = Value::Null;
+            // A merge patch needs the keys of both maps, to remove those that the configuration lacks.
+            let maps = value.as_map().zip(peers.prior.as_map());
+            let keys = maps.map(|(old, new)| old.keys().chain(new.keys()));
+            let blank = keys.map(|keys| Value::map(keys.map(|key| (key, Value::Null))));
+            *value = blank.unwrap_or_default();
         }
         is_sent
     });

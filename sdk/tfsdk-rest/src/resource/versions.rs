@@ -38,12 +38,10 @@ impl RestResource {
                 };
             let around = chain(resource, &path(version));
             let is_create_only = around.iter().any(|one| one.replaces);
-            // A first version would change the create-only object around it, and so replace the resource.
-            let can_start =
-                record.was_imported() && around.iter().rev().skip(1).all(|one| !one.replaces);
+
             let planned = match text(value) {
                 _ if !stated.is_null() => stated.clone(),
-                _ if is_create_only && !is_new && !is_known && !can_start => {
+                _ if is_create_only && !is_new && !is_known => {
                     if record.was_imported() && !value.is_null() {
                         let detail = format!(
                             "No plan notices a change of `{secret}`, which the import could not read. Set `{version}`, and raise \

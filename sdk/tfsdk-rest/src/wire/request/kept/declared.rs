@@ -75,6 +75,8 @@ impl Finder {
                 }
             }
             (Kind::List(element) | Kind::Set(element), _) => {
+                // No plan can keep the members of a changed element of a set.
+                let is_open = is_open || matches!(kind, Kind::Set(_));
                 let [planned, prior, stored] = values.map(elements);
                 let partners = pair(planned, prior).into_iter().zip(pair(planned, stored));
                 for (index, (old, read)) in partners.enumerate() {
