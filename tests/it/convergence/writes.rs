@@ -78,8 +78,10 @@ async fn a_versioned_value_that_no_update_takes_replaces_the_object_unless_it_wa
         api.plan(&config("next secret")).await.action,
         Action::Replace
     );
-    let warning = plan_warning(&mut api, &config("last secret")).await;
-    assert!(warning.contains("a change of `password`"), "{warning}");
+    api.converges(&config("next secret")).await;
+    let plan = api.plan(&config("last secret")).await;
+    assert_eq!(plan.action, Action::Update);
+    assert!(text_of(&plan.warnings).contains("`password` cannot be updated"));
 }
 
 #[tokio::test]
