@@ -69,6 +69,7 @@ pub fn load(
             .provider
             .name
             .get_or_insert_with(|| previous.name.clone());
+        lower::restore_path_parameters(&mut api, &mapping, previous);
     }
     mapping.version = mapping
         .version

@@ -85,12 +85,13 @@ fn lower_locked(
             model,
             file: Some(lock),
             updates: &lock.updates,
+            is_preview: lock.is_preview,
         }
     });
     let (model, known, inferred) =
         lower::lower_part(only, previous, api, mapping, &inputs.fallback_name, sink);
     if !sink.has_errors() {
-        evolve::offers::report(&model, inferred, sink);
+        evolve::offers::report(&model, inferred, mapping, sink);
     }
     (model, known)
 }
@@ -104,6 +105,9 @@ fn complete(
 ) -> Result<model::Provider, Stopped> {
     model.share_after(inputs.lock.previous(), known);
     evolve::record(&mut model, mapping, &inputs.lock, sink);
+    if !sink.has_errors() {
+        evolve::offers::check_declined(&model, mapping, sink);
+    }
     let document = inputs.document;
     check::check(&model, check::Origins { mapping, document }, sink);
     sink.stop_if_errors().map(|()| model)

@@ -222,19 +222,20 @@ fn read<T>(
 }
 
 pub(super) fn text(changes: &[Change]) -> String {
-    let lines = changes.iter().map(|change| match change.breaking {
-        true => {
+    let entries = evolve::entries(changes);
+    let lines = entries.iter().map(|entry| match entry.first() {
+        change if change.breaking => {
             let hint = match change.hint.is_empty() {
                 true => String::new(),
                 false => format!("            Or avoid it in the mapping: {}\n", change.hint),
             };
             format!(
                 "breaking    {}\n            For users: {}\n{hint}",
-                change.sentence(),
-                change.advice
+                entry.sentence(),
+                entry.advice()
             )
         }
-        false => format!("compatible  {}\n", change.sentence()),
+        _ => format!("compatible  {}\n", entry.sentence()),
     });
     lines.collect::<String>() + &regenerate::tally(changes) + "\n"
 }

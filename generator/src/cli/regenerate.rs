@@ -111,8 +111,12 @@ pub fn changes(
             .flat_map(|old| old.breaking_moves(lock.previous(), model)),
     );
     let mut sink = Sink::default();
-    for change in changes.iter().filter(|change| change.breaking) {
-        let message = format!("breaking change: {}", change.sentence());
+    for entry in evolve::entries(&changes)
+        .iter()
+        .filter(|one| one.first().breaking)
+    {
+        let change = entry.first();
+        let message = format!("breaking change: {}", entry.sentence());
         let (message, accept) = match input.strict {
             true => (
                 Diagnostic::error(Code::BreakingChange, message),
@@ -122,7 +126,7 @@ pub fn changes(
         };
         let mut help = format!(
             "undo the change in the mapping, or {accept} and tell users: \"{}\"",
-            change.advice
+            entry.advice()
         );
         if !change.hint.is_empty() {
             help += &format!(" {}", change.hint);

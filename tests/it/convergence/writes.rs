@@ -409,3 +409,77 @@ async fn an_imported_secret_in_a_create_only_object_warns_until_it_has_a_version
     assert_eq!(api.plan(&config).await.action, Action::Update);
     api.converges(&config).await;
 }
+
+#[tokio::test]
+async fn an_update_does_not_make_an_imported_secret_a_reason_to_replace() {
+    let login = json!({"type": "object", "properties": {"user": text(), "password": password()}});
+    let mapping = mapping(
+        "{attributes: {login: {replace: true}, login.password: {write_only: true, version: round}}}",
+    );
+    let mut api = api(
+        &document("patch", json!({"login": login})),
+        &mapping,
+        hiding,
+    )
+    .await;
+    let config =
+        |name, password| json!({"name": name, "login": {"user": "ann", "password": password}});
+    api.converges(&config("a", "first secret")).await;
+    api.import("w1").await;
+    api.apply(&config("b", "first secret")).await;
+    let plan = api.plan(&config("b", "next secret")).await;
+    assert!(text_of(&plan.expect(Action::NoOp).warnings).contains("`login.round`"));
+}
+
+#[tokio::test]
+async fn a_plan_warns_of_an_unread_element_that_the_template_lacks() {
+    let keys = json!({"type": "array", "items": text(), "writeOnly": true});
+    let mapping = mapping(r#"{update: {body: {name: "{name}", keys: ["{keys.0}"]}}}"#);
+    let mut api = api(
+        &document("put", json!({"keys": keys})),
+        &mapping,
+        Store::respond,
+    )
+    .await;
+    let config = |keys: &[&str]| json!({"name": "a", "keys": keys});
+    api.converges(&config(&["first"])).await;
+    api.converges(&config(&["second"])).await;
+    let warning = plan_warning(&mut api, &config(&["second", "third"])).await;
+    assert!(warning.contains("`keys` cannot be updated"), "{warning}");
+}
+
+#[tokio::test]
+async fn a_mask_that_survives_two_applies_is_the_servers_own() {
+    let mapping = mapping("{attributes: {pin: {sensitive: true, optional: true}}}");
+    let mut api = api(
+        &document("patch", json!({"pin": text()})),
+        &mapping,
+        |store, line, body| store.editing(line, body, |one| one["pin"] = json!("********")),
+    )
+    .await;
+    api.converges(&json!({"name": "a", "pin": "open sesame"}))
+        .await;
+    let config = json!({"name": "a"});
+    assert!(api.apply(&config).await.contains("`pin`"));
+    assert_eq!(api.plan(&config).await.action, Action::Update);
+    api.apply(&config).await;
+    assert_eq!(api.plan(&config).await.action, Action::NoOp);
+}
+
+#[tokio::test]
+async fn removing_a_secret_does_not_hide_the_loss_of_anothers() {
+    let user = json!({"type": "object", "required": ["name"], "properties": {"name": text(), "password": password()}});
+    let document = document("patch", json!({"users": {"type": "array", "items": user}}));
+    let mapping = mapping("{attributes: {users: {own: listed}}}");
+    let mut api = api(&document, &mapping, Store::respond).await;
+    let config = |user| json!({"name": "a", "users": [user]});
+    api.converges(&config(json!({"name": "ann", "password": "open sesame"})))
+        .await;
+    let masked = ["ann", "bob"].map(|name| json!({"name": name, "password": "********"}));
+    api.set("users", json!(masked));
+    let warning = api.apply(&config(json!({"name": "ann"}))).await;
+    assert!(
+        warning.contains("back `users/bob/password`, which"),
+        "{warning}"
+    );
+}

@@ -252,7 +252,7 @@ impl Draw {
     pub fn new(dice: &mut Dice) -> Self {
         loop {
             let (mut keys, mut features) = (Vec::new(), Vec::new());
-            for index in 0..2 + dice.below(2) {
+            for index in 0..super::number("KEYS", 2) + dice.below(2) {
                 if index == 0 || dice.chance(55) {
                     keys.push(dice.weighted(Key::WEIGHTS));
                 } else {

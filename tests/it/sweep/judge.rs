@@ -282,6 +282,10 @@ impl Judge<'_> {
             (None, _) if field.is_write_only() && (is_due || !settings.is_imported) => {
                 (Kind::UnconfiguredValueChanged, either)
             }
+            // No read tells an absent flag from `false`, and a removal may leave either.
+            (None, None) if !is_due && field.is_hidden() && cleared.contains(&old) => {
+                (Kind::UnconfiguredValueChanged, cleared)
+            }
             (None, _) if !is_due && field.is_hidden() && settings.is_imported && !old.is_null() => {
                 let default = cleared.into_iter().filter(|_| is_in_state);
                 let accepted = [old]

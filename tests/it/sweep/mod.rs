@@ -6,7 +6,8 @@
 //! `pinned` has the combinations that are too rare for a short run.
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
-//! diagnostic; `FAILURES=all` prints a line for each draw that fails.
+//! diagnostic; `FAILURES=all` prints a line for each draw that fails. `KEYS=4` draws four or five keys in place of two
+//! or three, which reaches rare combinations sooner.
 
 mod coverage;
 mod document;

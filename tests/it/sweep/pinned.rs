@@ -31,6 +31,12 @@ impl Pinned {
         self
     }
 
+    /// Moves the last field out of the holder.
+    fn at_top(mut self) -> Self {
+        self.0.fields.last_mut().unwrap().is_nested = false;
+        self
+    }
+
     #[track_caller]
     fn passes(self, steps: &[Step]) {
         assert!(self.0.is_valid(), "{}", self.0.summary());
@@ -41,6 +47,9 @@ impl Pinned {
 
 #[test]
 fn an_element_keeps_its_unconfigured_members() {
+    draw(Update::Names, Merge::Top, Place::List, &[HolderThen])
+        .field(Type::Integer, Omitted, &[ReadNever, DefaultServer])
+        .passes(&[Remove, ChangeLabel, ChangeLabel]);
     draw(Update::Full, Merge::Top, Place::List, &[HolderUnique])
         .field(Type::Integer, Plain, &[Computed, ReadAlways])
         .passes(&[Remove, ChangeLabel]);
@@ -99,6 +108,12 @@ fn a_change_can_be_taken_back_after_a_failed_wait() {
 
 #[test]
 fn a_server_that_merges_loses_a_removed_value() {
+    draw(Update::Patch, Merge::Deep, Place::Top, &[])
+        .field(Type::Integer, Plain, &[Reset, ReadAlways, Then])
+        .passes(&[Remove]);
+    draw(Update::Template, Merge::Top, Place::Top, &[])
+        .field(Type::List, Plain, &[To, ReplaceWhenUnset])
+        .passes(&[Change(0), Remove]);
     for ty in [Type::Text, Type::Integer, Type::Json, Type::List] {
         draw(Update::Template, Merge::Top, Place::Top, &[])
             .field(ty, Plain, &[To])
@@ -166,6 +181,23 @@ fn a_subset_keeps_its_object_and_the_members_of_others() {
 
 #[test]
 fn a_variant_takes_its_members_with_it() {
+    draw(Update::Patch, Merge::Deep, Place::Variant, &[Flat])
+        .field(Type::Boolean, Plain, &[DocumentDefault])
+        .passes(&[Remove, SwitchVariant, RestoreHolder]);
+    draw(
+        Update::Changed,
+        Merge::Top,
+        Place::Variant,
+        &[HolderThen, Flat],
+    )
+    .field(Type::Set, Plain, &[OwnListed])
+    .passes(&[RemoveHolder, RestoreHolder]);
+    draw(Update::Patch, Merge::Top, Place::Variant, &[Wait, Flat])
+        .field(Type::Text, Plain, &[Key::Default])
+        .passes(&[SwitchVariant, ChangeNote, RestoreHolder]);
+    draw(Update::Put, Merge::Replace, Place::Variant, &[Flat])
+        .field(Type::Integer, Plain, &[Key::From, DocumentDefault])
+        .passes(&[SwitchVariant]);
     draw(Update::Echo, Merge::Top, Place::Variant, &[Flat])
         .field(Type::Text, Masked, &[ConfiguredVersion])
         .passes(&[SwitchVariant]);
@@ -176,4 +208,54 @@ fn a_variant_takes_its_members_with_it() {
         .field(Type::Text, Hashed, &[ConfiguredVersion])
         .field(Type::Text, Masked, &[Sensitive])
         .passes(&[SwitchVariant, RestoreHolder]);
+}
+
+#[test]
+fn a_repair_keeps_the_members_of_others() {
+    draw(Update::Changed, Merge::Deep, Place::List, &[])
+        .field(Type::Json, Plain, &[Reset])
+        .at_top()
+        .field(Type::Text, Plain, &[])
+        .passes(&[Change(0), Change(0)]);
+}
+
+#[test]
+fn an_imported_default_replaces_nothing() {
+    draw(Update::Missing, Merge::Replace, Place::Object, &[])
+        .field(Type::Boolean, Plain, &[DocumentDefault, ReadAlways])
+        .passes(&[Remove, Import]);
+    draw(Update::Put, Merge::Replace, Place::Top, &[])
+        .field(
+            Type::Integer,
+            Plain,
+            &[DocumentDefault, ReadAlways, Replace],
+        )
+        .passes(&[Remove, Import, ChangeNote]);
+}
+
+#[test]
+fn a_hidden_value_neither_stays_nor_goes_without_a_warning() {
+    draw(
+        Update::Element,
+        Merge::Replace,
+        Place::List,
+        &[HolderUnique],
+    )
+    .field(Type::Text, Omitted, &[Replace, Password])
+    .passes(&[Remove]);
+    draw(Update::Put, Merge::Replace, Place::Top, &[])
+        .field(Type::Integer, Omitted, &[ReadNever, DefaultServer])
+        .passes(&[Remove, Import, ChangeNote]);
+}
+
+#[test]
+fn a_value_that_rightly_stays_causes_no_warning() {
+    draw(Update::Patch, Merge::Top, Place::Top, &[])
+        .field(Type::Text, Masked, &[DefaultServer, Password])
+        .field(Type::Set, Plain, &[OwnListed])
+        .passes(&[Remove, Import]);
+    draw(Update::Full, Merge::Replace, Place::Object, &[])
+        .field(Type::Integer, Plain, &[DocumentDefault])
+        .field(Type::List, Plain, &[OwnListed])
+        .passes(&[Remove, RemoveHolder]);
 }

@@ -2,7 +2,7 @@
 
 use super::draw::{Dice, Draw, Field, Place};
 use super::excuses::{Excuse, excuses};
-use super::keys::{Feature, Key};
+use super::keys::{Feature, Group, Key};
 
 /// How many draws in a thousand keep the steps that may warn.
 const MAY_WARN: u64 = 33;
@@ -165,9 +165,12 @@ fn steps(dice: &mut Dice, draw: &Draw) -> Vec<Step> {
     let is_fixed = |field: &Field| draw.is_create_only(field) || field.has(Key::ReplaceWhenUnset);
     let is_holder_free = draw.place != Place::Top && !draw.fields_in(true).any(is_fixed);
     let is_in_all_variants = draw.has(Feature::Flat)
-        && draw
-            .fields_in(true)
-            .any(|one| one.is_const() || one.has(Key::Required));
+        && draw.fields_in(true).any(|one| {
+            one.is_const()
+                || one.has(Key::Required)
+                || one.has(Key::Undocumented)
+                    && (one.is_secret() || one.key_of(Group::Removal).is_some())
+        });
     let groups = [
         (vec![Step::Change(0)], !subject.is_const(), 70),
         (vec![Step::Change(1)], draw.fields.len() > 1, 50),

@@ -33,6 +33,21 @@ impl Draw {
             Feature::EtagField => is_object && !matches!(self.update, Template | Names),
             Feature::Unwrap | Feature::Rotation | Feature::Wait => is_own,
             Feature::Ignore => true,
+            // A read without documented properties is taken to return all arguments that no other read has.
+            Feature::FurtherRead
+                if self
+                    .fields
+                    .iter()
+                    .any(|one| one.has(Key::ReadAlways) && one.has(Key::Then)) =>
+            {
+                self.fields
+                    .iter()
+                    .filter(|one| !one.keys.is_empty())
+                    .count()
+                    == 1
+                    && self.endpoints().len() == 1
+                    && !self.has(Feature::Rotation)
+            }
             Feature::FurtherRead => !self.endpoints().is_empty(),
             Feature::HolderThen => is_own && self.place != Place::Top,
             // The elements of a list in a `then` have no inferred key.
@@ -41,12 +56,15 @@ impl Draw {
             }
             Feature::HolderListed => self.has_elements() && self.update.exists() && is_own,
             Feature::HolderOrder => self.place == Place::List,
-            // A set has no key, is no list block, and cannot hold a write-only value.
+            // A set has no key or prior element, is no list block, and cannot hold a write-only value.
             Feature::HolderUnique => {
                 let others = [Feature::HolderOrder, Feature::HolderListed, Feature::Block];
                 self.place == Place::List
                     && !others.iter().any(|one| self.has(*one))
                     && !self.fields_in(true).any(Field::is_write_only)
+                    && !self
+                        .fields_in(true)
+                        .any(|one| one.has(Key::ReplaceWhenUnset))
             }
             Feature::Block => matches!(self.place, Place::Object | Place::List),
             Feature::Flat => self.place == Place::Variant,

@@ -3,8 +3,29 @@
 use crate::model::{Form, Validator};
 use std::cmp::Ordering;
 
+/// Whether every value that passes `all` also passes `other`. Bounds may keep an integer within a format.
+pub fn follows_from(all: &[Validator], other: &Validator) -> bool {
+    let bounds = |check: &Validator| {
+        let (least, most): (i128, i128) = match check {
+            Validator::Form(Form::Int32) => (i32::MIN.into(), i32::MAX.into()),
+            Validator::Form(Form::Int64) => (i64::MIN.into(), i64::MAX.into()),
+            Validator::Form(Form::Uint32) => (0, u32::MAX.into()),
+            Validator::Form(Form::Uint64) => (0, u64::MAX.into()),
+            _ => return vec![check.clone()],
+        };
+        vec![
+            Validator::AtLeast(least.to_string()),
+            Validator::AtMost(most.to_string()),
+        ]
+    };
+    let known = Vec::from_iter(all.iter().flat_map(bounds));
+    bounds(other)
+        .iter()
+        .all(|bound| known.iter().any(|one| implies(one, bound)))
+}
+
 /// Whether every value that passes `one` also passes `other`.
-pub fn implies(one: &Validator, other: &Validator) -> bool {
+fn implies(one: &Validator, other: &Validator) -> bool {
     use Validator as V;
     let within = |few: &[String], many: &[String]| few.iter().all(|one| many.contains(one));
     match (one, other) {
@@ -60,9 +81,7 @@ pub fn implies(one: &Validator, other: &Validator) -> bool {
         (V::Keys(a), V::Keys(b)) => implies(a, b),
         (V::Form(a), V::Form(b)) => matches!(
             (a, b),
-            (Form::Int32 | Form::Uint32, Form::Int64)
-                | (Form::Uint32, Form::Uint64)
-                | (Form::Float32, Form::Float64)
+            (Form::Float32, Form::Float64)
                 | (Form::Ipv4 | Form::Ipv6, Form::Ip)
                 | (Form::Ipv4Cidr | Form::Ipv6Cidr, Form::Cidr)
         ),

@@ -1,6 +1,6 @@
 //! Adds the changes between two models to the provider's `CHANGELOG.md` (Keep a Changelog). No line is removed.
 
-use super::{Change, Rule};
+use super::{Change, Entry, Rule};
 
 /// The file's name in the crate. It has no "generated" marker, because the author edits it too.
 pub const FILE: &str = "CHANGELOG.md";
@@ -8,7 +8,8 @@ pub const FILE: &str = "CHANGELOG.md";
 const UNRELEASED: &str = "## [Unreleased]";
 const HEAD: &str =
     "# Changelog\n\nThe format follows [Keep a Changelog](https://keepachangelog.com/en/1.1.0/).\n";
-const HEADINGS: [&str; 6] = [
+const HEADINGS: [&str; 7] = [
+    "### Breaking changes",
     "### Added",
     "### Changed",
     "### Deprecated",
@@ -33,13 +34,16 @@ pub fn merged(changelog: Option<&str>, changes: &[Change]) -> String {
         let first = next(&lines, 0, ends_release);
         start = paragraph(&mut lines, first, vec![UNRELEASED.to_owned()]);
     }
+    let mut changes = Vec::from_iter(changes.iter().filter_map(for_users));
+    changes.dedup();
+    let all = super::entries(&changes);
     for (rank, heading) in HEADINGS.into_iter().enumerate() {
         let release = &lines[..next(&lines, start + 1, ends_release)];
-        let under_heading = changes
+        let under_heading = all
             .iter()
-            .filter(|change| heading_of(change.rule) == heading);
+            .filter(|entry| heading_of(entry.first()) == heading);
         let mut entries: Vec<_> = under_heading
-            .filter_map(entry)
+            .map(line)
             .filter(|entry| !release[start..].contains(entry))
             .collect();
         entries.dedup();
@@ -95,8 +99,9 @@ fn paragraph(lines: &mut Vec<String>, mut at: usize, mut new: Vec<String>) -> us
     at
 }
 
-fn heading_of(rule: Rule) -> &'static str {
-    match rule {
+fn heading_of(change: &Change) -> &'static str {
+    match change.rule {
+        _ if change.breaking => HEADINGS[0],
         Rule::Added => "### Added",
         Rule::Deprecated => "### Deprecated",
         Rule::Removed => "### Removed",
@@ -104,22 +109,23 @@ fn heading_of(rule: Rule) -> &'static str {
     }
 }
 
-/// The changelog line for `change`. It omits harmless request changes, and never names a field of the model.
-fn entry(change: &Change) -> Option<String> {
-    let mut sentence = match (change.rule, change.breaking) {
-        (Rule::Request, false) => return None,
-        (Rule::Request, true) => Change {
-            what: "is exchanged with the API in another way".to_owned(),
-            ..change.clone()
-        }
-        .sentence(),
-        _ => change.sentence(),
-    };
+/// Omits a harmless change of a request, and never names a field of the model.
+fn for_users(change: &Change) -> Option<Change> {
+    let mut change = change.clone();
+    if change.rule == Rule::Request {
+        "is exchanged with the API in another way".clone_into(&mut change.what);
+    }
+    change.hint.clear();
+    (change.breaking || change.rule != Rule::Request).then_some(change)
+}
+
+fn line(entry: &Entry<'_>) -> String {
+    let mut sentence = entry.sentence();
     if let Some(first) = sentence.get_mut(..1) {
         first.make_ascii_uppercase();
     }
-    Some(match change.breaking {
-        true => format!("- **Breaking:** {sentence}. {}", change.advice),
+    match entry.first().breaking {
+        true => format!("- **Breaking:** {sentence}. {}", entry.advice()),
         false => format!("- {sentence}."),
-    })
+    }
 }

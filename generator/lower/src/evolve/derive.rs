@@ -1,10 +1,12 @@
 //! Derives the state upgrade steps (move, drop, wrap, convert) that turn a state of a resource's old schema into one of
 //! its new schema, and lists the changes that need the author's decision.
 
+use super::moves::{self, Names};
 use super::{pairs, simulate, type_name};
 use crate::compare::equivalence;
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned, Sent};
+use std::collections::BTreeSet;
 
 /// Prefix of the temporary name that a value has while two attributes swap names.
 pub(super) const PARKED: &str = "_renaming_";
@@ -25,8 +27,6 @@ pub(super) struct Derived {
 #[derive(Debug)]
 pub(super) struct Loss {
     pub(super) path: String,
-    /// A new attribute of the same type and a similar name.
-    pub(super) successor: Option<String>,
 }
 
 /// A change for which no step can be derived.
@@ -48,7 +48,7 @@ pub(super) enum Remedy {
 /// the attributes of `old` after the mapping's own upgrade steps.
 pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Derived {
     let mut derived = Derived::default();
-    let mut stored = stored.clone();
+    let (original, mut stored) = (stored, stored.clone());
     let has = |attributes: &Attributes, path: &str| simulate::find(attributes, path).is_ok();
     let read = |resource: &Resource| resource.operations.read.as_ref().map(pairs::call);
     if read(old) == read(new) && old.import.len() == new.import.len() {
@@ -62,19 +62,20 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
     }
     let done = derived.steps.len();
     derived.object(&stored, &new.attributes, "", "");
+    derived.keep_moved([&stored, &new.attributes]);
     for step in &derived.steps[done..] {
         stored = simulate::apply_step(&stored, step).unwrap_or(stored);
     }
     let is_known = |name: &str| has(&stored, name) || new.from_provider.contains_key(name);
-    for name in new
-        .import
+    let (before, after) = (read_inputs(old), read_inputs(new));
+    for name in after
         .iter()
         .filter(|name| !is_known(name) && has(&new.attributes, name))
     {
-        let former = nearest(
-            old.import.iter().filter(|one| !new.import.contains(one)),
-            name,
-        );
+        let gone = Vec::from_iter(before.difference(&after).filter(|one| has(original, one)));
+        let former = nearest(&gone, name).or(gone
+            .first()
+            .filter(|one| gone.len() == 1 && !has(&new.attributes, one)));
         derived.obstacles.push(Obstacle {
             what: format!("objects are now read by `{name}`, which old states do not have"),
             remedy: former.map(|from| Remedy::Move {
@@ -86,7 +87,37 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
     derived
 }
 
+/// The attributes that a state must have to be refreshed.
+fn read_inputs(resource: &Resource) -> BTreeSet<&str> {
+    let inputs = resource
+        .operations
+        .read
+        .iter()
+        .flat_map(|read| read.inputs());
+    let is_required = |name: &&str| {
+        resource
+            .attributes
+            .find(name)
+            .is_some_and(|one| one.presence == Presence::Required)
+    };
+    (resource.import.iter().map(String::as_str))
+        .chain(inputs.filter(is_required))
+        .collect()
+}
+
 impl Derived {
+    /// Leaves it to the author to drop a value that has moved to where no refresh restores it, or where setting it may
+    /// replace the object.
+    fn keep_moved(&mut self, both: [&Attributes; 2]) {
+        let is_at_risk =
+            |(_, to): &moves::Move| !moves::is_read(both[1], to) || moves::replaces(both[1], to);
+        let is_moved = |step: &mut Migration| matches!(step, Migration::Drop(path) if moves::of(both, path, Names::Same).iter().any(is_at_risk));
+        let moved = self.steps.extract_if(.., is_moved);
+        self.losses.extend(moved.map(|step| Loss {
+            path: step.source().to_owned(),
+        }));
+    }
+
     /// Adds an object's steps. `new_at` and `old_at` are its paths in the two schemas; both end with a dot.
     fn object(&mut self, old: &Attributes, new: &Attributes, new_at: &str, old_at: &str) {
         if equivalence::attributes(old, new) {
@@ -99,15 +130,8 @@ impl Derived {
                 self.steps.push(Migration::Drop(format!("{new_at}{name}")));
                 continue;
             }
-            let alike = pairs.added.iter().filter(|(_, one)| {
-                (one.presence, one.returned, one.sensitive)
-                    == (removed.presence, removed.returned, removed.sensitive)
-                    && equivalence::kinds(&one.kind, &removed.kind)
-            });
-            let successor = nearest(alike.map(|(name, _)| *name), name);
             self.losses.push(Loss {
                 path: format!("{old_at}{name}"),
-                successor: successor.map(|name| format!("{old_at}{name}")),
             });
         }
         let names = pairs.kept.iter().map(|((from, _), (to, _))| (*from, *to));
@@ -204,7 +228,6 @@ impl Derived {
         {
             return self.losses.push(Loss {
                 path: old_at.to_owned(),
-                successor: None,
             });
         }
         if old.write_only || new.presence == Presence::Computed && new.returned == Returned::Always
@@ -249,7 +272,7 @@ impl Derived {
 }
 
 /// Whether the attribute holds a property of the object that a read may not return.
-fn is_only_in_state(attribute: &Attribute, in_unreturned: bool) -> bool {
+pub(super) fn is_only_in_state(attribute: &Attribute, in_unreturned: bool) -> bool {
     if attribute.write_only || attribute.presence == Presence::Constant {
         return false;
     }

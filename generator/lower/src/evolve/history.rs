@@ -9,7 +9,7 @@ use super::derive::{Derived, derive};
 use super::{AFRESH, Lock, pairs, simulate};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, StateMapping};
-use crate::model::{Fact, Migration, Provider, Resource, Upgrade};
+use crate::model::{Attributes, Fact, Migration, Provider, Resource, Upgrade};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Sets each resource's import formats, identity, schema version, upgrades and former names in `model`. Reports the
@@ -64,11 +64,15 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
         let version = resource
             .schema_version
             .max(old.schema_version.saturating_add(1));
-        let Derived {
-            obstacles, losses, ..
-        } = upgrade(old, resource, stated, version, sink);
+        let (
+            stored,
+            Derived {
+                obstacles, losses, ..
+            },
+        ) = upgrade(old, resource, stated, version, sink);
         let advice = Advice {
             resource: short,
+            attributes: [&stored, &resource.attributes],
             is_variant: Fact::SplitVariant.is_among(&resource.reasons),
             version: version - 1,
             stated: stated.upgrades.get(&version).map_or(&[], Vec::as_slice),
@@ -141,14 +145,15 @@ fn state(resource: &mut Resource, entry: &StateMapping, prefix: &str) {
 }
 
 /// Sets the upgrades and schema version of `new`: keeps those of `old`, adds the mapping's, and derives the steps that
-/// lead to `version`, if any are needed. Returns the derived steps with the changes that remain undecided.
+/// lead to `version`, if any are needed. Returns the old attributes after the mapping's steps, and the derived steps with
+/// the changes that remain undecided.
 fn upgrade(
     old: &Resource,
     new: &mut Resource,
     entry: &StateMapping,
     version: i64,
     sink: &mut Sink,
-) -> Derived {
+) -> (Attributes, Derived) {
     let fresh = entry
         .upgrades
         .iter()
@@ -222,7 +227,7 @@ fn upgrade(
         .into_iter()
         .map(|(version, one)| Upgrade { version, ..one });
     new.state.upgrades = all.filter(|one| one.steps().next().is_some()).collect();
-    derived
+    (stored, derived)
 }
 
 fn mismatched_step(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {

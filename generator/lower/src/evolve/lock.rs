@@ -32,7 +32,7 @@ pub struct Lock {
     pub(crate) updates: Vec<String>,
     ahead: Arc<Mutex<Option<ReadAhead>>>,
     /// Nothing will be generated, so a state that cannot be upgraded is no error.
-    pub(super) is_preview: bool,
+    pub(crate) is_preview: bool,
 }
 
 #[derive(Debug)]

@@ -1,20 +1,24 @@
 //! Handles regeneration: compares the new model with the previous one.
 //!
 //! `lock` finds and reads the previous `model.yaml`. `history` and `derive` give resources their schema versions and
-//! state upgrades. `diff` lists the changes that users would notice, for `gen diff` and the `changelog`, and `offers`
-//! reports those that the lock holds back.
+//! state upgrades, and `moves` finds the steps to suggest. `diff` lists the changes that users would notice, which
+//! `entries` groups for `gen diff` and the `changelog`. `offers` reports those that the lock holds back.
 
 mod advice;
 pub mod changelog;
 mod derive;
 mod diff;
+mod entries;
 mod history;
 mod lock;
+mod moves;
 pub(crate) mod offers;
 mod pairs;
 mod simulate;
 
 pub use diff::{Change, Rule, diff, serves};
+#[doc(hidden)]
+pub use entries::{Entry, entries};
 pub use history::record;
 pub use lock::{AFRESH, Lock};
 

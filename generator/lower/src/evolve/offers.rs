@@ -4,11 +4,14 @@
 use super::diff::{Change, Rule, diff};
 use crate::diagnostic::{Code, Diagnostic, Sink, brief, nearest};
 use crate::lower::Inferred;
+use crate::mapping::Mapping;
 use crate::model::{Presence, Provider};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// Reports one note for each type whose locked form differs from the `inferred` one.
-pub(crate) fn report(model: &Provider, inferred: Inferred, sink: &mut Sink) {
+/// Reports one note for each type whose locked form differs from the `inferred` one in ways that the mapping has not
+/// declined.
+pub(crate) fn report(model: &Provider, inferred: Inferred, mapping: &Mapping, sink: &mut Sink) {
     let mut by_name: BTreeMap<String, Vec<Change>> = BTreeMap::new();
     let is_offered = |one: &Change| match one.rule {
         // A state upgrade only follows from the other changes.
@@ -20,9 +23,21 @@ pub(crate) fn report(model: &Provider, inferred: Inferred, sink: &mut Sink) {
     for change in changes(model, inferred).into_iter().filter(is_offered) {
         by_name.entry(change.name.clone()).or_default().push(change);
     }
+    let declined = &mapping.provider.hooks.declined;
     let mut all = Vec::from_iter(by_name);
     all.sort_by_key(|(_, changes)| changes.iter().all(|one| one.kind != "resource"));
-    for (name, changes) in all {
+    for (name, mut changes) in all {
+        let short = name
+            .strip_prefix(&format!("{}_", model.name))
+            .unwrap_or(&name);
+        let ids = BTreeSet::from_iter(changes.iter().map(id));
+        let line =
+            Suggestion::at(["declined"]).set(short, Value::list(ids.iter().map(String::as_str)));
+        changes.retain(|one| {
+            declined
+                .get(short)
+                .is_none_or(|all| !all.value.contains(&id(one)))
+        });
         let rank = |one: &&Change| {
             (
                 one.kind != "resource",
@@ -55,8 +70,51 @@ pub(crate) fn report(model: &Provider, inferred: Inferred, sink: &mut Sink) {
         sink.push(Diagnostic {
             subjects: Vec::from_iter(subjects),
             ..Diagnostic::note(Code::BreakingChange, message)
+                .help(format!("to decline, write {line}"))
         });
     }
+}
+
+/// Names an offer in the mapping. Another change of the same attribute has another digest.
+fn id(change: &Change) -> String {
+    let values = Vec::from_iter(change.what.split('`').skip(1).step_by(2));
+    let digest = crc32fast::hash(
+        serde_json::json!([change.kind, change.rule, values])
+            .to_string()
+            .as_bytes(),
+    );
+    let subject = if change.attribute.is_empty() {
+        "itself"
+    } else {
+        &change.attribute
+    };
+    format!("{subject}-{:04x}", digest & 0xffff)
+}
+
+/// Warns of an entry of `declined` for a type that the provider does not have.
+pub(crate) fn check_declined(model: &Provider, mapping: &Mapping, sink: &mut Sink) {
+    let prefix = format!("{}_", model.name);
+    let known = type_names(model).filter_map(|name| name.strip_prefix(&prefix));
+    for (name, entry) in &mapping.provider.hooks.declined {
+        if known.clone().all(|one| one != name) {
+            let help = nearest(known.clone(), name).map_or("remove the entry".to_owned(), |near| {
+                format!("did you mean `{near}`?")
+            });
+            let message = format!("`declined` names `{name}`, but the provider has no such type");
+            sink.push(
+                Diagnostic::warning(Code::MappingUnmatched, message)
+                    .at(&entry.position, "")
+                    .help(help),
+            );
+        }
+    }
+}
+
+fn type_names(model: &Provider) -> impl Iterator<Item = &String> + Clone {
+    (model.resources.keys())
+        .chain(model.data_sources.keys())
+        .chain(model.actions.keys())
+        .chain(model.ephemeral.keys())
 }
 
 /// Whether the lock keeps the attribute of a resource from becoming an argument.
@@ -102,10 +160,7 @@ fn changes(model: &Provider, inferred: Inferred) -> Vec<Change> {
 
 /// Refuses a name after `--update` that the lock does not have.
 pub(crate) fn check_names(updates: &[String], previous: &Provider, sink: &mut Sink) {
-    let types = (previous.resources.keys())
-        .chain(previous.data_sources.keys())
-        .chain(previous.actions.keys())
-        .chain(previous.ephemeral.keys());
+    let types = type_names(previous);
     for name in updates.iter().filter(|name| !name.is_empty()) {
         let full = format!("{}_{name}", previous.name);
         if types.clone().all(|one| one != name && *one != full) {

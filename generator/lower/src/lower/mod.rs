@@ -76,6 +76,7 @@ use std::rc::Rc;
 pub(crate) use self::assembly::import_lists::add as add_import_lists;
 pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
+pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
 pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
@@ -108,6 +109,7 @@ pub fn lower_after(
         model,
         file: None,
         updates: &[],
+        is_preview: false,
     });
     let (provider, known, _) = lower_part(None, previous, api, mapping, fallback, sink);
     (provider, known)
@@ -124,7 +126,8 @@ pub(crate) fn lower_part(
     sink: &mut Sink,
 ) -> (Provider, Known, Inferred) {
     let name = name(api, mapping, fallback, sink);
-    let access = authentication::lower(api, mapping, &name, sink);
+    let schemes = previous.map_or(&[][..], |previous| &previous.model.authentication);
+    let access = authentication::lower(api, mapping, &name, schemes, sink);
     let connection = connection::lower(api, mapping, &name);
     block::report_variables(api, &mapping.provider, sink);
     let servers = Servers::new(api, &mapping.provider, &name, &access);
@@ -174,6 +177,9 @@ pub(crate) fn lower_part(
     report(api, mapping, &rules, &provider, sink);
     if let Some(previous) = previous {
         locked::removed::report(api, mapping, previous, &provider, sink);
+        if !previous.is_preview && !sink.has_errors() {
+            locked::spelling::other_keys::report(api, mapping, previous, &provider, sink);
+        }
     }
     (provider, objects.known.take(), locked.inferred.take())
 }

@@ -37,12 +37,15 @@ pub(crate) fn removed(
     [config, prior]: [&Value; 2],
 ) -> BTreeSet<String> {
     let (mut found, root) = (BTreeSet::new(), Peers::root(prior, &Value::Null));
-    if !keys.is_empty() {
+    if !keys.is_empty() || attributes.iter().any(|one| one.kind.has(|it| it.replaces)) {
         let copy = &mut config.clone();
         visit(attributes, copy, &root, &mut |one, value, peers| {
             let is_default =
                 (one.server_default()).map_or(is_empty(peers.prior), |own| own == *peers.prior);
-            if value.is_null() && !is_default && keys.contains(&peers.key) {
+            // The engine takes an edited element without a key for a new one, from which nothing is removed.
+            let is_edited =
+                one.replaces && !one.may_be_computed() && peers.listed && !peers.renamed;
+            if value.is_null() && !is_default && (is_edited || keys.contains(&peers.key)) {
                 found.insert(peers.address());
             }
             true

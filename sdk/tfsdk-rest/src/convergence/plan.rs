@@ -43,6 +43,23 @@ pub(crate) fn reset_removed(
     });
 }
 
+/// Whether `plan` differs from `prior` only in the computed values that any update makes unknown.
+pub(crate) fn is_idle(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    prior: &Value,
+    plan: &Value,
+) -> bool {
+    let (copy, root) = (&mut plan.clone(), Peers::root(prior, &Value::Null));
+    visit(attributes, copy, &root, &mut |_, value, peers| {
+        if value.is_unknown() && !memory.has(&peers.key, Fact::Configured) {
+            value.clone_from(peers.prior);
+        }
+        true
+    });
+    copy == prior
+}
+
 /// The value to plan for an unconfigured argument. `None` keeps the prior one; unknown lets the server choose.
 fn reset_value(attribute: &Attribute, memory: &Memory, peers: &Peers<'_>) -> Option<Value> {
     let was_configured = memory.has(&peers.key, Fact::Configured);
@@ -157,12 +174,15 @@ pub(crate) fn predict_computed(
                     || same_id && *id == peers.prior && attribute.presence == Presence::Computed
             })
         };
+        let is_new_member =
+            value.is_null() && attribute.may_be_computed() && peers.was_excluded(attribute);
         if attribute.presence == Presence::Computed && attribute.returned && is_own_link() {
             *value = peers.prior.clone();
         } else if !changes.is_empty()
             && value == peers.prior
             && follows_changes(attribute, peers, &changes)
             && !is_id()
+            || is_new_member
         {
             *value = Value::unknown();
         }

@@ -78,21 +78,15 @@ pub(crate) fn without_echoed_zeros(
     plan: &Value,
 ) -> [Value; 2] {
     let mut objects = [plan.clone(), prior.clone()];
-    for attribute in attributes
-        .iter()
-        .filter(|one| one.presence == Presence::OptionalComputed)
-    {
+    for attribute in attributes {
         let name = attribute.name;
-        let is_echoed = member(config, name).is_null()
+        let is_echoed = attribute.presence == Presence::OptionalComputed
+            && member(config, name).is_null()
             && member(plan, name) == member(prior, name)
             && is_zero(member(plan, name))
             && attribute.default.is_none();
-        for members in objects
-            .iter_mut()
-            .filter(|_| is_echoed)
-            .filter_map(Value::as_object_mut)
-        {
-            members.insert(name.to_owned(), Value::Null);
+        for object in objects.iter_mut().filter(|_| is_echoed) {
+            put(object, name, Value::Null);
         }
     }
     objects

@@ -74,9 +74,9 @@ pub(crate) fn keep_open_secrets(attributes: &'static [Attribute], prior: &Value,
     let root = Peers::root(prior, &Value::Null);
     visit(attributes, plan, &root, &mut |attribute, value, peers| {
         let is_unread = attribute.is_argument() && !attribute.returned;
-        let is_kept = attribute.plan == Plan::KeepsPriorValue || is_unread;
+        let is_kept = attribute.sensitive && (attribute.plan == Plan::KeepsPriorValue || is_unread);
         let has_prior = !peers.renamed && !peers.prior.is_null();
-        if value.is_unknown() && attribute.sensitive && is_kept && has_prior {
+        if value.is_unknown() && (is_kept || attribute.is_kept_unread()) && has_prior {
             value.clone_from(peers.prior);
         }
         value != peers.prior
@@ -136,11 +136,11 @@ pub(crate) fn expect_new_secrets(resource: &Resource, config: &Value, plan: &mut
     });
 }
 
-/// Whether `value` is a secret that the server chooses.
+/// Whether `value` is a secret that the server chooses, or another value that only the state has.
 fn is_generated(attribute: &Attribute, peers: &Peers<'_>, value: &Value) -> bool {
     match attribute.presence {
         Presence::Computed => peers.secret || has_secret(attribute, value),
-        Presence::OptionalComputed => peers.secret,
+        Presence::OptionalComputed => peers.secret || attribute.is_kept_unread(),
         _ => false,
     }
 }

@@ -1,6 +1,7 @@
 //! Visits the attributes of a value at every depth, each with its counterparts in the prior state and in a second
 //! value, and with its key in the [`Memory`](super::Memory).
 
+use super::variants::has_known_variant;
 use crate::declaration::{Attribute, Kind};
 use crate::value::{collection, elements, member, pair, pointer};
 use crate::wire::request::{is_of_another_variant, kept::may_be_another};
@@ -68,6 +69,11 @@ impl<'a> Peers<'a> {
         }
     }
 
+    /// Whether the prior object had another variant than that of the visited `attribute`.
+    pub(super) fn was_excluded(&self, attribute: &Attribute) -> bool {
+        (self.within).is_some_and(|(outer, _)| is_of_another_variant(attribute, outer.prior))
+    }
+
     /// The names of the attributes that lead to the value, without indexes and keys: `rules.port`.
     pub(super) fn address(&self) -> String {
         match self.within {
@@ -98,10 +104,9 @@ pub(super) fn visit(
     visitor: &mut Visitor<'_>,
 ) {
     for attribute in attributes {
-        let (excluded, members) = (
-            is_of_another_variant(attribute, object),
-            object.as_object_mut(),
-        );
+        let excluded = is_of_another_variant(attribute, object)
+            && has_known_variant(attributes, attribute, object);
+        let members = object.as_object_mut();
         if let Some(value) = members.and_then(|all| all.get_mut(attribute.name)) {
             let mut peers = peers.attribute(attribute);
             peers.excluded = excluded;

@@ -452,6 +452,14 @@ impl Attribute {
         self.resets && (self.default.is_some() || matches!(self.kind, Kind::Boolean))
     }
 
+    /// Whether only the state has its value, which stays while it is not configured.
+    pub(crate) fn is_kept_unread(&self) -> bool {
+        self.presence == Presence::OptionalComputed
+            && !self.returned
+            && !self.resets
+            && self.default.is_none()
+    }
+
     pub(crate) fn is_argument(&self) -> bool {
         !matches!(self.presence, Presence::Computed | Presence::Constant)
     }

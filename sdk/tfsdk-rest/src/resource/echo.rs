@@ -16,8 +16,9 @@ impl RestResource {
     /// Sends the update, after reading the values that it must send back unchanged.
     pub(super) async fn send_update_once(&self, write: Write<'_>) -> Result<Reply, Failure> {
         let (exchange, update, arguments) = (write.exchange, write.operation, write.arguments);
-        let is_repeated = exchange.writes().has_accepted(update);
-        if is_repeated && kind(update) == Body::Full && !exchange.writes().has_read {
+        // A repeated request may replace more than the first.
+        let is_repeated = exchange.writes().has_accepted(update) || exchange.writes().sends_all;
+        if is_repeated && !exchange.writes().has_read {
             Box::pin(self.read_before_write(write)).await?;
         }
         // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.

@@ -110,7 +110,7 @@ impl RestResource {
                     let mut erased = masks.erased(&shown, after.unwrap_or(&masks.strip(&shown)));
                     if has_others && !(before.is_some() && read.entries.is_some()) {
                         let attributes = self.declaration.attributes;
-erased.extend(unseen_secrets(attributes, &shown, element.at));
+                        erased.extend(unseen_secrets(attributes, &shown, element.at));
                     }
                     exchange.writes().erased.extend(erased);
                     Ok(Reply::Accepted(accepted))

@@ -159,18 +159,19 @@ impl RestResource {
         if (!erased.is_empty() || masked.is_some())
             && let Some(current) = Box::pin(self.read_written(exchange, known, content)).await
         {
-            secrets.extend(
-                masked
-                    .iter()
-                    .flat_map(|(masks, before)| masks.erased(before, &current)),
-            );
+            if let Some((masks, before)) = &masked {
+                secrets.extend(masks.erased(before, &current));
+            }
             let now = kept::of(attributes, content, &current);
             let rejected = std::mem::take(&mut exchange.writes().rejected);
             erased.retain(|before| {
                 let after = now.iter().find(|one| one.pointer == before.pointer);
                 // The server computes a property that it rejects in requests.
                 let is_derived = rejected.contains(&before.pointer) && after.is_some();
-                let after = after.map_or(&Json::Null, |one| &one.value);
+                let shown = current
+                    .pointer(&before.pointer)
+                    .filter(|one| **one == before.value);
+                let after = after.map_or(shown.unwrap_or(&Json::Null), |one| &one.value);
                 !is_derived && is_erased(before, after, before.is_outdated(attributes, content))
             });
         }
@@ -195,6 +196,7 @@ impl RestResource {
 
     /// Takes the properties that the write removes, and their members, out of `names`.
     fn forget_removed(&self, content: Content<'_>, names: &mut BTreeSet<String>) {
+        let is_foreign = |path: &str| self.is_in_foreign_element(path, content.prior);
         self.decision(content).walk(&mut |attribute, chain, step| {
             // The version of a write-only value that is no longer configured stays in the state.
             let mut versions = self.declaration.binding.versions.iter();
@@ -207,7 +209,7 @@ impl RestResource {
                 let members = attribute.kind.members().iter().filter(|_| attribute.inline);
                 for place in members.map(pointer::of_attribute).chain([place]) {
                     let name = place.rsplit('/').next().unwrap_or_default();
-                    names.retain(|path| path.split('/').all(|step| step != name));
+                    names.retain(|path| is_foreign(path) || path.split('/').all(|one| one != name));
                 }
             }
             true

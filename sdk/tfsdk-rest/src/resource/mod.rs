@@ -48,6 +48,7 @@ mod occupant;
 mod other_history;
 mod owned;
 mod plan;
+mod presented;
 mod provided;
 mod read;
 mod replacement;
@@ -68,6 +69,7 @@ pub(crate) use import::parse_template;
 pub(crate) use upgrade::move_state;
 
 use crate::client::Client;
+use crate::convergence::plan::is_idle;
 use crate::convergence::{
     Memory, create_only, hide_added, make_configurable, presume_defaults, takeover, variants,
 };
@@ -230,22 +232,25 @@ impl Resource for RestResource {
         {
             failure.report(self.cannot("destroy"), &mut response.diagnostics);
         }
-        if !request.prior.is_null()
-            && !response.plan.is_null()
-            && let Err(failure) = self.plan_update(&record, &request, response).await
-        {
+        let (attributes, config) = (self.declaration.attributes, request.config);
+        let is_update = !request.prior.is_null() && !response.plan.is_null();
+        let has_dropped = variants::drop_other_variants(attributes, config, &mut response.plan);
+        if is_update && let Err(failure) = self.plan_update(&record, &request, response).await {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
         if let Err(failure) = self.plan_provided(&request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
         self.plan_versions(&record, &request, response);
-        let attributes = self.declaration.attributes;
-        variants::drop_other_variants(attributes, request.config, &mut response.plan);
+        variants::drop_other_variants(attributes, config, &mut response.plan);
+        // The engine takes the default of another variant for a change.
+        let is_suspect = has_dropped && config.is_wholly_known();
+        if is_suspect && is_idle(attributes, &record.memory, request.prior, &response.plan) {
+            response.plan.clone_from(request.prior);
+        }
         if let Err(failure) = hooks::planned(self.declaration, &request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
-        let is_update = !request.prior.is_null() && !response.plan.is_null();
         if is_update && response.requires_replace.is_empty() {
             self.warn_of_unapplied(&record, &request, response);
             if response.plan != *request.prior {
@@ -260,9 +265,7 @@ impl Resource for RestResource {
     }
 
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
-        let open = self
-            .private
-            .open(response, |response| &mut response.private);
+        let open = self.private.open(response, |one| &mut one.private);
         let response = &mut *open.response;
         // The plan of a replacement may have the private state of the old object.
         *self.private.get() = Record::default();
@@ -297,9 +300,7 @@ impl Resource for RestResource {
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
         let limits = timeouts::given(self.declaration, request.prior);
-        let open = self
-            .private
-            .open(response, |response| &mut response.private);
+        let open = self.private.open(response, |one| &mut one.private);
         let response = &mut *open.response;
         let (import_advice, prior) = (self.import_advice(), request.prior);
         let added = request.context.added_attributes();
@@ -337,9 +338,7 @@ impl Resource for RestResource {
     }
 
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
-        let open = self
-            .private
-            .open(response, |response| &mut response.private);
+        let open = self.private.open(response, |one| &mut one.private);
         let response = &mut *open.response;
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
@@ -417,9 +416,7 @@ impl Resource for RestResource {
     }
 
     async fn import_state(&self, request: ImportRequest<'_>, response: &mut ImportResponse) {
-        let open = self
-            .private
-            .open(response, |response| &mut response.private);
+        let open = self.private.open(response, |one| &mut one.private);
         let response = &mut *open.response;
         if let Err(failure) = self.import_object(request, response).await {
             failure.report(self.cannot("import"), &mut response.diagnostics);

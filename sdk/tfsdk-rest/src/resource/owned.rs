@@ -7,7 +7,7 @@ use crate::convergence::{removal::null_members, typed};
 use crate::declaration::{Attribute, Kind, Operation, Presence};
 use crate::failure::Failure;
 use crate::value::{
-    at, collection, declared, elements, identifying, is_empty, put, put_into, untyped,
+    at, collection, declared, elements, identifying, is_empty, pointer, put, put_into, untyped,
 };
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
@@ -20,10 +20,8 @@ use tfsdk::value::json::Json;
 impl RestResource {
     /// The shared collections with their dotted addresses.
     fn shared_collections(&self) -> impl Iterator<Item = (&'static str, &'static Attribute)> {
-        let (attributes, listed) = (
-            self.declaration.attributes,
-            self.declaration.binding.owns_listed,
-        );
+        let attributes = self.declaration.attributes;
+        let listed = self.declaration.binding.owns_listed;
         let shared = system_keys::maps(attributes).filter(|name| !listed.contains(name));
         let names = listed.iter().copied().chain(shared);
         names.filter_map(move |name| Some((name, declared(attributes, name)?)))
@@ -35,6 +33,20 @@ impl RestResource {
         is_subset(attribute)
             || attribute.kind.has(is_subset)
             || listed.any(|name| name.split('.').next() == Some(attribute.name))
+    }
+
+    /// Whether a `path` such as `accounts/ann/password` leads into a shared element whose key `state` lacks.
+    pub(super) fn is_in_foreign_element(&self, path: &str, state: &Value) -> bool {
+        let own = untyped::json(state).unwrap_or_default().to_string();
+        let shared = (self.shared_collections()).map(|(_, one)| pointer::of_attribute(one));
+        let parent = self.declaration.binding.element;
+        let mut places = shared.chain(parent.map(|one| pointer::of(one.at)));
+        let path = format!("/{path}");
+        places.any(|place| {
+            let rest = path.split_once(&(place + "/")).map_or("", |(_, rest)| rest);
+            rest.split_once('/')
+                .is_some_and(|(key, _)| !own.contains(&Json::from(key).to_string()))
+        })
     }
 
     /// Splits the collection `stored` into its managed and its foreign elements.
@@ -61,10 +73,8 @@ impl RestResource {
 
     /// Adds to the shared collections of `state` the elements that only `other` has.
     pub(super) fn unite_shared(&self, other: &Value, state: &mut Value) {
-        for (name, attribute) in self
-            .shared_collections()
-            .filter(|(_, one)| !self.has_members(one))
-        {
+        let shared = self.shared_collections();
+        for (name, attribute) in shared.filter(|(_, one)| !self.has_members(one)) {
             let (_, further) = partition_elements(attribute, &[at(state, name)], at(other, name));
             put(state, name, joined(at(state, name).clone(), &further));
         }
@@ -150,13 +160,9 @@ fn goes_with_holder(attributes: &[Attribute], address: &str, objects: [&Value; 2
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
     let inner @ [plan, prior] = objects.map(|object| at(object, name));
     attributes.iter().filter(|one| one.name == name).any(|one| {
-        let members = if rest.is_empty() {
-            &[]
-        } else {
-            one.kind.members()
-        };
-        let needs_more =
-            one.is_form() || members.iter().any(|one| one.presence == Presence::Required);
+        let members = one.kind.members();
+        let has_required = members.iter().any(|one| one.presence == Presence::Required);
+        let needs_more = one.is_form() || has_required && !rest.is_empty();
         needs_more && plan.is_null() && !prior.is_null()
             || is_of_another_variant(one, objects[0])
             || goes_with_holder(members, rest, inner)

@@ -154,9 +154,10 @@ fn member<'a>(values: Values<'a>, name: &str) -> Values<'a> {
 fn changes(attribute: &Attribute, values: Values<'_>, gaps: StateGaps) -> bool {
     let [config, prior, plan] = values;
     let is_computed = config.is_null() && plan.is_unknown();
+    let is_default = || plan.is_null() && attribute.server_default().as_ref() == Some(prior);
     let was_unread = gaps.hides_unreturned && prior.is_null() && is_unreadable(attribute)
         || gaps.hides_secrets && is_unread(attribute, prior, plan)
-        || gaps.is_just_imported && is_in_import(attribute, plan, prior);
+        || gaps.is_just_imported && (is_in_import(attribute, plan, prior) || is_default());
     // An import has the elements in the server's order.
     let is_unordered = matches!(
         attribute.sameness(),

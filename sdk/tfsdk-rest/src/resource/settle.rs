@@ -54,9 +54,7 @@ impl RestResource {
     pub(super) fn with_known_unreturned(&self, plan: &Value, known: &Value) -> Value {
         let mut plan = plan.clone();
         for attribute in self.declaration.attributes.iter().filter(|a| !a.returned) {
-            let is_unknown = plan
-                .attribute(attribute.name)
-                .is_some_and(Value::is_unknown);
+            let is_unknown = member(&plan, attribute.name).is_unknown();
             if let Some(value) = known.attribute(attribute.name).filter(|_| is_unknown) {
                 put(&mut plan, attribute.name, value.clone());
             }
@@ -259,6 +257,11 @@ impl RestResource {
         let as_before = self.refreshed(content.prior, observed.stored.clone());
         kept.retain(|one| {
             let stored = refreshed.get(&one.path);
+            let members = || {
+                observations::chain(self.declaration, &one.path)
+                    .pop()
+                    .map_or(&[][..], |one| one.kind.members())
+            };
             let is_kept = |before: &Value| {
                 let before = before.get(&one.path);
                 stored == before
@@ -269,7 +272,7 @@ impl RestResource {
             };
             content.plan.get(&one.path).is_some_and(Value::is_unknown)
                 && (is_kept(content.prior) || !theirs.is_null() && is_kept(&theirs))
-                && !stored.is_some_and(is_zero)
+                && !stored.is_some_and(|stored| is_zero(stored) || has_defaults(members(), stored))
         });
         kept
     }
@@ -348,6 +351,14 @@ impl RestResource {
     }
 }
 
+/// Whether each member of an object is empty or has its default.
+fn has_defaults(members: &[Attribute], object: &Value) -> bool {
+    let mut values = members.iter().map(|one| (one, member(object, one.name)));
+    !members.is_empty()
+        && object.as_object().is_some()
+        && values.all(|(one, value)| is_zero(value) || one.server_default().as_ref() == Some(value))
+}
+
 /// Whether the server cleared an object as far as it can: only numbers, which have no empty value, are unchanged.
 fn is_half_cleared((stored, prior): (&Value, &Value)) -> bool {
     stored.as_object().is_some_and(|members| {
@@ -384,10 +395,7 @@ pub(super) fn plan_or_prior(
 }
 
 pub(super) fn fill_unknown(object: &mut Value, known: &Value) {
-    let Some(members) = object.as_object_mut() else {
-        return;
-    };
-    for (name, member) in members {
+    for (name, member) in object.as_object_mut().into_iter().flatten() {
         let value = known.attribute(name).unwrap_or(&Value::Null);
         if member.is_unknown() && !value.is_null() {
             *member = value.clone();

@@ -30,18 +30,21 @@ impl RestResource {
             // without them before it applies.
             let digest = record.write_only.get(*secret).filter(|_| !is_new);
             let was_unset = record.created && prior.is_null();
-            let is_known = was_unset
-                || if stated.is_null() {
-                    digest.is_some()
-                } else {
-                    !prior.is_null()
-                };
+            let is_compared = if stated.is_null() {
+                digest.is_some()
+            } else {
+                !prior.is_null()
+            };
+            let is_known = was_unset || is_compared;
             let around = chain(resource, &path(version));
             let is_create_only = around.iter().any(|one| one.replaces);
 
             let planned = match text(value) {
                 _ if !stated.is_null() => stated.clone(),
-                _ if is_create_only && !is_new && !is_known => {
+                Some(text) if digest.is_some_and(|one| digest::matches(one, &text)) => {
+                    prior.clone()
+                }
+                _ if is_create_only && !is_new && (!is_known || record.was_imported()) => {
                     if record.was_imported() && !value.is_null() {
                         let detail = format!(
                             "No plan notices a change of `{secret}`, which the import could not read. Set `{version}`, and raise \
@@ -54,9 +57,6 @@ impl RestResource {
                 _ if !value.is_wholly_known() => Value::unknown(),
                 None if is_in_other_variant(resource, secret, &response.plan) => Value::Null,
                 None => prior.clone(),
-                Some(text) if digest.is_some_and(|one| digest::matches(one, &text)) => {
-                    prior.clone()
-                }
                 Some(_) => next(prior),
             };
             let is_changed = !is_new && is_known && planned != *prior && !value.is_null();
@@ -79,11 +79,8 @@ pub(super) fn remember(
     config: &Value,
     digests: &mut BTreeMap<String, String>,
 ) {
-    let counted = declaration
-        .binding
-        .versions
-        .iter()
-        .filter(|(_, version)| at(config, version).is_null());
+    let versions = declaration.binding.versions.iter();
+    let counted = versions.filter(|(_, version)| at(config, version).is_null());
     let sent = counted.filter_map(|(secret, _)| {
         let Some(text) = text(at(config, secret)) else {
             // The object keeps a create-only value that is no longer configured.
@@ -96,10 +93,8 @@ pub(super) fn remember(
         let known = digests
             .get(*secret)
             .filter(|digest| digest::matches(digest, &text));
-        Some((
-            (*secret).to_owned(),
-            known.cloned().or_else(|| digest::of(&text))?,
-        ))
+        let digest = known.cloned().or_else(|| digest::of(&text))?;
+        Some(((*secret).to_owned(), digest))
     });
     *digests = sent.into_map();
 }

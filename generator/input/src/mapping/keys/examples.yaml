@@ -355,6 +355,9 @@ defaults:
 # Stubs for what you write by hand.
 custom: {resources: [upload], data_sources: [status], functions: [parse_id]}
 ---
+# Keeps `size` as released, and hides the note that offers its new limit.
+declined: {drink: [size-5c1e]}
+---
 # Fails the run for an unused operation.
 lint: {unused_operations: error, unmarked_secrets: warn, low_confidence: warn}
 ---

@@ -16,6 +16,8 @@ pub struct HooksMapping {
     pub default_values: Vec<crate::mapping::Placed<String>>,
     /// The `lists` flag of each of those, by address.
     pub defaults_in_lists: BTreeMap<String, bool>,
+    /// `declined`, by type name.
+    pub declined: BTreeMap<String, crate::mapping::Placed<Vec<String>>>,
     /// `provider.beside`
     pub beside: Option<super::beside::BesideMapping>,
     /// The `to` key of each entry of `provider.auth`.

@@ -8,7 +8,13 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 /// Top-level keys to which each file may add named entries.
-const NAMED: [&str; 4] = ["resources", "data_sources", "actions", "ephemeral"];
+const NAMED: [&str; 5] = [
+    "resources",
+    "data_sources",
+    "actions",
+    "ephemeral",
+    "declined",
+];
 /// Top-level keys that only one file may have. Lists are joined.
 const SINGLE: [&str; 5] = ["provider", "generate", "defaults", "custom", "lint"];
 

@@ -26,6 +26,7 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         log.breaking("", Rule::Renamed, &what, advice);
     }
     default_values(old, new, log);
+    let providers = [old, new];
     let (old, new) = (old.settings(), new.settings());
     let [old, new] = [&old, &new].map(|all| all.iter().map(|one| (one.name, one)));
     let pairs = Pairs::new(old, new)
@@ -54,11 +55,23 @@ pub(super) fn compare(old: &Provider, new: &Provider, log: &mut ChangeLog) {
             );
         }
         let defaults = [old, new].map(|one| (!one.default.is_empty()).then(|| code(one.default)));
-        attribute::default(defaults, old.default.is_empty(), name, log);
+        let is_same = filled(providers[0], old.default) == filled(providers[1], new.default);
+        attribute::default(defaults, old.default.is_empty() || is_same, name, log);
         let [old, new] = [old, new]
             .map(|one| (!one.values.is_empty()).then(|| Validator::OneOf(one.values.to_vec())));
         validation::compare(old.as_slice(), new.as_slice(), name, log);
     }
+}
+
+/// A server's URL with the defaults of its variables.
+fn filled(provider: &Provider, url: &str) -> String {
+    provider
+        .variables
+        .iter()
+        .fold(url.to_owned(), |url, (name, one)| match &one.default {
+            Some(default) => url.replace(&format!("{{{name}}}"), default),
+            None => url,
+        })
 }
 
 fn default_values(old: &Provider, new: &Provider, log: &mut ChangeLog) {

@@ -4,6 +4,7 @@
 mod attribute;
 mod beside;
 mod block;
+mod consequences;
 mod request;
 mod resource;
 mod structure;

@@ -32,7 +32,9 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         extensions
     });
     found.extend(structure::compare("extensions", [&old, &new], &log.renames));
-    report("", found, log, |path, _| path[0] != "headers");
+    report("", found, log, |path, one| {
+        path[0] != "headers" || one.new.is_null()
+    });
 }
 
 /// Records changes in a resource's requests. `is_relocated` means that its move to other paths is already reported.
@@ -204,6 +206,12 @@ pub(super) fn constants(old: &AttributeMap, new: &AttributeMap, at: &str, log: &
         sent => sent,
     };
     let is_choice = |one: &Attribute| new.values().any(|other| is_default_of(one, other));
+    // The provider sends what the document requires, whatever users do. A constant of the mapping may mean anything.
+    let mapped = old
+        .values()
+        .chain(new.values())
+        .filter(|one| one.is_mapped());
+    let mapped = Vec::from_iter(mapped.map(|one| one.request_path().join(".")));
     let [old, new] = [old, new].map(|all| {
         let constants = all
             .values()
@@ -216,13 +224,18 @@ pub(super) fn constants(old: &AttributeMap, new: &AttributeMap, at: &str, log: &
         }))
     });
     let found = structure::compare("constant", [&old, &new], &Renames::new());
-    report(at.trim_end_matches('.'), found, log, |_, _| false);
+    report(at.trim_end_matches('.'), found, log, |path, one| {
+        (one.old.is_null() || one.new.is_null())
+            && mapped
+                .iter()
+                .all(|name| path.last() != Some(&name.as_str()))
+    });
 }
 
 /// Whether a field of an operation only affects how the same values reach the API and come back.
 fn is_transport(field: &[&str], difference: &Difference) -> bool {
     match field {
-        ["query" | "headers" | "cookies", ..] => !is_constant(field, difference),
+        ["query" | "headers" | "cookies", ..] => !has_other_constant(field, difference),
         ["body", "only"] => true,
         ["mask", ..] => field.len() > 1 || !difference.new.is_null(),
         [name, ..] => [
@@ -251,8 +264,14 @@ fn is_transport(field: &[&str], difference: &Difference) -> bool {
 fn keeps_result(path: &[&str], difference: &Difference) -> bool {
     match path {
         ["from_provider", _] => difference.old.is_null(),
-        _ => !is_constant(path, difference),
+        _ => !has_other_constant(path, difference),
     }
+}
+
+/// Users can do nothing about a header or cookie that is no longer sent, while a query or a body selects what is done.
+fn has_other_constant(path: &[&str], difference: &Difference) -> bool {
+    let is_dropped = difference.new.is_null() && matches!(path, [.., "headers" | "cookies", _]);
+    is_constant(path, difference) && !is_dropped
 }
 
 fn is_constant(path: &[&str], Difference { old, new, .. }: &Difference) -> bool {

@@ -1,16 +1,20 @@
 //! Compares two versions of a resource: attributes, import formats, identity, destroy behaviour and upgrades.
 
 use super::attribute::{self, Usage};
+use super::consequences::Versions;
 use super::{ChangeLog, Rule, code, request};
 use crate::evolve::derive::{PARKED, derive};
 use crate::evolve::{pairs, simulate};
-use crate::model::{Migration, Nesting, OnDestroy, Predecessor, Resource, Upgrade};
+use crate::model::{
+    Attribute, Attributes, Migration, Nesting, OnDestroy, Predecessor, Presence, Resource, Upgrade,
+};
 use std::collections::BTreeSet;
 
 const REIMPORT_ADVICE: &str = "Remove its objects from the state and import them again.";
 
 /// Records in `log` all changes between two versions of a resource.
 pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
+    let start = log.changes.len();
     log.deprecation("", &old.deprecated, &new.deprecated);
     // Apply the upgrades' moves first: they reveal renames that the API's property names do not show.
     let mut renamed = old.attributes.clone();
@@ -26,7 +30,7 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
             && !to.contains(PARKED)
             && let Ok(next) = simulate::apply_step(&renamed, step)
         {
-            renamed = next;
+            renamed = with_new_parents(&renamed, next, &new.attributes, to);
             log.renamed(&from.replace(".*", ""), &to.replace(".*", ""));
             for format in &mut formats {
                 *format = format.replace(&format!("{{{from}}}"), &format!("{{{to}}}"));
@@ -51,6 +55,54 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     let is_relocated = relocation(old, new, log);
     request::resource(old, new, is_relocated, log);
     state(old, new, log);
+    let versions = Versions {
+        old: &renamed,
+        new,
+        steps: steps(old, new).collect(),
+        entry: (
+            log.entries.get(&log.name).unwrap_or(&log.name),
+            old.schema_version,
+        ),
+    };
+    for change in log.changes[start..]
+        .iter_mut()
+        .filter(|one| one.breaking && !one.attribute.is_empty())
+    {
+        versions.explain(change);
+    }
+}
+
+/// Describes the objects that a move `to` a path has made as the `new` schema does, so that only the move is reported.
+fn with_new_parents(
+    before: &Attributes,
+    mut moved: Attributes,
+    new: &Attributes,
+    to: &str,
+) -> Attributes {
+    let to = to.replace(".*", "");
+    let parents = to.match_indices('.').map(|(end, _)| &to[..end]);
+    let mut is_outermost = true;
+    for path in parents.filter(|path| {
+        before
+            .find(path)
+            .is_none_or(|one| one.kind.object().is_none())
+    }) {
+        if let (Some(made), Some(real)) = (moved.find_mut(path), new.find(path)) {
+            let is_stricter =
+                std::mem::take(&mut is_outermost) && real.presence == Presence::Required;
+            let presence = if is_stricter {
+                made.presence
+            } else {
+                real.presence
+            };
+            *made = Attribute {
+                kind: made.kind.clone(),
+                presence,
+                ..real.clone()
+            };
+        }
+    }
+    moved
 }
 
 /// Records changes between attribute and block syntax, and of derived attributes.

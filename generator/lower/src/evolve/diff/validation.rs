@@ -2,7 +2,7 @@
 //! stricter, and so as breaking.
 
 use super::{ChangeLog, Rule, code};
-use crate::compare::strictness::implies;
+use crate::compare::strictness::follows_from;
 use crate::model::{AttributeMap, Validator};
 
 /// The siblings of the validated attribute: all old ones, and the names of those that were added.
@@ -47,9 +47,10 @@ impl Siblings<'_> {
 }
 
 pub(super) fn compare(old: &[Validator], new: &[Validator], path: &str, log: &mut ChangeLog) {
-    let follows =
-        |check: &Validator, from: &[Validator]| from.iter().any(|one| implies(one, check));
-    let tighter: Vec<_> = new.iter().filter(|check| !follows(check, old)).collect();
+    let tighter: Vec<_> = new
+        .iter()
+        .filter(|check| !follows_from(old, check))
+        .collect();
     for check in &tighter {
         let what = format!("is validated more strictly: {}", code(&spelled(check)));
         log.breaking(
@@ -59,7 +60,7 @@ pub(super) fn compare(old: &[Validator], new: &[Validator], path: &str, log: &mu
             "Run `terraform validate` and correct the values it rejects.",
         );
     }
-    if tighter.is_empty() && !old.iter().all(|check| follows(check, new)) {
+    if tighter.is_empty() && !old.iter().all(|check| follows_from(new, check)) {
         log.compatible(path, Rule::Validation, "accepts more values");
     }
 }

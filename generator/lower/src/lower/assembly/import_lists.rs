@@ -19,7 +19,13 @@ pub(crate) fn add<'a>(
     provider: &mut Provider,
     documented: impl Fn(&model::Operation) -> Option<&'a Operation>,
 ) {
-    let access = authentication::lower(api, mapping, &provider.name, &mut Sink::default());
+    let access = authentication::lower(
+        api,
+        mapping,
+        &provider.name,
+        &provider.authentication,
+        &mut Sink::default(),
+    );
     let servers = Servers::new(api, &mapping.provider, &provider.name, &access)
         .with_described_prefix(api, mapping.follows(Rule::ConventionalOperations));
     let lists = Lists::among(api, |operation| {

@@ -145,6 +145,7 @@ impl TypedField<'_> {
             required_in_update: self.usage.required_in_update,
             read_back: self.usage.read_back,
             masked: self.usage.is_masked(),
+            is_always_read: self.scope.is_always_read(self.name),
             is_derived: is_corrected && !self.is_moved && self.usage.is_derived(),
             is_empty_unless_set: is_corrected && self.usage.is_empty_unless_set(),
             describes_target: is_corrected

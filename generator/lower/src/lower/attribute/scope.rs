@@ -156,6 +156,11 @@ impl Scope {
         })
     }
 
+    /// Whether the mapping has `read: always` for the attribute `name`.
+    pub fn is_always_read(&self, name: &str) -> bool {
+        (self.overrides.observed.iter()).any(|one| one.strip_prefix(&self.address) == Some(name))
+    }
+
     /// Whether the mapping leaves the order of the attribute `name` open.
     pub fn may_reorder(&self, name: &str) -> bool {
         let mut ordered = self.overrides.ordered.iter();

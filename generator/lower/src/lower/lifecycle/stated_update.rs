@@ -46,7 +46,7 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
         }
         // The template's schema has the attribute under its own name, and not where `to` looks for it.
         let is_in_template = entry.to.is_some()
-            && entry.replace.is_none()
+            && entry.replace != Some(true)
             && matches!(&update.body, Body::Fixed(text) if mentioned(text).contains(&&*address));
         // It was only kept when removed because no update seemed to take it.
         let is_kept = attribute.replaces && attribute.presence == Presence::OptionalComputed;

@@ -6,11 +6,12 @@ use crate::lower::schema::values;
 use crate::model::{self, Attribute, AttributeMap, Kind, Presence, Returned, Sent};
 use crate::openapi::{self, Additional, Api, Choice, Envelope, Schema, Shape};
 use crate::source::Pointer;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use tfsdk_conventions::placeholder;
 
 /// Levels of unions within unions that are searched.
-const DEEPEST: usize = 6;
+pub(super) const DEEPEST: usize = 6;
 
 /// The schemas at one property path of one body. A value matches any of them; none means that the path does not exist.
 #[derive(Clone, Default)]
@@ -170,6 +171,31 @@ impl Body {
         }
     }
 
+    /// The schemas of the objects or scalars in a value of this type.
+    pub fn inside(&self, api: &Api, kind: &Kind) -> Self {
+        match kind {
+            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
+                self.elements(api).inside(api, element)
+            }
+            _ => self.clone(),
+        }
+    }
+
+    /// The properties of all variants.
+    pub fn names(&self, api: &Api) -> Vec<String> {
+        let variants = self.variants(api);
+        let all = variants.iter().flat_map(|one| one.schema.properties());
+        Vec::from_iter(BTreeSet::from_iter(all.map(|one| one.name.clone())))
+    }
+
+    /// The allowed values, if each variant lists them.
+    pub fn values(&self, api: &Api) -> Option<Vec<model::Literal>> {
+        let variants = self.variants(api);
+        let is_listed = self.exists() && variants.iter().all(|one| !one.schema.values.is_empty());
+        let all = variants.iter().flat_map(|one| &one.schema.values);
+        is_listed.then(|| all.filter_map(values::scalar_literal).collect())
+    }
+
     fn variants(&self, api: &Api) -> Vec<Variant> {
         let mut all = Vec::new();
         for schema in &self.schemas {
@@ -322,7 +348,7 @@ fn add_variants(
     }
 }
 
-fn choice(schema: &Schema) -> Option<&Choice> {
+pub(super) fn choice(schema: &Schema) -> Option<&Choice> {
     match &schema.shape {
         Shape::Union(choice) => Some(choice),
         _ => keywords::choice(schema),

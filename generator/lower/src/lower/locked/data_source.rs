@@ -4,9 +4,11 @@
 use super::attribute::{Merge, Usage, as_locked, hidden, keep_limits, moved_properties};
 use super::body::Body;
 use super::entry::{self, Changed, Digests};
+use super::fit::Fit;
 use super::index::is_same_call;
 use super::place::Place;
 use super::request::Request;
+use super::spelling::wire;
 use super::{Locked, without_prefix};
 use crate::check;
 use crate::compare::equivalence;
@@ -38,6 +40,12 @@ pub fn keep(
             continue;
         };
         let own = entry::of_data_source(context, proposals, name, &old.read);
+        let mut old = old.clone();
+        let calls = [&mut old.read]
+            .into_iter()
+            .chain(old.search.iter_mut().map(|one| &mut one.list));
+        wire::parameters(context.api, &locked.index, calls, &mut old.arguments);
+        let old = &old;
         let source = Source {
             context,
             locked,
@@ -126,11 +134,13 @@ impl Source<'_> {
     }
 
     /// Whether its requests work as they are.
-    fn is_allowed(&self) -> bool {
-        let mut calls = [&self.old.read]
-            .into_iter()
-            .chain(self.old.search.iter().map(|one| &one.list));
-        calls.all(|call| self.request(call).is_some_and(Request::is_allowed))
+    fn is_allowed(&self, inferred: Option<&DataSource>) -> bool {
+        let fit = Fit {
+            api: self.context.api,
+            locked: self.locked,
+            former: &self.old.arguments,
+        };
+        fit.allows(self.old, inferred)
     }
 
     /// Whether every configuration of the locked data source is valid for `new`, apart from arguments that the API has
@@ -182,7 +192,7 @@ impl Source<'_> {
 
     /// The data source as the lock has it, without what the API has removed.
     fn restored(&self) -> Option<DataSource> {
-        let mut kept = self.is_allowed().then(|| self.old.clone())?;
+        let mut kept = self.is_allowed(None).then(|| self.old.clone())?;
         kept.attributes = self.attributes(&kept, &Attributes::default());
         mark_kept(&mut kept);
         Some(kept)
@@ -216,7 +226,7 @@ impl Source<'_> {
         let has_search = searches.all(|(old, new)| is_same_call(&old.list, &new.list));
         let fits =
             is_complete && has_search && merged.lookup == old.lookup && self.is_served_by(&merged);
-        if fits || !is_unchanged || !has_operation || !self.is_allowed() {
+        if fits || !is_unchanged || !has_operation || !self.is_allowed(Some(inferred)) {
             return merged;
         }
         let mut kept = DataSource {

@@ -3,6 +3,7 @@
 //! The lock already has the effect of an unchanged key. So each type records a digest of each key that shapes it, and a
 //! key that is new, changed or removed gives its decisions back to the mapping and to inference.
 
+use super::fit::{Followed, Role};
 use super::without_prefix;
 use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
@@ -87,6 +88,21 @@ impl Changed {
 
     pub fn has(&self, keys: &[&str]) -> bool {
         keys.iter().any(|key| self.0.contains(*key))
+    }
+
+    /// Adds the keys that would decide what the document has taken from the lock.
+    pub fn with(mut self, followed: &Followed) -> Self {
+        let keys = followed.calls.iter().map(|role| match role {
+            Role::Create => "create",
+            Role::Read => "read",
+            Role::Update => "update",
+            Role::Delete => "delete",
+            Role::Then => "then",
+            Role::Find => "find",
+        });
+        self.0
+            .extend(keys.chain(followed.key.then_some("id")).map(str::to_owned));
+        self
     }
 
     pub fn reshapes(&self) -> bool {

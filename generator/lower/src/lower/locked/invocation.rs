@@ -3,15 +3,17 @@
 use super::attribute::{Merge, hidden, moved_properties};
 use super::body::Body;
 use super::entry::Digests;
+use super::fit::{Fit, Followed, Verdict};
 use super::index::is_same_call;
 use super::place::Place;
+use super::spelling::wire;
 use super::{Locked, without_prefix};
 use crate::compare::equivalence;
 use crate::lower::context::Context;
 use crate::mapping::ResourceMapping;
 use crate::model::{Attributes, Expires, Operation, PlanRule, Presence, Provider, Reason};
 use crate::source::Position;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Merges the locked attributes into each action and ephemeral resource that differs, and stores the version that
 /// inference gave in `locked.inferred`.
@@ -143,15 +145,38 @@ impl Former<'_> {
         let from_provider = changed
             .has(&["provider.parameters"])
             .then(|| call.path_parameters.values().cloned());
-        let mut merge = Merge {
-            changed: Some(&changed),
-            opened: from_provider.into_iter().flatten().collect(),
-            moved: moved_properties(self.attributes, attributes),
-            hides: Some(&hides),
-            had_update: true,
-            ..Merge::default()
+        let opened = BTreeSet::from_iter(from_provider.into_iter().flatten());
+        let mut old = self.attributes.clone();
+        wire::parameters(api, &locked.index, [&mut self.call.clone()], &mut old);
+        let (fit, mut followed) = (
+            Fit {
+                api,
+                locked,
+                former: &old,
+            },
+            Followed::default(),
+        );
+        let (merged, merge) = loop {
+            let mut merge = Merge {
+                changed: Some(&changed),
+                opened: opened.clone(),
+                followed: followed.attributes.clone(),
+                moved: moved_properties(&old, attributes),
+                hides: Some(&hides),
+                had_update: true,
+                ..Merge::default()
+            };
+            let (mut merged, mut renamed) =
+                (merge.attributes(&old, attributes, &place), call.clone());
+            renamed.rename_attributes(&|name| merge.renamed(name));
+            let misfits = fit.invocation((&renamed, &merged), (call, attributes));
+            match followed.settle(&misfits, &mut merged, None, attributes) {
+                Verdict::Fits => break (merged, merge),
+                Verdict::MergeAgain => {}
+                Verdict::Unfit => return None,
+            }
         };
-        *attributes = merge.attributes(self.attributes, attributes, &place);
+        *attributes = merged;
         for call in calls {
             call.rename_attributes(&|name| merge.renamed(name));
         }

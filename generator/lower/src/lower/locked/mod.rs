@@ -2,13 +2,14 @@
 //! the document allows that. The precedence is: the mapping, the lock, inference. No rule of inference knows about
 //! this.
 //!
-//! 1. `operations` gives each proposal its locked operations, below the mapping's entry.
-//! 2. `resource` lowers the resource. If its envelopes differ, it lowers it again with the locked ones.
-//! 3. `resource::merge`, `attribute` and `data_source` pair the locked attributes with the inferred ones, and merge
-//!    them.
-//! 4. `place` and `body` check in the document whether a locked decision still works; the lock has no copy of the old
-//!    one.
-//! 5. `entry` and `attribute::stated` determine which decisions belong to the mapping.
+//! 1. `spelling` recognises the names that the document has only changed.
+//! 2. `operations` gives each proposal its locked operations, below the mapping's entry.
+//! 3. `resource` lowers the resource. If its envelopes differ, it lowers it again with the locked ones.
+//! 4. `resource::merge`, `attribute` and `data_source` pair the locked attributes with the inferred ones, and merge
+//!    them. `entry` and `attribute::stated` determine which decisions belong to the mapping.
+//! 5. `fit` checks the result against the document, and repeats the merge without the decisions that no longer work.
+//!
+//! `place`, `body` and `requirements` look things up in the document; the lock has no copy of the old one.
 //!
 //! A type that equals its locked form skips the merge, and the lock's descriptions are read only once a type differs. A
 //! merge that fails [`crate::check`] gives way to inference. `evolve::offers` reports what `--update` would change.
@@ -17,13 +18,16 @@ mod attribute;
 mod body;
 pub mod data_source;
 mod entry;
+mod fit;
 mod index;
 pub mod invocation;
 pub mod operations;
 mod place;
 pub mod removed;
 mod request;
+mod requirements;
 pub mod resource;
+pub mod spelling;
 
 pub use body::Body;
 pub use entry::{is_ignored, record};
@@ -43,6 +47,8 @@ pub struct Previous<'a> {
     pub file: Option<&'a dyn ModelFile>,
     /// The types of `--update`. An empty name stands for all.
     pub updates: &'a [String],
+    /// Whether the run only shows what would change, so that nothing stops it.
+    pub is_preview: bool,
 }
 
 /// Reads the whole model, which only a type that differs needs.

@@ -101,14 +101,30 @@ impl<'a> Place<'a> {
         })
     }
 
+    /// Like [`Self::of`], but a free-form object has any member of the type of its values.
+    pub fn of_any(&self, attribute: &Attribute) -> Self {
+        let mut place = self.of(attribute, false);
+        let bodies = [
+            &mut place.create,
+            &mut place.update,
+            &mut place.read,
+            &mut place.created,
+        ];
+        for (own, outer) in
+            bodies
+                .into_iter()
+                .zip([&self.create, &self.update, &self.read, &self.created])
+        {
+            if outer.is_free_form() && !attribute.inline {
+                *own = outer.elements(self.api);
+            }
+        }
+        place
+    }
+
     /// The place of the objects in a value of this type.
     pub fn inside(&self, kind: &Kind) -> Self {
-        match kind {
-            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
-                self.map(|body, _| body.elements(self.api)).inside(element)
-            }
-            _ => self.clone(),
-        }
+        self.map(|body, _| body.inside(self.api, kind))
     }
 
     /// The create request, or the update request if only that has the property.

@@ -50,53 +50,21 @@ impl Request<'_> {
                             (Some(old), Some(new)) => old == new || attributes.find(old).is_none(),
                             (old, new) => old == new,
                         });
-                if !is_paging && !is_followed && self.accepts(location, name, value) {
+                if !is_paging
+                    && !is_followed
+                    && self
+                        .parameter(location, name)
+                        .is_some_and(|one| accepts(self.api, one, value))
+                {
                     now.insert(name.clone(), value.clone());
                 }
             }
         }
     }
 
-    /// Whether the document has each of its parameters, and requires no other.
-    pub fn is_allowed(self) -> bool {
-        let all = parameters(self.locked);
-        let is_declared = all.iter().all(|(location, arguments)| {
-            // A media type or the mapping may be the source of a constant.
-            let is_undeclared_constant = |name, value: &Argument| {
-                value.attribute().is_none() && self.parameter(*location, name).is_none()
-            };
-            arguments.iter().all(|(name, value)| {
-                self.accepts(*location, name, value) || is_undeclared_constant(name, value)
-            })
-        });
-        let is_supplied = |wanted: &Parameter| {
-            let is_paging = self
-                .locked
-                .paging
-                .as_ref()
-                .is_some_and(|one| one.uses(&wanted.name));
-            let arguments = all
-                .iter()
-                .find(|(location, _)| *location == wanted.location);
-            is_paging
-                || crate::lower::operation::parameter::is_ours(self.api, wanted)
-                || arguments.is_none_or(|(_, arguments)| arguments.contains_key(&wanted.name))
-        };
-        let mut required = self.documented.parameters.iter().filter(|one| one.required);
-        is_declared && required.all(is_supplied)
-    }
-
     fn parameter(&self, location: Location, name: &str) -> Option<&Parameter> {
         let mut all = self.documented.parameters.iter();
         all.find(|one| one.location == location && one.name == name)
-    }
-
-    fn accepts(self, location: Location, name: &str, value: &Argument) -> bool {
-        self.parameter(location, name).is_some_and(|one| {
-            let listed = one.schema.iter().flat_map(|one| infer::keywords::enum_values(self.api, one));
-            let listed = Vec::from_iter(listed);
-            !matches!(value, Argument::Constant(text) if !listed.is_empty() && !listed.contains(text))
-        })
     }
 
     /// Whether the response's locked envelope has at least as many of the locked attributes as the envelope of `call`.
@@ -108,10 +76,7 @@ impl Request<'_> {
     /// Like [`Self::keeps_unwraps`], for the request.
     pub fn keeps_wraps(self, call: &Operation) -> bool {
         let body = |wraps: &str| Body::request(self.api, Some(self.documented), wraps);
-        let envelope = self.locked.wraps.trim_start_matches('/').split('/').next();
-        let is_enough = self.locked.wraps.is_empty()
-            || !body("").requires_other(self.api, |name| Some(name) == envelope);
-        is_enough && self.keeps([&self.locked.wraps, &call.wraps], body, true)
+        self.keeps([&self.locked.wraps, &call.wraps], body, true)
     }
 
     /// Whether the `old` envelope differs from the `new` one and has at least as many of the locked attributes.
@@ -152,7 +117,17 @@ impl Request<'_> {
     }
 }
 
-fn parameters(call: &Operation) -> [(Location, &BTreeMap<String, Argument>); 3] {
+/// False for a constant that the parameter no longer lists.
+pub fn accepts(api: &Api, parameter: &Parameter, value: &Argument) -> bool {
+    let listed = parameter
+        .schema
+        .iter()
+        .flat_map(|one| infer::keywords::enum_values(api, one));
+    let listed = Vec::from_iter(listed);
+    !matches!(value, Argument::Constant(text) if !listed.is_empty() && !listed.contains(text))
+}
+
+pub fn parameters(call: &Operation) -> [(Location, &BTreeMap<String, Argument>); 3] {
     [
         (Location::Query, &call.query),
         (Location::Header, &call.headers),
@@ -160,8 +135,22 @@ fn parameters(call: &Operation) -> [(Location, &BTreeMap<String, Argument>); 3] 
     ]
 }
 
-/// Fills each path parameter with the attribute that filled it in a `locked` path that is the same up to there.
+/// Fills each path parameter with the attribute that filled it in a `locked` path that is the same up to there. A new
+/// operation also fills its query like the locked ones of its path.
 pub fn bind(call: &mut Operation, locked: &[&Operation]) {
+    if !locked.iter().any(|one| is_same_call(one, call)) {
+        let beside = locked
+            .iter()
+            .filter(|one| infer::key(&one.path) == infer::key(&call.path));
+        for (name, value) in beside
+            .flat_map(|one| &one.query)
+            .filter(|(_, value)| value.attribute().is_some())
+        {
+            call.query
+                .entry(name.clone())
+                .and_modify(|own| *own = value.clone());
+        }
+    }
     let own = locked.iter().filter(|one| is_same_call(one, call));
     let known = Vec::from_iter(own.chain(locked).flat_map(|one| bindings(one)));
     for (start, parameter, _) in bindings(&call.clone()) {

@@ -34,11 +34,14 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     let is_server_owned = entry.server_default
         || entry.stable.is_some()
         || entry.presence == Some(Presence::OptionalComputed);
+    let shows_default = entry.returned == Some(true)
+        && attribute.presence == Presence::Optional
+        && matches!(attribute.reset, Some(Reset::To(_)));
     if is_server_owned
         || entry.clear.is_some()
         || entry.defaults_to_null()
         || entry.sensitive == Some(true)
-        || entry.replace == Some(true)
+        || entry.replace == Some(true) && !shows_default
     {
         attribute.keep_when_removed();
     }
@@ -97,6 +100,15 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
         attribute.presence = Presence::OptionalComputed;
         attribute.plan = PlanRule::KeepsPriorValue;
         (attribute.default, attribute.reset) = (None, Some(Reset::Server));
+        if attribute.sent == Sent::Never
+            && !attribute.replaces
+            && !attribute.is(Fact::ResetByFollowUp)
+        {
+            let because = "the mapping resets it, in whichever request has it";
+            attribute
+                .reasons
+                .push(Fact::ResetByFollowUp.because(because));
+        }
     }
     match entry.stable {
         Some(true) => presence::keep_as_mapped(attribute),

@@ -68,18 +68,33 @@ pub type Call = (model::Method, String);
 
 /// All operations that the provider calls.
 pub fn called(provider: &Provider) -> BTreeSet<Call> {
-    let resources = provider.resources.values().flat_map(of_resource);
+    calls(provider)
+        .map(|(call, _)| (call.method, call.path.clone()))
+        .collect()
+}
+
+/// Each operation of each type, with the attributes that fill it.
+pub fn calls(provider: &Provider) -> impl Iterator<Item = (&Operation, &model::AttributeMap)> {
+    let resources = (provider.resources.values())
+        .flat_map(|one| of_resource(one).map(|call| (call, &*one.attributes)));
     let sources = provider.data_sources.values().flat_map(|source| {
         let search = source.search.as_ref().map(|search| &search.list);
-        [Some(&source.read), search].into_iter().flatten()
+        [Some(&source.read), search]
+            .into_iter()
+            .flatten()
+            .map(|call| (call, &source.arguments))
     });
-    let actions = provider.actions.values().map(|action| &action.call);
+    let actions = provider
+        .actions
+        .values()
+        .map(|one| (&one.call, &*one.arguments));
     let ephemeral = provider.ephemeral.values().flat_map(|one| {
         let all = [Some(&one.open), one.renew.as_ref(), one.close.as_ref()];
-        all.into_iter().flatten()
+        all.into_iter()
+            .flatten()
+            .map(|call| (call, &*one.attributes))
     });
-    let all = resources.chain(sources).chain(actions).chain(ephemeral);
-    all.map(|call| (call.method, call.path.clone())).collect()
+    resources.chain(sources).chain(actions).chain(ephemeral)
 }
 
 fn of_resource(resource: &model::Resource) -> impl Iterator<Item = &Operation> {

@@ -20,6 +20,15 @@ fn replacements<'a>(call: &'a str, operation: &'a Operation) -> Option<Vec<(&'a 
     {
         return None;
     }
+    // A lock may keep other names for the parameters than the document has.
+    let is_documented = |written: String| {
+        written.contains('{') && !operation.path.ends_with(&written) && path.ends_with(&written)
+    };
+    if is_documented(operation.position.pointer.parent().last())
+        && infer::key(path) == infer::key(&operation.path)
+    {
+        return Some(Vec::new());
+    }
     let pairs = operation
         .path
         .split('/')

@@ -94,7 +94,9 @@ impl ByValue {
             }
             let property = crate::lower::field::property_of(attribute);
 
-            if let Some(values) = self.allowed.get(&property)
+            // Under `from`, only requests have the variant's name for it.
+            let sent = || self.allowed.get(&attribute.request_path().join("/"));
+            if let Some(values) = self.allowed.get(&property).or_else(sent)
                 && values.iter().collect::<BTreeSet<_>>() != all
             {
                 attribute.validators.push(Validator::OnlyWith {

@@ -1,8 +1,10 @@
-//! A document that only grows breaks no provider, brings its additions, and gives a model that the next run keeps.
+//! A document that only grows, or only respells what no request shows, breaks no provider, brings its additions, and gives a model that the next run keeps.
 
 mod bar;
+mod changes;
 mod mapping;
 mod reports;
+mod respell;
 mod rules;
 mod shrink;
 
@@ -165,6 +167,15 @@ fn grown(case: &Path) -> (Vec<String>, usize) {
             pairs += 1;
             let found = faults(&old, &text, &mapping, &unlocked).into_iter();
             all.extend(found.map(|fault| format!("{name} {lack:?}: {fault}")));
+        }
+    }
+    for spelling in respell::ALL {
+        let later = Some(respell::later(&document, spelling)).filter(|one| *one != document);
+        // A mapping that names an operation id, a schema or a scheme must follow it.
+        if let Some(later) = later.filter(|_| !spelling.may_be_in(&mapping)) {
+            pairs += 1;
+            let found = faults(&unlocked, &later.to_string(), &mapping, &unlocked).into_iter();
+            all.extend(found.map(|fault| format!("{name} {spelling:?}: {fault}")));
         }
     }
     (all, pairs)

@@ -102,7 +102,7 @@ fn needed_names(document: &mut Value) -> BTreeSet<String> {
 }
 
 /// Every object but samples and the maps of properties.
-fn visit(value: &mut Value, change: &mut dyn FnMut(&mut Map<String, Value>)) {
+pub fn visit(value: &mut Value, change: &mut dyn FnMut(&mut Map<String, Value>)) {
     match value {
         Value::Array(all) => all.iter_mut().for_each(|one| visit(one, change)),
         Value::Object(node) => {

@@ -12,6 +12,7 @@ pub(crate) use self::split::Split;
 
 use crate::client::Client;
 use crate::declaration;
+use crate::resource::presented;
 use async_trait::async_trait;
 use std::mem::take;
 use std::sync::Arc;
@@ -103,22 +104,6 @@ struct WithDefaults {
     split: Split,
 }
 
-/// Converts the recorded state also if the create is dropped after a timeout, or panics.
-struct Creating<'a> {
-    split: &'a Split,
-    plan: &'a Value,
-    response: &'a mut CreateResponse,
-}
-
-impl Drop for Creating<'_> {
-    fn drop(&mut self) {
-        if let Some(state) = self.response.state().cloned() {
-            self.response
-                .created(self.split.as_planned(state, self.plan));
-        }
-    }
-}
-
 #[async_trait]
 impl Resource for WithDefaults {
     async fn validate(&self, request: ValidateRequest<'_>) -> Diagnostics {
@@ -151,18 +136,13 @@ impl Resource for WithDefaults {
         let split = &self.split;
         let config = split.declared_config(request.config, &Value::Null);
         let plan = split.declared_plan(request.plan);
-        let creating = Creating {
-            split,
-            plan: request.plan,
-            response,
-        };
         let declared = CreateRequest {
             config: &config,
             plan: &plan,
             ..request
         };
-        self.inner.create(declared, creating.response).await;
-        drop(creating);
+        let present = |state| split.as_planned(state, request.plan);
+        presented::create(&*self.inner, declared, response, present, |_| {}).await;
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
@@ -179,26 +159,17 @@ impl Resource for WithDefaults {
         let config = split.declared_config(request.config, request.prior);
         let plan = split.declared_plan(request.plan);
         let prior = split.declared_state(request.prior);
-        // The presented prior state stays in `response` if the update is dropped or panics.
-        let mut result = UpdateResponse {
-            state: prior.clone(),
-            private: response.private.clone(),
-            identity: response.identity.clone(),
-            diagnostics: Diagnostics::new(),
-        };
         let declared = UpdateRequest {
             config: &config,
             plan: &plan,
             prior: &prior,
             ..request
         };
-        self.inner.update(declared, &mut result).await;
-        let state = take(&mut result.state);
-        result.state = match result.diagnostics.has_errors() {
+        let state = presented::update(&*self.inner, declared, response).await;
+        response.state = match response.diagnostics.has_errors() {
             true => split.presented(state, request.prior),
             false => split.as_planned(state, request.plan),
         };
-        *response = result;
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {

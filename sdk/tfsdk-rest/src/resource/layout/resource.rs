@@ -7,6 +7,7 @@ use crate::client::Client;
 use crate::convergence::takeover;
 use crate::declaration::Layout;
 use crate::hooks;
+use crate::resource::presented;
 use crate::resource::{RestResource, RestResourceType, move_state};
 use crate::value::is_zero;
 use async_trait::async_trait;
@@ -106,24 +107,6 @@ impl Translator {
     }
 }
 
-/// Converts the recorded state also if the create is dropped after a timeout, or panics.
-struct Creating<'a> {
-    translator: &'a Translator,
-    plan: &'a Value,
-    response: &'a mut CreateResponse,
-}
-
-impl Drop for Creating<'_> {
-    fn drop(&mut self) {
-        if let Some(state) = self.response.state().cloned() {
-            self.response
-                .created(self.translator.as_planned(state, self.plan));
-        }
-        self.translator
-            .present_paths(&mut self.response.diagnostics);
-    }
-}
-
 /// Whether the value at `path` is empty in both objects, so that a change is only one such as `""` to null.
 fn stays_empty(path: &AttributePath, objects: [&Value; 2]) -> bool {
     objects.iter().all(|object| {
@@ -181,18 +164,14 @@ impl Resource for LaidOut {
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
         let translator = &self.translator;
         let [config, plan] = [request.config, request.plan].map(|one| translator.declared(one));
-        let creating = Creating {
-            translator,
-            plan: request.plan,
-            response,
-        };
         let declared = CreateRequest {
             config: &config,
             plan: &plan,
             ..request
         };
-        self.inner.create(declared, creating.response).await;
-        drop(creating);
+        let present = |state| translator.as_planned(state, request.plan);
+        let paths = |all: &mut Diagnostics| translator.present_paths(all);
+        presented::create(&self.inner, declared, response, present, paths).await;
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
@@ -225,27 +204,18 @@ impl Resource for LaidOut {
             let attributes = translator.resource.attributes;
             takeover::drop_zeros(attributes, &config, [&mut prior, &mut plan]);
         }
-        // The presented prior state stays in `response` if the update is dropped or panics.
-        let mut result = UpdateResponse {
-            state: prior.clone(),
-            private: response.private.clone(),
-            identity: response.identity.clone(),
-            diagnostics: Diagnostics::new(),
-        };
         let declared = UpdateRequest {
             config: &config,
             plan: &plan,
             prior: &prior,
             ..request
         };
-        self.inner.update(declared, &mut result).await;
-        let state = take(&mut result.state);
-        result.state = match result.diagnostics.has_errors() {
+        let state = presented::update(&self.inner, declared, response).await;
+        response.state = match response.diagnostics.has_errors() {
             true => translator.presented(state, request.prior),
             false => translator.as_planned(state, request.plan),
         };
-        translator.present_paths(&mut result.diagnostics);
-        *response = result;
+        translator.present_paths(&mut response.diagnostics);
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {

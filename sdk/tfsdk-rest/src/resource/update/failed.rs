@@ -23,7 +23,9 @@ impl RestResource {
             return;
         }
         // A read takes whatever the state lacks for others'.
-        for other in [prior, &plan_or_prior(attributes, plan, prior)] {
+        let planned = plan_or_prior(attributes, plan, prior);
+        let planned = Value::object(sent.iter().map(|name| (*name, at(&planned, name).clone())));
+        for other in [prior, &planned] {
             unite_subsets(attributes, other, state);
             self.unite_shared(other, state);
         }

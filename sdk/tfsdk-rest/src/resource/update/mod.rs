@@ -225,10 +225,8 @@ impl RestResource {
         check_types(exchange, &stored)?;
         warn_of_misfits(exchange, &stored, &mut response.diagnostics);
         let mut plan = self.with_known_unreturned(planned.plan, before);
-        for removed in attributes
-            .iter()
-            .filter(|one| !one.returned && member(decided.plan, one.name).is_null())
-        {
+        let unread = attributes.iter().filter(|one| !one.returned);
+        for removed in unread.filter(|one| member(decided.plan, one.name).is_null()) {
             put(&mut plan, removed.name, Value::Null);
         }
         // Only the state can keep a secret that no read shows, also against the plan.

@@ -84,12 +84,8 @@ impl RestResource {
             let is_map =
                 binding.owns_listed.contains(&name) && at(&refreshed, name).as_map().is_some();
             if is_map && at(&wanted, name).is_null() && !at(content.prior, name).is_null() {
-                put_into(
-                    attributes,
-                    &mut wanted,
-                    name,
-                    Value::Map(Default::default()),
-                );
+                let empty = Value::Map(Default::default());
+                put_into(attributes, &mut wanted, name, empty);
             }
         }
         let plan = removal.second(&wanted, &refreshed);
@@ -120,10 +116,8 @@ impl RestResource {
                 true => &observed.stored,
                 false => &refreshed,
             };
-            repair.clear_again(
-                attribute,
-                [&first, &prior, stored].map(|one| member(one, name)),
-            );
+            let values = [&first, &prior, stored].map(|one| member(one, name));
+            repair.clear_again(attribute, values);
             let has = |mismatch| {
                 differences
                     .iter()
@@ -149,11 +143,8 @@ impl RestResource {
             restore_filled(attributes, &observed.compared.learned, &target, object);
         }
         if !repair.lost.is_empty() || memory.blanks_omitted() {
-            let resent = self.attributes_to_resend(
-                content.config,
-                &repair.plan,
-                repair.was_blanked || memory.blanks_omitted(),
-            );
+            let blanks = repair.was_blanked || memory.blanks_omitted();
+            let resent = self.attributes_to_resend(content.config, &repair.plan, blanks);
             for name in resent
                 .iter()
                 .chain(&repair.lost)
@@ -201,11 +192,8 @@ impl RestResource {
         has_lost_filled: bool,
     ) -> Vec<&'static str> {
         let (carried, memory) = (self.carried_by(written), self.memory());
-        let omitted = self
-            .declaration
-            .attributes
-            .iter()
-            .filter(|one| one.is_argument() && !carried.has(one.name));
+        let attributes = self.declaration.attributes.iter();
+        let omitted = attributes.filter(|one| one.is_argument() && !carried.has(one.name));
         let (differing, unchanged): (Vec<&Attribute>, Vec<&Attribute>) = omitted
             .partition(|one| changed(one, member(refreshed, one.name), member(target, one.name)));
         let is_default = |one: &&Attribute| is_default(one, &memory, member(refreshed, one.name));

@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::resource::{RestResource, versions};
 use crate::value::secrets::may_be_secret;
 use crate::value::{at, is_zero, member};
-use crate::wire::request::{Content, Phase, View, address};
+use crate::wire::request::{Content, Phase, View, address, misses_change};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Diagnostics, Value};
 
@@ -78,21 +78,16 @@ impl RestResource {
         }
         let requests = self.update_requests(content);
         let follow_ups = requests.follow_ups.iter().map(|one| one.operation);
-        let all = requests
-            .main
-            .into_iter()
-            .chain(follow_ups)
-            .flat_map(|operation| {
-                let decision = self.decision(content).seen_by(operation);
-                let is_main = requests
-                    .main
-                    .is_some_and(|main| std::ptr::eq(main, operation));
-                let view = match View::of(operation) {
-                    View::Whole if is_main && self.keeps_omitted => View::Top,
-                    view => view,
-                };
-                decision.omitted_secrets(operation, view, record.memory.blanks_omitted())
-            });
+        let operations = requests.main.into_iter().chain(follow_ups);
+        let all = operations.flat_map(|operation| {
+            let decision = self.decision(content).seen_by(operation);
+            let is_main = (requests.main).is_some_and(|main| std::ptr::eq(main, operation));
+            let view = match View::of(operation) {
+                View::Whole if is_main && self.keeps_omitted => View::Top,
+                view => view,
+            };
+            decision.omitted_secrets(operation, view, record.memory.blanks_omitted())
+        });
         let mut all = Vec::from_iter(all.filter(|secret| {
             let is_versioned = content.unchanged.iter().any(|(own, _)| own == secret);
             (is_imported || is_versioned) && !record.left_out.contains(secret)
@@ -178,9 +173,20 @@ impl RestResource {
 
     /// Whether any request of an update can send the last of `chain`.
     pub(in crate::resource) fn can_update(&self, chain: &[&Attribute]) -> bool {
-        let update = self.declaration.binding.update.iter();
-        let mut all = update.chain(self.follow_ups(When::Update));
-        all.any(|operation| self.takes(operation, chain, Phase::Update))
+        self.carriers(chain, Phase::Update).next().is_some()
+    }
+
+    fn carriers(
+        &self,
+        chain: &[&Attribute],
+        phase: Phase,
+    ) -> impl Iterator<Item = &'static Operation> {
+        let (main, when) = match phase {
+            Phase::Create => (&self.declaration.binding.create, When::Create),
+            Phase::Update => (&self.declaration.binding.update, When::Update),
+        };
+        let main = main.iter().filter(move |one| self.takes(one, chain, phase));
+        main.chain((self.follow_ups(when)).filter(|one| self.takes(one, chain, Phase::Update)))
     }
 
     /// The outermost changes for which `is_carried` fails, except those that need no request.
@@ -194,7 +200,9 @@ impl RestResource {
             if !step.effect(attribute).is_change() {
                 return false;
             }
-            if is_carried(chain) {
+            let misses = |one| misses_change(one, &address(chain), step);
+            let is_partial = || self.carriers(chain, step.phase).map(misses).min() == Some(true);
+            if is_carried(chain) && !(is_unread(chain) && is_partial()) {
                 return true;
             }
             let is_stored_only = step.phase == Phase::Update && {

@@ -121,9 +121,9 @@ pub(crate) fn unseen_secrets(members: &'static [Attribute], json: &Json, at: &st
         properties.any(|(name, one)| is_secret(name) && !one.is_null() || has(one, secret))
             || elements.any(|one| has(one, secret))
     }
-    let unread = members
-        .iter()
-        .filter(|one| one.is_argument() && (one.write_only || !one.returned) && may_be_secret(one));
+    let unread =
+        (members.iter()).filter(|one| one.is_argument() && (one.write_only || !one.returned));
+    let unread = unread.filter(|one| may_be_secret(one) || one.is_kept_unread());
     let unseen = unread.filter(|one| !has(json, one));
     unseen.map(|one| format!("{at}/*/{}", one.name)).collect()
 }

@@ -30,6 +30,7 @@ pub(crate) use body::{element_body, is_further_read, is_json_object, is_merge_pa
 pub(crate) use decision::{Decision, Effect, is_of_another_variant};
 pub(crate) use encode::explicit_null;
 pub(crate) use masks::{Masks, unseen_secrets};
+pub(crate) use part::misses_change;
 pub(crate) use path::argument;
 pub(crate) use removed::with_nulls;
 pub(crate) use view::{View, address, carries, carries_nested, kind, may_be_merged};

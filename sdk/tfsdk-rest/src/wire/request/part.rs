@@ -1,11 +1,12 @@
 //! The part of a list, a map or a JSON value that a placeholder such as `{values.0.scope}` selects.
 
-use super::{Phase, encode};
-use crate::declaration::{Attribute, Kind};
+use super::{Phase, decision::Transition, encode};
+use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::failure::Failure;
-use crate::value::{declared, member, wire_form};
+use crate::value::{declared, elements, member, wire_form};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::placeholder;
 
 /// Splits `path` into the address of an attribute and the steps into its value, if it has such steps.
 pub(super) fn split<'a>(attributes: &[Attribute], path: &'a str) -> Option<(&'a str, &'a str)> {
@@ -76,4 +77,22 @@ fn inside(
         }
         _ => Err(missing()),
     }
+}
+
+/// Whether the body of `operation` selects single elements or entries at `address`, and lacks one that changes.
+pub(crate) fn misses_change(operation: &Operation, address: &str, step: Transition<'_>) -> bool {
+    let Body::Fixed(text) = operation.body else {
+        return false;
+    };
+    let rests = placeholder::in_template(text)
+        .filter_map(|one| one.strip_prefix(address)?.strip_prefix('.'));
+    let selected = Vec::from_iter(rests.filter_map(|rest| rest.split('.').next()));
+    let (new, old) = (elements(step.wanted), elements(step.prior));
+    let is_indexed = selected.iter().all(|one| one.parse::<usize>().is_ok());
+    let indexes = (0..new.len()).filter(|at| is_indexed && new.get(*at) != old.get(*at));
+    let entries = step.wanted.as_map().into_iter().flatten();
+    let keys = entries.filter_map(|(key, one)| (one != member(step.prior, key)).then_some(key));
+    let mut changed = indexes.map(|at| at.to_string()).chain(keys.cloned());
+    let has_all = selected.is_empty() || placeholder::in_template(text).any(|one| one == address);
+    !has_all && changed.any(|one| !selected.contains(&one.as_str()))
 }

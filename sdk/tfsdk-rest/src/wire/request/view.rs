@@ -149,7 +149,8 @@ impl Decision<'_> {
                 !Masks::default().erased(&old, &new).is_empty()
             };
             let is_lost = !is_kept && is_unread && !encode::is_explicit_null(step.wanted);
-            if is_replaced && (drops_mask || is_lost && may_be_secret(attribute)) {
+            let is_hidden = || may_be_secret(attribute) || attribute.is_kept_unread();
+            if is_replaced && (drops_mask || is_lost && is_hidden()) {
                 found.push(address(chain));
             }
             is_replaced && !step.prior.is_null()

@@ -37,6 +37,8 @@ pub struct Facts<'a> {
     pub is_variant: bool,
     /// The mapping sets `read: always` for a value that contains it.
     pub is_observed: bool,
+    /// The mapping sets `read: always` for the attribute itself.
+    pub is_always_read: bool,
     /// It contains a secret that has no attribute of its own to mark sensitive.
     pub holds_secret: bool,
     /// The default of the document, if it is one that the schema allows.
@@ -74,6 +76,7 @@ impl<'a> Facts<'a> {
             describes_target: false,
             is_variant: false,
             is_observed: scope.is_observed(),
+            is_always_read: false,
             holds_secret: scope.objects.secrets.is_inside(api, shapes, kind),
             default: None,
         }

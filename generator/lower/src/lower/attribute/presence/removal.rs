@@ -84,7 +84,10 @@ pub fn decide(facts: &Facts, decided: &mut Decided) {
         && !has_empty_value(facts)
         && *facts.kind != Kind::Boolean
         && default(facts).is_none();
-    let replaces_already = decided.replaces && decided.presence == Presence::Optional;
+    // An import that finds the default must know it, or the plan would replace the object to remove it.
+    let shows_default = (facts.is_observed || facts.is_always_read) && default(facts).is_some();
+    let replaces_already =
+        decided.replaces && decided.presence == Presence::Optional && !shows_default;
     if !is_optional
         || facts.required
         || facts.is_variant

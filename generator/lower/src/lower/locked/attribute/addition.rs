@@ -17,6 +17,7 @@ impl Merge<'_> {
     ) -> Option<Attribute> {
         let is_open = self.usage == Usage::Read
             || self.is_open(&format!("{}{name}", scope.inferred_prefix))
+            || self.followed.contains(&format!("{}{name}", scope.prefix))
             || inferred.is_mapped();
         if is_open {
             return Some(inferred.clone());

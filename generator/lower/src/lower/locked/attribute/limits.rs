@@ -1,7 +1,7 @@
 //! Merges validators with those of the previous model (the lock). A validator that the document has changed is updated.
 //! One that it has newly added is dropped, because an existing configuration may fail it.
 
-use crate::compare::strictness::implies;
+use crate::compare::strictness::follows_from;
 use crate::model::{AttributeMap, Presence, Validator};
 use std::collections::BTreeSet;
 use std::mem::{Discriminant, discriminant};
@@ -17,7 +17,7 @@ pub fn keep(locked: &[Validator], inferred: &mut Vec<Validator>) {
     inferred.retain(|check| {
         check.is_relation()
             || changed.contains(&validator_kind(check))
-            || locked.iter().any(|one| implies(one, check))
+            || follows_from(locked, check)
     });
 }
 

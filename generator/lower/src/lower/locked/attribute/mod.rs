@@ -21,6 +21,7 @@ use self::stated::Stated;
 use super::body::{is_sent, request_pointer};
 use super::entry::Changed;
 use super::place::Place;
+use super::spelling::wire;
 use crate::compare::equivalence;
 use crate::lower::schema::relations;
 use crate::model::{Attribute, AttributeMap, Attributes, Presence, Sent};
@@ -51,6 +52,8 @@ pub struct Merge<'a> {
     pub has_update: bool,
     /// Locked addresses that the operations depend on as they are.
     pub fixed: BTreeSet<String>,
+    /// Addresses at which the locked attribute no longer fits the document. They keep only their names.
+    pub followed: BTreeSet<String>,
     /// Inferred addresses that are left out, because only discarded operations need them.
     pub withheld: BTreeSet<String>,
     /// Locked addresses whose entries in the mapping are applied afterwards.
@@ -132,6 +135,7 @@ impl Merge<'_> {
         if !scope.is_newly_read && equivalence::attributes(locked, inferred) {
             return inferred.clone();
         }
+        let locked = &*wire::properties(locked, &scope.place);
         let unfolded = unfolded::of(locked, inferred).filter(|_| !self.is_reshaped());
         let candidates = unfolded.as_ref().unwrap_or(inferred);
         let Pairs {
@@ -238,7 +242,9 @@ impl Merge<'_> {
         scope: &Scope,
     ) -> Attribute {
         let address = format!("{}{name}", scope.prefix);
-        if !scope.is_newly_read && equivalence::attribute(locked, inferred) {
+        if self.followed.contains(&address)
+            || !scope.is_newly_read && equivalence::attribute(locked, inferred)
+        {
             return decisions::with_lock_reason(inferred.clone(), inferred, name != inferred_name);
         }
         let place = scope.place.of(locked, true);

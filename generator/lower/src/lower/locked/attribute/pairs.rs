@@ -5,6 +5,7 @@ use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
 use crate::model::{Attribute, AttributeMap, Presence, Returned, Sent};
 use std::collections::BTreeSet;
+use std::mem::discriminant;
 
 /// Compares a locked name and attribute with inferred ones.
 type IsSame<'a> = &'a dyn Fn(&str, &Attribute, &str, &Attribute) -> bool;
@@ -96,8 +97,9 @@ fn likeness((old, one): (&str, &Attribute), (new, other): (&str, &Attribute)) ->
     let has_name = old == new;
     let (Some(ours), Some(theirs), false) = (one.kind.object(), other.kind.object(), one.whole)
     else {
-        let has_kind = std::mem::discriminant(&one.kind) == std::mem::discriminant(&other.kind);
-        return usize::from(has_kind) + 2 * usize::from(has_name);
+        let has_kind = discriminant(&one.kind) == discriminant(&other.kind);
+        let structure = usize::from(has_kind) * (1 + 4 * shared_structure(one, other));
+        return structure + 2 * usize::from(has_name);
     };
     let tags = ours
         .values()
@@ -112,14 +114,53 @@ fn likeness((old, one): (&str, &Attribute), (new, other): (&str, &Attribute)) ->
     match is_same && !tags.contains(&false) || has_name && ours.is_empty() {
         true => {
             let share = 1000 * shared / ours.len().max(1);
-            10_000 * tags.len()
-                + share
-                + 100 * usize::from(has_name)
-                + 100 * shared / theirs.len().max(1)
+            // A name comes from a title or a position, so it counts least.
+            let properties = 10_000 * tags.len() + share;
+            let structure = 1000 * shared_structure(one, other) / shared_structure(one, one);
+            (properties * 1001 + structure) * 1000
+                + 200 * shared / theirs.len().max(1)
+                + usize::from(has_name)
                 + 1
         }
         false => 0,
     }
+}
+
+/// How many of its types, limits and requirements `one` shares with `other`, at every depth.
+fn shared_structure(one: &Attribute, other: &Attribute) -> usize {
+    if !super::decisions::has_shape(&one.kind, &other.kind) {
+        return 0;
+    }
+    let has_type = discriminant(one.kind.innermost()) == discriminant(other.kind.innermost());
+    let [limits, others] =
+        [one, other].map(|one| one.validators.iter().filter(|rule| !rule.is_relation()));
+    let [is_required, is_other_required] =
+        [one, other].map(|one| one.presence == Presence::Required);
+    let facts = [
+        has_type,
+        limits.eq(others),
+        one.equality == other.equality,
+        one.default == other.default,
+        is_required == is_other_required,
+    ];
+    let members = one
+        .kind
+        .object()
+        .zip(other.kind.object())
+        .map(|(ours, theirs)| {
+            let best = |own: &Attribute| {
+                let same = theirs.values().filter(|one| {
+                    if own.is_form() {
+                        one.is_form()
+                    } else {
+                        one.wire == own.wire
+                    }
+                });
+                same.map(|one| shared_structure(own, one)).max()
+            };
+            ours.values().filter_map(best).sum::<usize>()
+        });
+    1 + facts.into_iter().filter(|is_shared| *is_shared).count() + members.unwrap_or(0)
 }
 
 /// The property names of the members, except variants and inline maps.

@@ -5,6 +5,7 @@ use super::stated::{Hidden, Stated};
 use super::{Merge, Scope, Usage, limits};
 use crate::lower::locked::body::is_sent;
 use crate::lower::locked::place::Place;
+use crate::lower::locked::spelling::wire;
 use crate::model::{Attribute, AttributeMap, Fact, Presence, Sent};
 
 impl Merge<'_> {
@@ -22,6 +23,9 @@ impl Merge<'_> {
     ) -> Option<Attribute> {
         let address = format!("{}{name}", scope.prefix);
         let is_mapped = locked.is_mapped() && !self.deferred.contains(&address);
+        if self.followed.contains(&address) {
+            return None;
+        }
         if self.fixed.contains(&address) {
             return Some(as_locked(locked.clone()));
         }
@@ -59,7 +63,7 @@ impl Merge<'_> {
         {
             (kept.sensitive, kept.example) = (true, None);
         }
-        if kept.description.is_empty() && !kept.inline {
+        if kept.description.is_empty() && !kept.inline && kept.presence != Presence::Constant {
             kept.description = place.description();
         }
         Some(as_locked(kept))
@@ -67,12 +71,12 @@ impl Merge<'_> {
 
     /// The locked members that still work; `None` if the API has removed them all.
     fn members(&self, address: &str, locked: &Attribute, place: &Place) -> Option<AttributeMap> {
-        let members = locked.kind.object()?;
+        let members = wire::properties(locked.kind.object()?, place);
         let all = members.iter().filter_map(|(name, one)| {
             // A discriminator need not be a property of its variant.
             let kept = match one.presence == Presence::Constant && locked.inline {
                 true => one.clone(),
-                false => self.retained(&format!("{address}.{name}"), one, &place.of(one, false))?,
+                false => self.retained(&format!("{address}.{name}"), one, &place.of_any(one))?,
             };
             Some((name.clone(), kept))
         });

@@ -5,6 +5,7 @@ use super::{Attempt, steps, steps_mut, then};
 use crate::infer;
 use crate::lower::locked::attribute::{Merge, hidden, moved_properties};
 use crate::lower::locked::entry::Changed;
+use crate::lower::locked::fit::Followed;
 use crate::lower::locked::index::is_same_call;
 use crate::lower::locked::place::Place;
 use crate::lower::locked::request::bind;
@@ -19,6 +20,7 @@ pub fn merged(
     attempt: Attempt<'_>,
     mut resource: Resource,
     changed: &Changed,
+    followed: &Followed,
     deferred: &ResourceMapping,
 ) -> Option<Resource> {
     let (old, subject) = (attempt.old, attempt.subject);
@@ -37,6 +39,7 @@ pub fn merged(
         has_update: resource.operations.update.is_some(),
         deferred: deferred.attributes.keys().cloned().collect(),
         hides: Some(&hides),
+        followed: followed.attributes.clone(),
         ..Merge::default()
     };
     // The requests are restored twice: on a copy, to learn which attributes must stay, and again after the attributes
@@ -123,7 +126,7 @@ fn note_inputs(inferred: &Resource, restored: &Resource, merge: &mut Merge<'_>) 
         .collect();
 }
 
-/// Whether the locked id can stay. A renamed path parameter or a removed property may mean that the API has another.
+/// Whether the locked id can stay. A path parameter has another name only if it asks for another key.
 fn keeps_key(old: &Resource, new: &Resource, place: &Place<'_>) -> bool {
     let pairs = steps(&old.operations)
         .into_iter()

@@ -5,8 +5,10 @@ mod merge;
 mod then;
 
 use super::entry::{self, Changed, Digests};
+use super::fit::{Fit, Followed, Verdict};
 use super::index::is_same_call;
 use super::request::Request;
+use super::spelling::wire;
 use super::{Locked, operations};
 use crate::check;
 use crate::compare::equivalence;
@@ -17,6 +19,7 @@ use crate::lower::provider::path_defaults;
 use crate::lower::resource;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{Fact, Operation, Operations, Resource};
+use crate::openapi::Api;
 use crate::source::Position;
 
 /// A resource with its diagnostics.
@@ -40,6 +43,7 @@ pub fn lower(
     let kept = locked
         .differing(name, |model| &model.resources, is_same)
         .and_then(|old| {
+            let old = &respelled(subject.context.api, locked, old.clone());
             let attempt = |proposal| {
                 let subject = subject.with_proposal(proposal);
                 Attempt {
@@ -65,6 +69,19 @@ pub fn lower(
         sink.push(message.clone());
     }
     resource
+}
+
+fn respelled(api: &Api, locked: &Locked<'_>, mut old: Resource) -> Resource {
+    let further = old.operations.then.iter_mut().map(|one| &mut one.call);
+    wire::parameters(
+        api,
+        &locked.index,
+        further.chain(&mut old.find),
+        &mut old.attributes,
+    );
+    let steps = steps_mut(&mut old.operations).into_iter().flatten();
+    wire::parameters(api, &locked.index, steps, &mut old.attributes);
+    old
 }
 
 fn with_defaults(
@@ -117,20 +134,47 @@ struct Attempt<'a> {
 }
 
 impl<'a> Attempt<'a> {
-    /// The merged resource; `None` if it would be invalid.
+    /// The merged resource, with as much of the lock as fits the document; `None` if it would be invalid.
     fn kept(self) -> Option<Lowered> {
+        let fit = Fit {
+            api: self.subject.context.api,
+            locked: self.locked,
+            former: &self.old.attributes,
+        };
+        let mut followed = Followed::default();
+        loop {
+            let (mut merged, [plain, enveloped]) = self.merged(&followed)?;
+            let misfits = fit.resource(&merged.resource, [&plain, &enveloped]);
+            if std::env::var("FIT").is_ok() && !misfits.is_empty() {
+                eprintln!("FIT {} {misfits:?}", self.subject.proposal.name);
+            }
+            let (attributes, update) = (
+                &mut merged.resource.attributes,
+                merged.resource.operations.update.as_mut(),
+            );
+            match followed.settle(&misfits, attributes, update, &enveloped.attributes) {
+                Verdict::Fits => return check::is_sound(&merged.resource).then_some(merged),
+                Verdict::MergeAgain => {}
+                Verdict::Unfit => return None,
+            }
+        }
+    }
+
+    /// The merged resource, and the inferred one without and with the locked envelopes.
+    fn merged(self, followed: &Followed) -> Option<(Lowered, [Resource; 2])> {
         let context = self.subject.context;
         let stated = entry::of_resource(context, &self.subject.proposal.name, self.old)
             .or(self.subject.user_entry());
-        let changed =
-            Digests::of_resource(context, stated, self.old).changed_since(&self.old.reasons);
+        let changed = Digests::of_resource(context, stated, self.old)
+            .changed_since(&self.old.reasons)
+            .with(followed);
         let mut entry = (self.subject.entry.cloned())
             .unwrap_or_else(|| ResourceMapping::at(&Position::default()));
         let mut lowered = self.lowered(self.subject.entry)?;
-        let doubts = lowered.resource.doubts.clone();
+        let plain = lowered.resource.clone();
         if self.add_envelopes(&lowered.resource, &changed, &mut entry) {
             lowered = self.lowered(Some(&entry))?;
-            lowered.resource.doubts = doubts;
+            lowered.resource.doubts.clone_from(&plain.doubts);
         }
         let mut deferred = ResourceMapping::at(&entry.position);
         if lowered.sink.has_errors() {
@@ -138,10 +182,11 @@ impl<'a> Attempt<'a> {
             lowered = self.lowered(Some(&entry))?;
         }
         let Lowered { resource, mut sink } = lowered;
-        let mut resource = merge::merged(self, resource, &changed, &deferred)?;
+        let inferred = [plain, resource.clone()];
+        let mut resource = merge::merged(self, resource, &changed, followed, &deferred)?;
         let name = &self.subject.proposal.name;
         apply_deferred(&deferred, name, &mut resource, &mut sink);
-        check::is_sound(&resource).then_some(Lowered { resource, sink })
+        Some((Lowered { resource, sink }, inferred))
     }
 
     fn lowered(self, entry: Option<&ResourceMapping>) -> Option<Lowered> {

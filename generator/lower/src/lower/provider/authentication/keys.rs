@@ -5,6 +5,7 @@ use super::mechanism;
 use crate::lower::provider::RESERVED;
 use crate::lower::provider::connection;
 use crate::mapping::Mapping;
+use crate::model::{Authentication, KeyLocation};
 use crate::naming;
 use crate::openapi::{Api, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,7 +14,12 @@ use std::collections::{BTreeMap, BTreeSet};
 pub const PLAIN: &str = "api_key";
 
 /// The attribute names by scheme. A reserved name gets a suffix (`version_key`), and a duplicate gets a number.
-pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<String, String> {
+pub fn attributes(
+    api: &Api,
+    mapping: &Mapping,
+    provider: &str,
+    locked: &[Authentication],
+) -> BTreeMap<String, String> {
     let reserved = reserved_names(api, mapping, provider);
     let all = api.security_schemes.iter();
     let all = all.filter(|(name, _)| !mechanism::is_left_to_hook(api, mapping, name));
@@ -36,6 +42,31 @@ pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<Stri
         }
     }
     let mut named = BTreeMap::new();
+    for (scheme, key) in &keys {
+        let is_free = |name: &str| {
+            !owners.contains_key(name)
+                && !reserved.contains(name)
+                && !mapping.provider.auth.contains_key(name)
+        };
+        let same = locked
+            .iter()
+            .filter(|one| is_sent_as(one, key.0, key.1))
+            .map(Authentication::name)
+            .filter(|name| is_free(name));
+        // Of several keys in one header, each keeps the attribute that is named after it.
+        let is_named =
+            |name: &str, scheme: &str| naming::attribute(scheme).is_ok_and(|own| own == name);
+        let same = same.filter(|name| {
+            keys.iter()
+                .all(|(other, own)| other == scheme || own.1 != key.1 || !is_named(name, other))
+        });
+        if let Some(name) = same.min_by_key(|name| !is_named(name, scheme))
+            && decided.insert(scheme)
+        {
+            owners.insert(name.to_owned(), *key);
+            named.insert((*scheme).clone(), name.to_owned());
+        }
+    }
     for (scheme, key) in keys.iter().filter(|(scheme, _)| !decided.contains(scheme)) {
         let plain = match keys.len() {
             1 => PLAIN.to_owned(),
@@ -55,6 +86,19 @@ pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<Stri
         named.insert((*scheme).clone(), name);
     }
     named
+}
+
+fn is_sent_as(locked: &Authentication, location: &str, name: &str) -> bool {
+    let Authentication::ApiKey {
+        location: own,
+        name: sent,
+        ..
+    } = locked
+    else {
+        return false;
+    };
+    let has_name = sent == name || *own == KeyLocation::Header && sent.eq_ignore_ascii_case(name);
+    has_name && *own == super::scheme::location(location)
 }
 
 fn reserved_names(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<String> {

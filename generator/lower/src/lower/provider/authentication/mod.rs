@@ -41,9 +41,16 @@ pub struct Way {
     scoped: bool,
 }
 
-/// Builds all authentication methods. A mapping entry for a scheme replaces the method inferred from it.
-pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> Access {
-    let names = Names::new(api, mapping, provider);
+/// Builds all authentication methods. A mapping entry for a scheme replaces the method inferred from it. The `locked`
+/// ones keep their names and their order, whatever their schemes are called now.
+pub fn lower(
+    api: &Api,
+    mapping: &Mapping,
+    provider: &str,
+    locked: &[Authentication],
+    sink: &mut Sink,
+) -> Access {
+    let names = Names::new(api, mapping, provider, locked);
     let entries = &mapping.provider.auth;
     let decided: Vec<&String> = entries
         .values()
@@ -77,7 +84,16 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
         };
         ways.extend(mapped::ways(api, mapping, &names, key, &taken, sink));
     }
-    ways.sort_by(|a, b| (a.rank, &a.label).cmp(&(b.rank, &b.label)));
+    ways.sort_by_cached_key(|way| {
+        let position = locked
+            .iter()
+            .position(|one| one.name() == way.authentication.name());
+        (
+            way.rank,
+            position.unwrap_or(locked.len()),
+            way.label.clone(),
+        )
+    });
     // Ways with one name are merged: two bearer schemes share one attribute.
     let mut known: BTreeMap<String, usize> = BTreeMap::new();
     let mut merged: Vec<Way> = Vec::new();

@@ -24,13 +24,13 @@ pub struct Names {
 }
 
 impl Names {
-    pub fn new(api: &Api, mapping: &Mapping, provider: &str) -> Self {
+    pub fn new(api: &Api, mapping: &Mapping, provider: &str, locked: &[Authentication]) -> Self {
         let mut schemes = api.security_schemes.iter();
         Self {
             prefix: naming::environment_variable(provider),
             origin: None,
             host: String::new(),
-            keys: keys::attributes(api, mapping, provider),
+            keys: keys::attributes(api, mapping, provider, locked),
             basic: schemes.any(|(name, scheme)| {
                 *scheme == SecurityScheme::Basic || mechanism::infers_digest(api, mapping, name)
             }),

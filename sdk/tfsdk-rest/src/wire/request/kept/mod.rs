@@ -325,7 +325,8 @@ fn is_another(members: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
         && (plan.is_null()
             || keys.any(|one| {
                 let [plan, prior] = [plan, prior].map(|object| member(object, one.name));
-                !plan.is_null() && changed(one, plan, prior)
+                let is_first_type = prior.is_null() && !id::KEYS.contains(&one.name);
+                !plan.is_null() && !is_first_type && changed(one, plan, prior)
             }))
 }
 

@@ -1,0 +1,98 @@
+//! Turns changes into the entries of a report. One change of the API, such as a shared schema's, may reach many
+//! attributes, and is then one entry.
+
+use super::{Change, Rule};
+use std::collections::BTreeMap;
+
+/// Fewer attributes read better on lines of their own.
+const MANY: usize = 3;
+
+/// The same change of one or more attributes.
+#[derive(Clone, Debug)]
+pub struct Entry<'a>(Vec<&'a Change>);
+
+/// The entries, in the order of their first changes.
+pub fn entries(changes: &[Change]) -> Vec<Entry<'_>> {
+    let mut groups: BTreeMap<_, Vec<&Change>> = BTreeMap::new();
+    for change in changes {
+        groups.entry(key(change)).or_default().push(change);
+    }
+    let entry = |change| match &groups[&key(change)] {
+        all if all.len() < MANY => Some(Entry(vec![change])),
+        all => std::ptr::eq(all[0], change).then(|| Entry(all.clone())),
+    };
+    changes.iter().filter_map(entry).collect()
+}
+
+fn key(change: &Change) -> (Rule, [&str; 4]) {
+    let subject = match change.rule {
+        // These name the limit or the parameter, which shows that they have one cause.
+        Rule::Validation | Rule::Request if change.breaking => "",
+        _ if change.attribute.is_empty() => &change.name,
+        _ => change.attribute.rsplit('.').next().unwrap_or_default(),
+    };
+    (
+        change.rule,
+        [subject, &change.what, cause(&change.advice), &change.hint],
+    )
+}
+
+/// The advice without the consequences that follow it, which differ between attributes.
+fn cause(advice: &str) -> &str {
+    advice
+        .split(". ")
+        .next()
+        .unwrap_or(advice)
+        .trim_end_matches('.')
+}
+
+impl Entry<'_> {
+    pub fn first(&self) -> &Change {
+        self.0[0]
+    }
+
+    /// The entry as a sentence without a full stop.
+    pub fn sentence(&self) -> String {
+        match &self.0[..] {
+            [only] => only.sentence(),
+            all => format!("each of these {} ({})", self.first().what, subjects(all)),
+        }
+    }
+
+    /// What users have to do. Where that differs between attributes, the rest names those that it is for.
+    pub fn advice(&self) -> String {
+        let mut by_advice: BTreeMap<&str, Vec<&Change>> = BTreeMap::new();
+        for change in &self.0 {
+            by_advice.entry(&change.advice).or_default().push(change);
+        }
+        if by_advice.len() == 1 {
+            return self.first().advice.clone();
+        }
+        let common = format!("{}.", cause(&self.first().advice));
+        let further = by_advice.iter().filter_map(|(advice, changes)| {
+            let rest = advice.get(common.len()..).filter(|rest| !rest.is_empty())?;
+            Some(format!(
+                "{} ({}).",
+                rest.trim_end_matches('.'),
+                subjects(changes)
+            ))
+        });
+        common.clone() + &String::from_iter(further)
+    }
+}
+
+/// Such as ``resource `acme_disk`: `name`, `image.name`; data source `acme_disk`: `name` ``.
+fn subjects(changes: &[&Change]) -> String {
+    let types = changes.chunk_by(|one, other| (one.kind, &one.name) == (other.kind, &other.name));
+    let types = types.map(|same| {
+        let attributes = same
+            .iter()
+            .map(|one| one.attribute.as_str())
+            .filter(|one| !one.is_empty());
+        match Vec::from_iter(attributes).join("`, `").as_str() {
+            "" => format!("{} `{}`", same[0].kind, same[0].name),
+            attributes => format!("{} `{}`: `{attributes}`", same[0].kind, same[0].name),
+        }
+    });
+    Vec::from_iter(types).join("; ")
+}

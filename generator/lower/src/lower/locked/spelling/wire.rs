@@ -1,0 +1,153 @@
+//! Gives the lock's parameters and properties the names that the document has for them now, where that is evident. The
+//! merge then finds their attributes as if nothing had changed.
+
+use super::meaning::Selected;
+use crate::lower::locked::body::{Body, is_sent, request_location};
+use crate::lower::locked::index::Index;
+use crate::lower::locked::place::Place;
+use crate::lower::operation::parameter::is_ours;
+use crate::model::{Argument, Attribute, AttributeMap, Operation, Presence, Returned, Sent};
+use crate::naming::fold;
+use crate::openapi::{self, Api, Location, Parameter};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+/// Renames the query parameters, headers and cookies of the locked `calls`.
+pub fn parameters<'a>(
+    api: &Api,
+    index: &Index,
+    calls: impl IntoIterator<Item = &'a mut Operation>,
+    attributes: &mut AttributeMap,
+) {
+    for call in calls {
+        let Some(documented) = index.operation(api, call) else {
+            continue;
+        };
+        let all = [
+            (Location::Query, &mut call.query),
+            (Location::Header, &mut call.headers),
+            (Location::Cookie, &mut call.cookies),
+        ];
+        for (location, arguments) in all {
+            let is_free = |one: &&Parameter| {
+                !call
+                    .paging
+                    .as_ref()
+                    .is_some_and(|paging| paging.uses(&one.name))
+            };
+            let declared = Vec::from_iter(
+                documented
+                    .parameters
+                    .iter()
+                    .filter(|one| one.location == location)
+                    .filter(is_free),
+            );
+            for (old, new) in successors(api, (documented, &declared), arguments, attributes) {
+                let Some(value) = arguments.remove(&old) else {
+                    continue;
+                };
+                let attribute = value.attribute().and_then(|name| attributes.find_mut(name));
+                if let Some(one) = attribute.filter(|one| {
+                    one.wire == old && (one.sent, one.returned) == (Sent::Never, Returned::Never)
+                }) {
+                    one.wire.clone_from(&new);
+                }
+                arguments.insert(new, value);
+            }
+        }
+    }
+}
+
+/// Each locked parameter that is gone, with the only new one that has its letters or its description, or that is required
+/// in its place.
+fn successors(
+    api: &Api,
+    (operation, declared): (&openapi::Operation, &[&Parameter]),
+    locked: &BTreeMap<String, Argument>,
+    attributes: &AttributeMap,
+) -> Vec<(String, String)> {
+    let gone = locked
+        .iter()
+        .filter(|(name, _)| declared.iter().all(|one| one.name != **name));
+    let mut gone = Vec::from_iter(
+        gone.filter_map(|(name, value)| Some((name, attributes.find(value.attribute()?)?))),
+    );
+    let mut added = Vec::from_iter(
+        declared
+            .iter()
+            .filter(|one| !locked.contains_key(&one.name) && !is_ours(api, one)),
+    );
+    let rounds: [fn(&str, &Attribute, &Parameter) -> bool; 3] = [
+        |name, _, new| fold(name) == fold(&new.name),
+        |_, old, new| {
+            !old.description.is_empty() && fold(&old.description) == fold(&new.description)
+        },
+        |_, old, new| new.required && old.presence != Presence::Optional,
+    ];
+    let mut found = Vec::new();
+    for is_same in rounds {
+        for (name, attribute) in gone.clone() {
+            if let Some(new) = only(
+                added
+                    .iter()
+                    .copied()
+                    .filter(|new| is_same(name, attribute, new)),
+            ) && only(gone.iter().filter(|(name, old)| is_same(name, old, new))).is_some()
+                && (new.schema.is_none()
+                    || Body::parameter(api, operation, &new.name).fits(api, &attribute.kind, false))
+                && !Selected::default().is_other_key([name, &new.name], Some(attribute))
+            {
+                found.push((name.clone(), new.name.clone()));
+                gone.retain(|(other, _)| *other != name);
+                added.retain(|other| other.name != new.name);
+            }
+        }
+    }
+    found
+}
+
+/// The `locked` members of the object at `place`, with the spelling that each body has for their properties.
+pub fn properties<'a>(locked: &'a AttributeMap, place: &Place<'_>) -> Cow<'a, AttributeMap> {
+    let [sent, read] = [
+        place.create.clone().join(place.update.clone()),
+        place.read.clone(),
+    ]
+    .map(|body| body.names(place.api));
+    let respelled = |names: &[String], location: &str| {
+        let old = location.trim_start_matches('/');
+        let is_gone = !old.contains('/') && names.iter().all(|one| one != old);
+        let new = is_gone.then(|| only(names.iter().filter(|one| fold(one) == fold(old))))??;
+        let is_taken = locked
+            .values()
+            .any(|one| one.wire == *new && one.request_property() != old);
+        (!is_taken && !new.contains(['/', '~'])).then(|| new.clone())
+    };
+    let mut members = Cow::Borrowed(locked);
+    for (name, old) in locked.iter().filter(|(_, one)| !one.inline) {
+        let to = is_sent(old)
+            .then(|| respelled(&sent, request_location(old)))
+            .flatten();
+        let from = old
+            .is_readable()
+            .then(|| respelled(&read, &old.wire))
+            .flatten();
+        if (to.is_some() || from.is_some())
+            && let Some(new) = members.to_mut().get_mut(name)
+        {
+            new.wire = from
+                .or(to.clone().filter(|_| !old.is_readable()))
+                .unwrap_or(old.wire.clone());
+            let to = to.unwrap_or(request_location(old).trim_start_matches('/').to_owned());
+            new.sent_at = if to == new.wire || !is_sent(old) {
+                String::new()
+            } else {
+                format!("/{to}")
+            };
+        }
+    }
+    members
+}
+
+fn only<T>(mut all: impl Iterator<Item = T>) -> Option<T> {
+    all.next().filter(|_| all.next().is_none())
+}

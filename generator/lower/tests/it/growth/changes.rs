@@ -1,0 +1,308 @@
+//! An API that really changes: the provider follows it, or the regeneration says what to do.
+
+use super::bar::{Api, BAR, LIMITED, NONE, Run, SIZE, document, lower, with};
+use crate::model::{Argument, Literal, Presence, Returned};
+use gen_lower::evolve::{Lock, changelog, diff};
+use serde_json::{Value, json};
+
+const FIXED: Api = Api {
+    item: &["get", "delete"],
+    ..BAR
+};
+
+fn yaml(text: &str) -> Value {
+    serde_yaml::from_str(text).unwrap()
+}
+
+fn with_key(api: Api, name: &str) -> Value {
+    let text = document(api)
+        .to_string()
+        .replace("{id}", &format!("{{{name}}}"));
+    yaml(&text.replace(r#""name":"id""#, &format!(r#""name":"{name}""#)))
+}
+
+fn with_query(name: &str) -> Value {
+    let (mut document, parameter) = (
+        document(FIXED),
+        json!([{"name": name, "in": "query", "required": true, "schema": {"type": "string"}}]),
+    );
+    document["paths"]["/drinks"]["parameters"] = parameter.clone();
+    document["paths"]["/drinks/{id}"]["get"]["parameters"] = parameter;
+    document
+}
+
+fn with_create(api: Api, schema: &str) -> Value {
+    let mut document = document(api);
+    document["paths"]["/drinks"]["post"]["requestBody"]["content"]["application/json"]["schema"] =
+        yaml(schema);
+    document
+}
+
+/// The mapping lines in a message.
+fn lines(text: &str) -> Vec<&str> {
+    text.split('`')
+        .skip(1)
+        .step_by(2)
+        .filter(|one| one.contains(": {"))
+        .collect()
+}
+
+fn log(old: &Run, new: &Run) -> String {
+    changelog::section(&diff(&old.model, &new.model))
+}
+
+#[test]
+fn a_path_parameter_may_have_any_name_for_the_same_key() {
+    let api = with("slug: {type: string}");
+    for (old, new) in [
+        ("id", "drinkId"),
+        ("id", "drink"),
+        ("id", "uuid"),
+        ("drink_slug", "drink_id_or_slug"),
+        ("slug", "p1"),
+    ] {
+        let first = Run::first_of(&with_key(api, old), api);
+        assert_eq!(
+            first.regenerated(&with_key(api, new), api, &[]).model,
+            first.model,
+            "{new}"
+        );
+    }
+}
+
+#[test]
+fn the_mapping_may_have_either_spelling_of_a_path() {
+    let [old, new] = [
+        "update: 'PUT /drinks/{id}'",
+        "update: 'PUT /drinks/{drinkId}'",
+    ]
+    .map(|entry| Api { entry, ..BAR });
+    let first = Run::first(old);
+    for api in [old, new] {
+        assert_eq!(
+            first
+                .regenerated(&with_key(api, "drinkId"), api, &[])
+                .drink()
+                .operations,
+            first.drink().operations
+        );
+    }
+}
+
+#[test]
+fn another_key_stops_with_a_line_for_each_answer() {
+    let api = with("username: {type: string}");
+    let (first, later) = (Run::first(api), with_key(api, "username"));
+    let refusal = first.refusal(&later, api);
+    let keys = lines(&refusal).into_iter().map(|mapping| {
+        first
+            .regenerated(&later, Api { mapping, ..api }, &[])
+            .drink()
+            .import
+            .concat()
+    });
+    assert_eq!(Vec::from_iter(keys), ["username", "id"], "{refusal}");
+}
+
+#[test]
+fn a_renamed_query_parameter_keeps_its_attribute_unless_it_is_another_key() {
+    let first = Run::first_of(&with_query("floor_name"), FIXED);
+    let run = first.regenerated(&with_query("storey"), FIXED, &[]);
+    assert!(
+        diff(&first.model, &run.model)
+            .iter()
+            .all(|one| !one.breaking)
+    );
+    let wanted = [(
+        "storey".to_owned(),
+        Argument::Attribute("floor_name".to_owned()),
+    )]
+    .into();
+    assert_eq!(run.drink().operations.create.query, wanted);
+    assert_eq!(run.model.data_sources["bar_drink"].read.query, wanted);
+    let refusal = first.refusal(&with_query("floor_id"), FIXED);
+    assert!(
+        refusal.contains("move: {floor_name: floor_id}"),
+        "{refusal}"
+    );
+    for mapping in lines(&refusal) {
+        first.regenerated(&with_query("floor_id"), Api { mapping, ..FIXED }, &[]);
+    }
+}
+
+#[test]
+fn a_property_is_sent_and_read_in_its_new_spelling() {
+    for (sent, returned) in [
+        ("cup_size", "cupSize"),
+        ("cup_size", "cupsize"),
+        ("cupsize", "cupsize"),
+    ] {
+        let [to, from] = [sent, returned].map(|name| format!("{name}: {{type: string}}"));
+        let run = Run::first(with("cup_size: {type: string}")).then(Api {
+            sent: &to,
+            returned: &from,
+            ..BAR
+        });
+        let size = &run.drink().attributes["cup_size"];
+        assert_eq!(run.breaks, NONE);
+        assert_eq!(
+            (&*size.request_property(), &*size.wire, size.returned),
+            (sent, returned, Returned::Always)
+        );
+    }
+}
+
+#[test]
+fn a_new_tag_is_sent_if_the_variant_is_evident_and_is_breaking_otherwise() {
+    let api = Api {
+        both: SIZE,
+        ..FIXED
+    };
+    let variant = |tag: &str, own: &str| {
+        format!(
+            "{{type: object, required: [kind], properties: {{kind: {{type: string, enum: [{tag}]}}, name: {{type: string}}, {own}}}}}"
+        )
+    };
+    let later = |own| {
+        with_create(
+            api,
+            &format!(
+                "{{oneOf: [{}, {}]}}",
+                variant("hot", own),
+                variant("cold", SIZE)
+            ),
+        )
+    };
+    let run = Run::first(api).regenerated(&later("milk: {type: string}"), api, &[]);
+    assert_eq!(run.breaks, NONE);
+    assert_eq!(
+        run.drink().attributes["kind"].default,
+        Some(Literal::String("cold".to_owned()))
+    );
+    assert_ne!(
+        Run::first(api).regenerated(&later(SIZE), api, &[]).breaks,
+        NONE
+    );
+}
+
+#[test]
+fn a_kept_attribute_follows_the_document_once_it_no_longer_fits() {
+    let owner = "owner: {type: object, properties: {name: {type: string}}}";
+    let kept = Run::first(with("owner: {type: object}")).then(with(owner));
+    let unread = kept.then(Api { sent: owner, ..BAR });
+    assert_eq!(unread.drink().attributes["owner"].returned, Returned::Never);
+    let required = kept.then(Api {
+        required: &["owner"],
+        ..with(owner)
+    });
+    assert_eq!(
+        required.drink().attributes["owner"].presence,
+        Presence::Required
+    );
+    assert_eq!(required.breaks, ["owner is now required"]);
+}
+
+#[test]
+fn a_moved_value_gets_a_move_first_and_a_drop_says_what_it_costs() {
+    let later = Api {
+        sent: "cup: {type: object, required: [size], properties: {size: {type: string}}}",
+        required: &["cup"],
+        ..FIXED
+    };
+    let first = Run::first(Api {
+        sent: SIZE,
+        required: &["size"],
+        ..FIXED
+    });
+    let refusal = first.refusal(&document(later), later);
+    assert!(refusal.contains("may replace their objects"), "{refusal}");
+    let [moved, dropped] = [0, 1].map(|at| {
+        first.then(Api {
+            mapping: lines(&refusal)[at],
+            ..later
+        })
+    });
+    assert_eq!(moved.breaks, ["size was renamed to `cup.size`"]);
+    let text = log(&first, &dropped);
+    assert!(
+        text.contains("Setting it replaces each existing object")
+            && text.contains("The state loses its value"),
+        "{text}"
+    );
+    let returned = Run::first(Api {
+        both: SIZE,
+        ..FIXED
+    })
+    .refusal(&document(later), later);
+    assert!(
+        lines(&returned)[0].contains("move: {size: cup.size}"),
+        "{returned}"
+    );
+}
+
+#[test]
+fn one_change_of_many_attributes_is_the_first_entry() {
+    let all = |most| {
+        ["a", "b", "c"]
+            .map(|name| format!("{name}: {{type: string, maxLength: {most}}}"))
+            .join(", ")
+    };
+    let first = Run::first(with(&all(9)));
+    let text = log(
+        &first,
+        &first.then(Api {
+            returned: SIZE,
+            ..with(&all(3))
+        }),
+    );
+    let entries = Vec::from_iter(text.lines().filter(|line| line.starts_with('-')));
+    assert!(
+        entries[0].contains("`length at most 3` (resource `bar_drink`: `a`, `b`, `c`)"),
+        "{text}"
+    );
+    assert!(entries[1].ends_with("`size` was added."), "{text}");
+}
+
+#[test]
+fn a_dropped_header_and_an_equal_format_ask_nothing_of_users() {
+    let cups =
+        |format| format!("cups: {{type: integer, format: {format}, minimum: 0, maximum: 9}}");
+    let mut earlier = document(with(&cups("int64")));
+    earlier["paths"]["/drinks"]["parameters"] = yaml(
+        "[{name: X-Preview, in: header, required: true, schema: {type: string, enum: [bar]}}]",
+    );
+    let first = Run::first_of(&earlier, BAR);
+    assert_eq!(first.drink().operations.create.headers.len(), 1);
+    let run = first.then(with(&cups("int32")));
+    assert!(run.drink().operations.create.headers.is_empty());
+    assert_eq!(run.breaks, NONE);
+}
+
+#[test]
+fn only_new_offers_show_after_the_present_ones_are_declined() {
+    let first = Run::first(with(SIZE));
+    let sink = lower(&document(with(LIMITED)), BAR, Lock::of(first.model.clone())).1;
+    let help = String::from_iter(sink.diagnostics().iter().filter_map(|one| one.help.clone()));
+    let mapping = lines(&help)[0];
+    assert_eq!(
+        first
+            .then(Api {
+                mapping,
+                ..with(LIMITED)
+            })
+            .offers,
+        NONE
+    );
+    let offers = first
+        .then(Api {
+            mapping,
+            ..with("size: {type: string, maxLength: 3, minLength: 2}")
+        })
+        .offers;
+    assert_eq!(
+        offers,
+        [
+            "`--update bar_drink` offers a change: `size` is validated more strictly: `length at least 2`"
+        ]
+    );
+}
