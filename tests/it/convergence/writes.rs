@@ -483,3 +483,90 @@ async fn removing_a_secret_does_not_hide_the_loss_of_anothers() {
         "{warning}"
     );
 }
+
+fn as_merge_patch(mut document: Json) -> Json {
+    let content = &mut document["paths"]["/widgets/{id}"]["patch"]["requestBody"]["content"];
+    *content = json!({"application/merge-patch+json": content["application/json"]});
+    document
+}
+
+/// The bodies of the writes since the last call.
+fn written(api: &Api) -> Vec<Json> {
+    let all = api.server.take().into_iter();
+    all.filter(|(line, _)| line.starts_with('P'))
+        .map(|(_, body)| body)
+        .collect()
+}
+
+#[tokio::test]
+async fn an_edited_element_of_a_subset_keeps_the_members_of_others_or_warns() {
+    let document = as_merge_patch(document("patch", json!({"layout": {"type": "object"}})));
+    for (key, kept) in [("name", json!(true)), ("title", Json::Null)] {
+        let mut api = api(
+            &document,
+            &mapping("{attributes: {layout: {equal: subset}}}"),
+            Store::respond,
+        )
+        .await;
+        let config = |width| json!({"name": "a", "layout": json!({"rows": [{key: "a", "width": width}]}).to_string()});
+        api.converges(&config(1)).await;
+        api.set(
+            "layout",
+            json!({"rows": [{key: "a", "width": 1, "theirs": true}]}),
+        );
+        let warning = api.apply(&config(2)).await;
+        assert_eq!(api.first()["layout"]["rows"][0]["theirs"], kept);
+        assert_eq!(
+            warning.contains("`layout/rows/0/theirs`"),
+            kept.is_null(),
+            "{warning}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_merge_patch_has_null_for_the_removed_secret_of_an_entry() {
+    let login = json!({"type": "object", "properties": {"user": text(), "password": password()}});
+    let document = as_merge_patch(document(
+        "patch",
+        json!({"logins": {"type": "object", "additionalProperties": login}}),
+    ));
+    let mapping = "generate: {resources: listed}\nresources: {parent: {at: /widgets}, widget: {element: {of: 'GET /widgets/{id}', write: 'PATCH /widgets/{id}', at: logins, key: key}}}";
+    let mut api = api(&document, mapping, |store, line, body| {
+        store.editing(line, body, |one| {
+            let login = one.pointer_mut("/logins/a").and_then(Json::as_object_mut);
+            login.map(|members| members.remove("password"));
+        })
+    })
+    .await;
+    api.store()
+        .widgets
+        .insert("w1".to_owned(), json!({"id": "w1", "name": "a"}));
+    let config = |password: Json| json!({"widget_id": "w1", "key": "a", "user": "ann", "password": password});
+    api.converges(&config(json!("open sesame"))).await;
+    api.converges(&config(Json::Null)).await;
+    assert_eq!(
+        written(&api)[1]["logins"]["a"],
+        json!({"user": "ann", "password": null})
+    );
+}
+
+#[tokio::test]
+async fn a_former_variants_default_is_not_sent() {
+    let variant = |tag, own: &str| json!({"type": "object", "required": ["type"], "properties": {"type": {"type": "string", "enum": [tag]}, own: {"type": "boolean", "default": true}}});
+    let document = document(
+        "put",
+        json!({"auth": {"oneOf": [variant("oauth", "pkce"), variant("basic", "realm")]}}),
+    );
+    let mut api = api(
+        &document,
+        &mapping("{attributes: {auth: {variants: flat}}}"),
+        Store::respond,
+    )
+    .await;
+    let basic = json!({"name": "a", "auth": {"type": "basic", "realm": false}});
+    api.converges(&json!({"name": "a", "auth": {"type": "oauth", "pkce": false}}))
+        .await;
+    api.converges(&basic).await;
+    assert_eq!(written(&api)[1..], [basic]);
+}

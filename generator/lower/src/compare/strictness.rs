@@ -18,6 +18,11 @@ pub fn follows_from(all: &[Validator], other: &Validator) -> bool {
             Validator::AtMost(most.to_string()),
         ]
     };
+    // These only name what a number without a format already is.
+    let is_widest = matches!(other, Validator::Form(Form::Int64 | Form::Float64));
+    if is_widest && !all.iter().any(|one| matches!(one, Validator::Form(_))) {
+        return true;
+    }
     let known = Vec::from_iter(all.iter().flat_map(bounds));
     bounds(other)
         .iter()

@@ -55,7 +55,11 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
         // Attributes that fill the same parameter of the same path hold the same value.
         for (from, to) in old.import.iter().zip(&new.import) {
             let is_nested = from.contains('.') || to.contains('.');
-            if !is_nested && !has(&new.attributes, from) && !has(&stored, to) {
+            let is_other_parameter = parameter(old, from)
+                .zip(parameter(new, to))
+                .is_some_and(|(old, new)| old != new);
+            if !is_nested && !is_other_parameter && !has(&new.attributes, from) && !has(&stored, to)
+            {
                 derived.relocate(&mut stored, "", from, to);
             }
         }
@@ -85,6 +89,14 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
         });
     }
     derived
+}
+
+/// The query parameter or header of the read that the attribute `name` fills.
+fn parameter<'a>(resource: &'a Resource, name: &String) -> Option<&'a String> {
+    let read = resource.operations.read.as_ref()?;
+    let mut all = read.query.iter().chain(&read.headers);
+    all.find(|(_, value)| value.attribute() == Some(name))
+        .map(|(parameter, _)| parameter)
 }
 
 /// The attributes that a state must have to be refreshed.

@@ -95,17 +95,15 @@ pub(crate) fn removed_create_only<'a>(
     memory: &'a Memory,
     [config, prior]: [&'a Value; 2],
 ) -> impl Iterator<Item = &'static str> + 'a {
-    let removed = attributes
-        .iter()
-        .filter(|one| one.replaces && one.is_reset())
-        .filter(move |attribute| {
-            let root = Peers::root(prior, config);
-            let peers = root.attribute(attribute);
-            let is_default = attribute
-                .server_default()
-                .map_or_else(|| is_zero(peers.prior), |default| default == *peers.prior);
-            peers.other.is_null() && memory.has(&peers.key, Fact::Configured) && !is_default
-        });
+    let fixed = (attributes.iter()).filter(|one| one.replaces && one.is_reset());
+    let removed = fixed.filter(move |attribute| {
+        let root = Peers::root(prior, config);
+        let peers = root.attribute(attribute);
+        let is_default = attribute
+            .server_default()
+            .map_or_else(|| is_zero(peers.prior), |default| default == *peers.prior);
+        peers.other.is_null() && memory.has(&peers.key, Fact::Configured) && !is_default
+    });
     removed.map(|attribute| attribute.name)
 }
 

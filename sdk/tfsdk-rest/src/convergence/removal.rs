@@ -222,6 +222,7 @@ impl Removal<'_> {
         observed
             .map(|default| clearing_others(attribute, default, peers.prior))
             .or_else(|| attribute.server_default())
+            .filter(|_| !peers.excluded)
             .or_else(|| empty(attribute, &Value::Null).filter(|_| needs_value && has_empty))
             .or_else(|| may_stay.then(explicit_null))
     }

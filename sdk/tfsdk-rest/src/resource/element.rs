@@ -84,14 +84,8 @@ impl RestResource {
             if let Some(before) = &before {
                 entries::mark_removed(&mut parent, before);
             }
-            let all = parent
-                .pointer(&pointer::of(element.at))
-                .unwrap_or(&Json::Null);
-            let count = all
-                .as_array()
-                .map(<[Json]>::len)
-                .or(all.as_object().map(|all| all.len()));
-            let has_others = count > Some(usize::from(matches!(intent, Intent::Put(_))));
+            let own = usize::from(matches!(intent, Intent::Put(_)));
+            let has_others = elements_of(&parent, element).count() > own;
             request.write(write, parent, accepted.response.header("etag"));
             return match exchange.send(&request).await? {
                 Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
@@ -131,12 +125,9 @@ impl RestResource {
     ) -> Result<Masks, Failure> {
         let attributes = self.declaration.attributes;
         let wanted = find::criteria(attributes, read, arguments)?;
-        let all = parent
-            .pointer(&pointer::of(element.at))
-            .unwrap_or(&Json::Null);
-        let entries = all.as_object().into_iter().flatten().map(|(_, one)| one);
+
         let mut stored = Value::Null;
-        for one in entries.chain(all.as_array().unwrap_or_default()) {
+        for one in elements_of(parent, element) {
             let decoded = decode_quietly(&Kind::Object(attributes), one);
             exchange.mask_secrets_of(&decoded);
             if wanted.iter().all(|wanted| wanted.is_in(one)) {
@@ -162,11 +153,8 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         let at = pointer::of(element.at);
         if parent.pointer(&at).is_none_or(Json::is_null) {
-            parent.insert(
-                &at,
-                read.entries
-                    .map_or(Json::Array(Vec::new()), |_| Json::object()),
-            );
+            let map = read.entries.map(|_| Json::object());
+            parent.insert(&at, map.unwrap_or(Json::Array(Vec::new())));
         }
         let wanted = find::criteria(attributes, read, arguments)?;
         let which = find::describe_criteria(exchange, &wanted);
@@ -216,7 +204,16 @@ impl RestResource {
                     (None, Some(key)) if is_new => (key, None),
                     (None, _) => return Ok(Some(gone())),
                 };
-                let element = intended(current.as_ref())?;
+                let mut element = intended(current.as_ref())?;
+                // A merge patch keeps a removed value that no read shows, unless it has null there.
+                let update = self.declaration.binding.update.as_ref();
+                if let (Some(now), Intent::Put(content)) = (&mut element, intent)
+                    && !is_new
+                    && update.is_some_and(is_merge_patch)
+                {
+                    let before = element_body(attributes, Content::unchanged(content.prior), None)?;
+                    entries::mark_removed(now, &before);
+                }
                 match element.and_then(|one| one.pointer(&pointer::of(place)).cloned()) {
                     Some(value) => members.insert(key, value),
                     None => members.shift_remove(&key),
@@ -246,6 +243,12 @@ impl RestResource {
             Some(element) => self.write_element(write, element, intent).await,
         }
     }
+}
+
+fn elements_of<'a>(parent: &'a Json, element: &Element) -> impl Iterator<Item = &'a Json> {
+    let all = parent.pointer(&pointer::of(element.at));
+    let entries = all.and_then(Json::as_object).into_iter().flatten();
+    (entries.map(|(_, one)| one)).chain(all.and_then(Json::as_array).unwrap_or_default())
 }
 
 impl Request {

@@ -5,7 +5,7 @@ use super::{RestResource, write::Write};
 use crate::declaration::{Attribute, Body, Kind, Sent};
 use crate::exchange::{Exchange, Retries, further_reads};
 use crate::failure::Failure;
-use crate::value::{at, decode_quietly, is_zero, pointer};
+use crate::value::{at, decode_quietly, is_zero, pointer, untyped};
 use crate::wire::request::kept::{self, Kept, Reason};
 use crate::wire::request::{
     Content, Effect, Masks, Phase, View, address, carries, is_json_object, kind,
@@ -24,17 +24,15 @@ impl RestResource {
         let blanks_omitted = self.memory().blanks_omitted() && exchange.is_main(operation);
         // Others may have members in an object, or in a document of which Terraform has a subset.
         let is_shared = |one: &&Attribute| {
+            let json = || untyped::json(at(content.plan, one.name)).unwrap_or_default();
+            let has_array = || json().to_string().contains('[');
             !one.kind.members().is_empty()
-                || kept::is_subset(one) && View::of(operation) != View::Merge
+                || kept::is_subset(one) && (View::of(operation) != View::Merge || has_array())
         };
         let replaces_any = match kind(operation) == Body::Full || blanks_omitted {
             true => (self.declaration.attributes.iter())
                 .any(|one| carries(operation, one, content.phase)),
-            false => self
-                .decision(content)
-                .replaced_by(operation)
-                .iter()
-                .any(is_shared),
+            false => (self.decision(content).replaced_by(operation).iter()).any(is_shared),
         };
         // These read the object with each attempt.
         let is_read = self.declaration.binding.element.is_some()
@@ -83,10 +81,7 @@ impl RestResource {
         let is_set = |one: &&Attribute| {
             one.sent == Sent::OnCreate && content.phase == Phase::Update && self.has_members(one)
         };
-        let sets = attributes
-            .iter()
-            .filter(is_set)
-            .filter_map(|one| Kept::as_read(one, json));
+        let sets = (attributes.iter().filter(is_set)).filter_map(|one| Kept::as_read(one, json));
         writes.kept.extend(sets);
         writes.has_read = true;
     }

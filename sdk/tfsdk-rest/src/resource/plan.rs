@@ -105,10 +105,8 @@ impl RestResource {
         prior: &Value,
         diagnostics: &mut Diagnostics,
     ) {
-        let ((address, key), secrets) = (
-            &substitute.address,
-            Secrets::of(self.declaration.attributes),
-        );
+        let (address, key) = &substitute.address;
+        let secrets = Secrets::of(self.declaration.attributes);
         let case = Case {
             resource: self.declaration,
             secrets: &secrets,
@@ -116,11 +114,9 @@ impl RestResource {
             objects: [&Value::Null, prior, &Value::Null],
             response: None,
         };
-        let observation = substitute
-            .stored
-            .as_ref()
-            .and_then(|one| case.of_substitute(one));
-        let values = substitute.stored.as_ref().map_or_else(
+        let stored = substitute.stored.as_ref();
+        let observation = stored.and_then(|one| case.of_substitute(one));
+        let values = stored.map_or_else(
             || "has another value in the API than in the state".to_owned(),
             |stored| {
                 let [configured, stored] =
@@ -160,11 +156,8 @@ impl RestResource {
         if !memory.is_imported() {
             return;
         }
-        let names = Vec::from_iter(unconfigured_changes(
-            self.declaration.attributes,
-            objects,
-            &response.plan,
-        ));
+        let attributes = self.declaration.attributes;
+        let names = Vec::from_iter(unconfigured_changes(attributes, objects, &response.plan));
         if !names.is_empty() {
             response.diagnostics.warning(
                 "The plan resets values of an imported object",

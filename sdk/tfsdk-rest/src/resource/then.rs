@@ -54,11 +54,8 @@ impl RestResource {
                 let outdated = self.take_secrets(operation, &accepted, content.config, state);
                 exchange.writes().outdated.extend(outdated);
             }
-            let step = if exchange.is_main(operation) {
-                Step::Update
-            } else {
-                step
-            };
+            let is_main = exchange.is_main(operation);
+            let step = if is_main { Step::Update } else { step };
             let waited = self
                 .await_follow_up(exchange, step, &accepted, arguments)
                 .await;

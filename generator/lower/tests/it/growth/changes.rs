@@ -156,11 +156,12 @@ fn a_property_is_sent_and_read_in_its_new_spelling() {
 fn a_new_tag_is_sent_if_the_variant_is_evident_and_is_breaking_otherwise() {
     let api = Api {
         both: SIZE,
+        required: &["size"],
         ..FIXED
     };
     let variant = |tag: &str, own: &str| {
         format!(
-            "{{type: object, required: [kind], properties: {{kind: {{type: string, enum: [{tag}]}}, name: {{type: string}}, {own}}}}}"
+            "{{type: object, required: [kind, {own}], properties: {{kind: {{type: string, enum: [{tag}]}}, name: {{type: string}}, {own}: {{type: string}}}}}}"
         )
     };
     let later = |own| {
@@ -169,18 +170,18 @@ fn a_new_tag_is_sent_if_the_variant_is_evident_and_is_breaking_otherwise() {
             &format!(
                 "{{oneOf: [{}, {}]}}",
                 variant("hot", own),
-                variant("cold", SIZE)
+                variant("cold", "size")
             ),
         )
     };
-    let run = Run::first(api).regenerated(&later("milk: {type: string}"), api, &[]);
+    let run = Run::first(api).regenerated(&later("milk"), api, &[]);
     assert_eq!(run.breaks, NONE);
     assert_eq!(
         run.drink().attributes["kind"].default,
         Some(Literal::String("cold".to_owned()))
     );
     assert_ne!(
-        Run::first(api).regenerated(&later(SIZE), api, &[]).breaks,
+        Run::first(api).regenerated(&later("size"), api, &[]).breaks,
         NONE
     );
 }

@@ -80,7 +80,10 @@ pub fn later(document: &Value, spelling: Spelling) -> Value {
             if let Some(Value::Array(all)) = node.get_mut("oneOf") {
                 all.reverse();
                 for one in all.iter_mut().filter(|one| one.get("type").is_some()) {
-                    one["title"] = fresh("Choice");
+                    one["title"] = json!(format!(
+                        "Choice{}",
+                        crc32fast::hash(one.to_string().as_bytes())
+                    ));
                 }
             }
         }),

@@ -45,10 +45,8 @@ pub(crate) fn with_nulls(kind: &Kind, values: [&Value; 3]) -> Value {
     match (kind, values) {
         (Kind::Object(attributes), [Value::Object(planned), ..]) => {
             let mut members = planned.clone();
-            for attribute in attributes
-                .iter()
-                .filter(|one| encode::is_sendable(one, Phase::Update))
-            {
+            let is_sent = |one: &&Attribute| encode::is_sendable(one, Phase::Update);
+            for attribute in attributes.iter().filter(is_sent) {
                 if let Some(own) = members.get_mut(attribute.name) {
                     let values = values.map(|value| member(value, attribute.name));
                     *own = with_nulls(&attribute.kind, values);

@@ -197,7 +197,7 @@ impl Check<'_> {
         });
     }
 
-    /// Checks that a new object's key can be learnt, and that the object can be found in a list.
+    /// Checks that a new object's key can be learnt, that requests still use it, and that the object can be found in a list.
     fn key(&mut self, resource: &Resource, place: &Place<'_>) {
         let is_told = resource.operations.create.told.is_some() || resource.find.is_some();
         for name in resource
@@ -211,6 +211,27 @@ impl Check<'_> {
                 && !own.created.exists()
             {
                 self.add(Fault::Key, name, "");
+            }
+        }
+        let (all, attributes) = (&resource.operations, &resource.attributes);
+        let calls = || {
+            [&all.create]
+                .into_iter()
+                .chain(&all.read)
+                .chain(&all.update)
+                .chain(&all.delete)
+        };
+        for name in &resource.import {
+            let is_parameter = attributes
+                .find(name)
+                .is_some_and(|one| one.sent == Sent::Never && one.presence == Presence::Required);
+            if is_parameter
+                && calls().all(|call| {
+                    call.inputs().all(|one| one != name)
+                        && call.among.values().all(|one| one != name)
+                })
+            {
+                self.add(Fault::Key, name, name);
             }
         }
         let matched = resource.operations.read.iter().flat_map(|read| &read.among);

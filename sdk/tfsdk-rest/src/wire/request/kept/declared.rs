@@ -6,6 +6,7 @@ use crate::declaration::{Attribute, Kind, Presence, Validator};
 use crate::value::{elements, is_empty, is_zero, member, pair, pointer, put};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::id;
 
 impl Finder {
     /// Finds the arguments that only `stored` has, and adds them to `plan`.
@@ -29,11 +30,7 @@ impl Finder {
             let at = format!("{at}{}", pointer::in_request(attribute));
             let mut planned = member(plan, attribute.name).clone();
             // An update gets the server's nested values from the private state, and omits zeros on purpose.
-            let has_value = if is_create {
-                !is_empty(stored)
-            } else {
-                !is_zero(stored)
-            };
+            let has_value = !is_empty(stored) && is_create || !is_zero(stored);
             // Other resources may change a collection that the plan leaves open, even during this apply.
             let is_open =
                 planned.is_unknown() && (prior.is_null() || attribute.kind.element().is_some());
@@ -129,15 +126,20 @@ impl Finder {
     fn unstated(&mut self, json: &Json, at: &str, documents: [&Json; 2]) {
         let [stored, planned, prior] =
             [json, documents[0], documents[1]].map(|one| one.as_array().unwrap_or_default());
-        // Only an unchanged element is known to be the same one.
-        for (index, element) in planned
-            .iter()
-            .enumerate()
-            .filter(|_| prior.len() == stored.len())
-        {
-            let mut same = std::iter::once(index).chain(0..prior.len());
-            if let Some(old) = same.find(|old| prior.get(*old) == Some(element)) {
-                self.unstated(&stored[old], &format!("{at}/{index}"), [element; 2]);
+        let key = |one: &Json| id::KEYS.iter().find_map(|key| one.get(key)).cloned();
+        let elements = planned.iter().filter(|_| prior.len() == stored.len());
+        for (index, element) in elements.enumerate() {
+            let mut all = std::iter::once(index).chain(0..prior.len());
+            let same = all.clone().find(|old| prior.get(*old) == Some(element));
+            let is_edited = |old: &Json| key(old) == key(element) && !planned.contains(old);
+            if let Some(old) =
+                same.or_else(|| all.find(|old| prior.get(*old).is_some_and(is_edited)))
+            {
+                let (start, at) = (self.found.len(), format!("{at}/{index}"));
+                self.unstated(&stored[old], &at, [element, &prior[old]]);
+                // Without a key, an edited element may be another one.
+                let is_doubtful = same.is_none() && key(element).is_none();
+                (self.found[start..].iter_mut()).for_each(|one| one.is_doubtful |= is_doubtful);
             }
         }
         for (name, json) in json.as_object().into_iter().flatten() {

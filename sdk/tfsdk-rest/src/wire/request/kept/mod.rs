@@ -162,10 +162,7 @@ pub(crate) fn of(
         finder.member(attribute, "", [content.plan, content.prior, &stored], false);
         if !attribute.inline && !encode::is_sendable(attribute, content.phase) {
             let place = pointer::in_request(attribute) + "/";
-            let inside = finder
-                .found
-                .iter_mut()
-                .filter(|one| one.pointer.starts_with(&place));
+            let inside = (finder.found.iter_mut()).filter(|one| one.pointer.starts_with(&place));
             inside.for_each(|one| one.reason = Reason::FollowUp);
         }
     }
@@ -203,10 +200,8 @@ impl Finder {
         let has_unknown_variant = path.is_empty() && has_unknown_variant(attributes, json, values);
 
         for (name, json) in json.as_object().into_iter().flatten() {
-            let (path, at) = (
-                [path, &[name]].concat(),
-                format!("{at}/{}", pointer::escape(name)),
-            );
+            let path = [path, &[name]].concat();
+            let at = format!("{at}/{}", pointer::escape(name));
             // A member of an unknown variant may be named like one of a known variant.
             let others = attributes
                 .iter()
