@@ -470,7 +470,7 @@ async fn a_mask_that_survives_two_applies_is_the_servers_own() {
 async fn removing_a_secret_does_not_hide_the_loss_of_anothers() {
     let user = json!({"type": "object", "required": ["name"], "properties": {"name": text(), "password": password()}});
     let document = document("patch", json!({"users": {"type": "array", "items": user}}));
-    let mapping = mapping("{attributes: {users: {own: listed}}}");
+    let mapping = mapping("{attributes: {users: {own: listed, order: {key: name}}}}");
     let mut api = api(&document, &mapping, Store::respond).await;
     let config = |user| json!({"name": "a", "users": [user]});
     api.converges(&config(json!({"name": "ann", "password": "open sesame"})))

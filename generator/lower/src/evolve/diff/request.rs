@@ -206,11 +206,12 @@ pub(super) fn constants(old: &AttributeMap, new: &AttributeMap, at: &str, log: &
         sent => sent,
     };
     let is_choice = |one: &Attribute| new.values().any(|other| is_default_of(one, other));
-    // The provider sends what the document requires, whatever users do. A constant of the mapping may mean anything.
+    // The provider sends what the document requires, whatever users do. A constant of the mapping, or of unknown
+    // origin, may mean anything.
     let mapped = old
         .values()
         .chain(new.values())
-        .filter(|one| one.is_mapped());
+        .filter(|one| one.is_mapped() || one.reasons.is_empty());
     let mapped = Vec::from_iter(mapped.map(|one| one.request_path().join(".")));
     let [old, new] = [old, new].map(|all| {
         let constants = all

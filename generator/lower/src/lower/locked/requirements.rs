@@ -27,7 +27,22 @@ pub fn of(api: &Api, body: &Body) -> Vec<Requirements> {
     all
 }
 
+/// Puts the variant first that configurations of the `locked` attributes mean. Returns whether no other is as likely.
+pub fn sort<'a>(
+    all: &mut [Requirements],
+    locked: impl Iterator<Item = &'a Attribute> + Clone,
+) -> bool {
+    let distance = |one: &Requirements| one.distance(locked.clone());
+    all.sort_by_cached_key(distance);
+    all.get(1)
+        .is_none_or(|next| distance(next) > distance(&all[0]))
+}
+
 impl Requirements {
+    pub fn has_tag(&self, property: &str) -> bool {
+        self.tags.contains_key(property) && self.required.contains(property)
+    }
+
     fn collect(mut self, api: &Api, schema: &Schema, depth: usize, all: &mut Vec<Self>) {
         let choice = choice(schema).filter(|one| !one.branches.is_empty());
         for property in schema.properties() {
@@ -83,7 +98,7 @@ impl Requirements {
     }
 
     /// How many of `senders` it has no place for, and how many more it requires.
-    pub fn distance<'a>(&self, senders: impl Iterator<Item = &'a Attribute> + Clone) -> usize {
+    fn distance<'a>(&self, senders: impl Iterator<Item = &'a Attribute> + Clone) -> usize {
         let unknown = senders
             .clone()
             .filter(|one| !self.properties.contains_key(&one.request_property()));

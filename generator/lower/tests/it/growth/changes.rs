@@ -120,6 +120,13 @@ fn a_renamed_query_parameter_keeps_its_attribute_unless_it_is_another_key() {
     .into();
     assert_eq!(run.drink().operations.create.query, wanted);
     assert_eq!(run.model.data_sources["bar_drink"].read.query, wanted);
+    let mut limited = with_query("storey");
+    limited["paths"]["/drinks"]["parameters"][0]["schema"]["maxLength"] = json!(3);
+    limited["paths"]["/drinks/{id}"]["get"]["parameters"][0]["schema"]["maxLength"] = json!(3);
+    assert_eq!(
+        first.regenerated(&limited, FIXED, &[]).breaks,
+        ["floor_name is validated more strictly: `length at most 3`"]
+    );
     let refusal = first.refusal(&with_query("floor_id"), FIXED);
     assert!(
         refusal.contains("move: {floor_name: floor_id}"),

@@ -2,6 +2,8 @@
 
 use super::{Merge, Scope, Usage, decisions, limits};
 use crate::lower::locked::body::{is_sent, request_pointer};
+use crate::lower::locked::place::Place;
+use crate::lower::locked::requirements;
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Sent};
 use std::collections::BTreeSet;
 
@@ -12,7 +14,7 @@ impl Merge<'_> {
         &self,
         name: &str,
         inferred: &Attribute,
-        merged: &AttributeMap,
+        [locked, merged]: [&AttributeMap; 2],
         scope: &Scope,
     ) -> Option<Attribute> {
         let is_open = self.usage == Usage::Read
@@ -55,11 +57,27 @@ impl Merge<'_> {
         match inferred.presence {
             Presence::Constant if is_optional => return None,
             Presence::Required if is_optional => decisions::leave_to_server(&mut added),
+            // `fit` sends it as a constant, since users who set it might replace their objects.
+            Presence::Required if is_evident_tag(inferred, locked, &scope.place) => return None,
             _ if added.sensitive && added.is_enforced() => added.reset = None,
             _ => {}
         }
         Some(added)
     }
+}
+
+/// Whether the unread attribute only chooses a variant, and the `locked` attributes have chosen one already.
+fn is_evident_tag(attribute: &Attribute, locked: &AttributeMap, place: &Place<'_>) -> bool {
+    let mut all = requirements::of(place.api, &place.create);
+    !attribute.is_readable()
+        && all.len() > 1
+        && all
+            .iter()
+            .all(|one| one.has_tag(&attribute.request_property()))
+        && requirements::sort(
+            &mut all,
+            Vec::from_iter(locked.values().filter(|one| is_sent(one))).into_iter(),
+        )
 }
 
 /// Whether another attribute is sent at, above or below its request path.

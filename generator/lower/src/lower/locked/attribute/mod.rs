@@ -188,7 +188,7 @@ impl Merge<'_> {
         merged.extend(renamed);
         let old_names = BTreeSet::from_iter(merged.keys().cloned());
         for name in new {
-            if let Some(added) = self.addition(name, &candidates[name], &merged, scope) {
+            if let Some(added) = self.addition(name, &candidates[name], [locked, &merged], scope) {
                 let free = addition::free_name(name, &merged, locked, candidates);
                 let added = decisions::with_lock_reason(added, &candidates[name], free != name);
                 names.insert(name, free.clone());

@@ -241,17 +241,10 @@ impl<'a> Check<'a> {
         if all.is_empty() || all.iter().any(|one| lacking(one).is_empty()) {
             return Vec::new();
         }
-        // Existing configurations have only the locked attributes, so those show which variant they mean.
-        let distance = |one: &Requirements| {
-            let locked = senders
-                .iter()
-                .filter(|(address, _)| self.former.find(address).is_some());
-            one.distance(locked.map(|(_, one)| *one))
-        };
-        all.sort_by_cached_key(distance);
-        let is_evident = all
-            .get(1)
-            .is_none_or(|next| distance(next) > distance(&all[0]));
+        let locked = senders
+            .iter()
+            .filter(|(address, _)| self.former.find(address).is_some());
+        let is_evident = requirements::sort(all, locked.map(|(_, one)| *one));
         if is_evident {
             all.truncate(1);
         }

@@ -145,9 +145,7 @@ impl<'a> Attempt<'a> {
         loop {
             let (mut merged, [plain, enveloped]) = self.merged(&followed)?;
             let misfits = fit.resource(&merged.resource, [&plain, &enveloped]);
-            if std::env::var("FIT").is_ok() && !misfits.is_empty() {
-                eprintln!("FIT {} {misfits:?}", self.subject.proposal.name);
-            }
+
             let (attributes, update) = (
                 &mut merged.resource.attributes,
                 merged.resource.operations.update.as_mut(),

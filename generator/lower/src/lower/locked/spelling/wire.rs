@@ -6,7 +6,10 @@ use crate::lower::locked::body::{Body, is_sent, request_location};
 use crate::lower::locked::index::Index;
 use crate::lower::locked::place::Place;
 use crate::lower::operation::parameter::is_ours;
-use crate::model::{Argument, Attribute, AttributeMap, Operation, Presence, Returned, Sent};
+use crate::lower::schema::validators;
+use crate::model::{
+    Argument, Attribute, AttributeMap, Operation, Presence, Returned, Sent, Validator,
+};
 use crate::naming::fold;
 use crate::openapi::{self, Api, Location, Parameter};
 use std::borrow::Cow;
@@ -51,6 +54,12 @@ pub fn parameters<'a>(
                     one.wire == old && (one.sent, one.returned) == (Sent::Never, Returned::Never)
                 }) {
                     one.wire.clone_from(&new);
+                    // The limits of another parameter are not merely newly documented.
+                    if let Some(schema) = Body::parameter(api, documented, &new).schemas.first() {
+                        one.validators.retain(Validator::is_relation);
+                        one.validators
+                            .extend(validators::lower(api, schema, &one.kind));
+                    }
                 }
                 arguments.insert(new, value);
             }
