@@ -29,12 +29,16 @@ fn key(change: &Change) -> (Rule, [&str; 4]) {
         // These name the limit or the parameter, which shows that they have one cause.
         Rule::Validation | Rule::Request if change.breaking => "",
         _ if change.attribute.is_empty() => &change.name,
-        _ => change.attribute.rsplit('.').next().unwrap_or_default(),
+        _ => last_name(change),
     };
     (
         change.rule,
         [subject, &change.what, cause(&change.advice), &change.hint],
     )
+}
+
+fn last_name(change: &Change) -> &str {
+    change.attribute.rsplit('.').next().unwrap_or_default()
 }
 
 /// The advice without the consequences that follow it, which differ between attributes.
@@ -53,8 +57,12 @@ impl Entry<'_> {
 
     /// The entry as a sentence without a full stop.
     pub fn sentence(&self) -> String {
+        let name = last_name(self.first());
         match &self.0[..] {
             [only] => only.sentence(),
+            all if !name.is_empty() && all.iter().all(|one| last_name(one) == name) => {
+                format!("`{name}` {} ({})", self.first().what, subjects(all))
+            }
             all => format!("each of these {} ({})", self.first().what, subjects(all)),
         }
     }

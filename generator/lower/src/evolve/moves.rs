@@ -84,9 +84,16 @@ fn can_hold(new: &Attribute, old: &Attribute) -> bool {
         .is_none_or(|(old, new)| {
             2 * old.keys().filter(|name| new.contains_key(*name)).count() > old.len()
         });
+    // A derived step converts between these.
+    let is_scalar =
+        |one: &Attribute| matches!(one.kind, Kind::String | Kind::Integer | Kind::Number);
     let [from, to] = [old, new].map(|one| {
         (
-            type_name(&one.kind),
+            if is_scalar(old) && is_scalar(new) && old.wire == new.wire {
+                String::new()
+            } else {
+                type_name(&one.kind)
+            },
             one.presence == Presence::Computed,
             one.is_form(),
         )

@@ -102,6 +102,13 @@ fn with_new_parents(
             };
         }
     }
+    // Who has not set the value need not set its new parent either.
+    if !is_outermost
+        && let (Some(own), Some(real)) = (moved.find_mut(&to), new.find(&to))
+        && own.presence == Presence::Optional
+    {
+        own.presence = real.presence;
+    }
     moved
 }
 

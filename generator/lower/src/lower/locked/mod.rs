@@ -17,6 +17,7 @@
 mod attribute;
 mod body;
 pub mod data_source;
+mod demands;
 mod entry;
 mod fit;
 mod index;

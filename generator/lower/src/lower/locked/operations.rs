@@ -94,6 +94,14 @@ pub fn without_gains(proposal: &Proposal, locked: &Resource) -> Option<Proposal>
     (steps(&plain) != steps(proposal) || plain.list != proposal.list).then_some(plain)
 }
 
+/// The proposal with its list in place of a read that no longer returns the object.
+pub fn without_read(proposal: &Proposal) -> Option<Proposal> {
+    let mut listed = proposal.read.and(proposal.list).map(|_| proposal.clone())?;
+    listed.read = None;
+    Topic::retract(&[Topic::READ], &mut listed.reasons);
+    Some(listed)
+}
+
 fn steps(proposal: &Proposal) -> [Option<usize>; 4] {
     [
         proposal.create,

@@ -28,6 +28,7 @@ pub fn report(
         index: Index::new(api),
     };
     if !sink.has_errors() {
+        super::demands::report(api, &removed.index, previous.model, provider, sink);
         return removed.note_operations(sink);
     }
     for one in std::mem::take(sink).diagnostics() {

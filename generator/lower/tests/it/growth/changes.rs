@@ -314,3 +314,83 @@ fn only_new_offers_show_after_the_present_ones_are_declined() {
         ]
     );
 }
+
+#[test]
+fn a_renamed_id_stays_the_key() {
+    for parameter in ["id", "drink_id"] {
+        let later = yaml(
+            &with_key(BAR, parameter)
+                .to_string()
+                .replace(r#""id":{"#, r#""drink_id":{"#),
+        );
+        let run = Run::first(BAR).regenerated(&later, BAR, &[]);
+        assert_eq!(run.breaks, NONE);
+        assert_eq!(
+            (
+                &*run.drink().import.concat(),
+                &*run.drink().attributes["id"].wire
+            ),
+            ("id", "drink_id")
+        );
+    }
+}
+
+#[test]
+fn an_import_has_what_the_read_newly_requires() {
+    let (first, later) = (Run::first(FIXED), with_query("zone"));
+    let refusal = first.refusal(&later, FIXED);
+    let run = first.regenerated(
+        &later,
+        Api {
+            mapping: lines(&refusal)[0],
+            ..FIXED
+        },
+        &[],
+    );
+    assert_eq!(run.drink().import, ["id", "zone"]);
+}
+
+#[test]
+fn a_nested_object_keeps_its_variant() {
+    let variant = |own| {
+        format!(
+            "{{type: object, required: [kind, {own}], properties: {{kind: {{type: string, enum: [{own}]}}, {own}: {{type: string}}}}}}"
+        )
+    };
+    let first = Run::first(with(
+        "cup: {type: object, required: [size], properties: {size: {type: string}}}",
+    ));
+    let run = first.then(with(&format!(
+        "cup: {{oneOf: [{}, {}]}}",
+        variant("milk"),
+        variant("size")
+    )));
+    assert_eq!(run.breaks, NONE);
+    assert_eq!(
+        run.drink().attributes.find("cup.kind").unwrap().default,
+        Some(Literal::String("size".to_owned()))
+    );
+}
+
+#[test]
+fn a_property_that_only_the_update_newly_requires_is_a_warning() {
+    let mut later = document(BAR);
+    later["paths"]["/drinks/{id}"] = document(Api {
+        sent: SIZE,
+        required: &["size"],
+        ..BAR
+    })["paths"]["/drinks/{id}"]
+        .take();
+    let first = Run::first(BAR);
+    let sink = lower(&later, BAR, Lock::of(first.model.clone())).1;
+    let help = String::from_iter(sink.diagnostics().iter().filter_map(|one| one.help.clone()));
+    let run = first.regenerated(
+        &later,
+        Api {
+            mapping: lines(&help)[0],
+            ..BAR
+        },
+        &[],
+    );
+    assert_eq!(run.breaks, ["size was added and is required"]);
+}

@@ -57,7 +57,7 @@ impl Merge<'_> {
         match inferred.presence {
             Presence::Constant if is_optional => return None,
             Presence::Required if is_optional => decisions::leave_to_server(&mut added),
-            // `fit` sends it as a constant, since users who set it might replace their objects.
+            // `fit` sends it as a constant, so that users need not set it.
             Presence::Required if is_evident_tag(inferred, locked, &scope.place) => return None,
             _ if added.sensitive && added.is_enforced() => added.reset = None,
             _ => {}
@@ -66,11 +66,10 @@ impl Merge<'_> {
     }
 }
 
-/// Whether the unread attribute only chooses a variant, and the `locked` attributes have chosen one already.
+/// Whether the attribute only chooses a variant, and the `locked` attributes have chosen one already.
 fn is_evident_tag(attribute: &Attribute, locked: &AttributeMap, place: &Place<'_>) -> bool {
     let mut all = requirements::of(place.api, &place.create);
-    !attribute.is_readable()
-        && all.len() > 1
+    all.len() > 1
         && all
             .iter()
             .all(|one| one.has_tag(&attribute.request_property()))

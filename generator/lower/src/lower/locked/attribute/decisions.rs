@@ -39,7 +39,8 @@ pub fn is_other_attribute(
             (Presence::Constant, Presence::Constant) => false,
             // No refresh would give existing objects the default.
             (Presence::Constant, _) => {
-                !inferred.is_readable() && accepts_constant(inferred, locked)
+                (!inferred.is_readable() || is_added_tag(locked))
+                    && accepts_constant(inferred, locked)
                     || inferred.presence == Presence::Computed
             }
             (Presence::Computed, Presence::Computed) => false,
@@ -123,6 +124,12 @@ fn in_containers(locked: &Kind, inferred: &Kind) -> Kind {
         (Kind::String | Kind::Scalar(_), Kind::Scalar(_)) => locked.clone(),
         _ => inferred.clone(),
     }
+}
+
+/// Whether it is a constant that `fit` has added to choose a variant.
+pub fn is_added_tag(locked: &Attribute) -> bool {
+    (locked.presence, locked.returned) == (Presence::Constant, Returned::Never)
+        && locked.is(Fact::Kept)
 }
 
 fn accepts_constant(attribute: &Attribute, constant: &Attribute) -> bool {

@@ -1,7 +1,7 @@
 //! Keeps a plain object of the previous model (the lock) flat after the document has made it a `oneOf`: the members of
 //! all variants stay side by side.
 
-use super::decisions::leave_to_server;
+use super::decisions::{is_added_tag, leave_to_server};
 use super::pairs::wires;
 use crate::model::{Attribute, AttributeMap, Attributes, Literal, Presence, Validator};
 use std::collections::BTreeSet;
@@ -49,7 +49,7 @@ fn member(
         .iter()
         .any(|one| one.presence == Presence::Constant)
     {
-        return discriminator(occurrences, locked?);
+        return discriminator(occurrences, locked.filter(|one| !is_added_tag(one))?);
     }
     let has_type = |one: &&&Attribute| {
         locked.is_some_and(|own| discriminant(&own.kind) == discriminant(&one.kind))

@@ -3,7 +3,9 @@
 use super::{Fault, Misfit, Role};
 use crate::lower::attribute::construct;
 use crate::lower::locked::body::is_sent;
-use crate::model::{AttributeMap, Fact, Literal, Operation, PlanRule, Presence, Returned, Sent};
+use crate::model::{
+    AttributeMap, Fact, Literal, Operation, PlanRule, Presence, Returned, Sent, Topic,
+};
 use crate::naming;
 use std::collections::BTreeSet;
 
@@ -100,6 +102,11 @@ fn mend(
             let attribute = kept.find_mut(address)?;
             (attribute.presence, attribute.plan, attribute.reset) =
                 (Presence::Required, PlanRule::AsConfigured, None);
+            Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut attribute.reasons);
+            attribute.reasons.retain(|one| !one.is(Fact::Kept));
+            attribute
+                .reasons
+                .push(Fact::Kept.because("the request that the lock keeps requires it"));
         }
         (Fault::Absent | Fault::Refused, Role::Read)
             if inferred.find(address).is_none()

@@ -197,7 +197,7 @@ impl Check<'_> {
         });
     }
 
-    /// Checks that a new object's key can be learnt, that requests still use it, and that the object can be found in a list.
+    /// Checks that a new object's key can be learnt, that it has what requests need and no more, and that the object can be found in a list.
     fn key(&mut self, resource: &Resource, place: &Place<'_>) {
         let is_told = resource.operations.create.told.is_some() || resource.find.is_some();
         for name in resource
@@ -230,6 +230,17 @@ impl Check<'_> {
                     call.inputs().all(|one| one != name)
                         && call.among.values().all(|one| one != name)
                 })
+            {
+                self.add(Fault::Key, name, name);
+            }
+        }
+        let inputs = all.read.iter().flat_map(Operation::inputs);
+        for name in inputs.filter(|name| {
+            resource.import.iter().all(|key| key != name) && self.former.find(name).is_none()
+        }) {
+            if attributes
+                .find(name)
+                .is_some_and(|one| one.presence == Presence::Required)
             {
                 self.add(Fault::Key, name, name);
             }

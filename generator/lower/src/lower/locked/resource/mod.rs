@@ -55,7 +55,12 @@ pub fn lower(
                 .kept()
             };
             let plain = operations::without_gains(subject.proposal, old);
-            attempt(subject.proposal).or_else(|| attempt(plain.as_ref()?))
+            let listed = operations::without_read(subject.proposal).filter(|_| inferred.is_err());
+            [subject.proposal]
+                .into_iter()
+                .chain(&plain)
+                .chain(&listed)
+                .find_map(attempt)
         });
     let (resource, messages) = match kept {
         Some(Lowered { resource, sink }) => {
@@ -81,6 +86,7 @@ fn respelled(api: &Api, locked: &Locked<'_>, mut old: Resource) -> Resource {
     );
     let steps = steps_mut(&mut old.operations).into_iter().flatten();
     wire::parameters(api, &locked.index, steps, &mut old.attributes);
+    wire::key(api, &locked.index, &mut old);
     old
 }
 

@@ -46,6 +46,12 @@ impl Selected {
         !wanted.iter().any(|key| is_opaque(key) && is_generic(key))
     }
 
+    /// Whether the object now has the property `new` in place of that of `key`.
+    pub fn has_renamed(&self, key: &Attribute, new: &str) -> bool {
+        let has = |name: &str| self.properties.contains(&fold(name));
+        key.is_readable() && !key.wire.contains('/') && !has(&key.wire) && has(new)
+    }
+
     /// The keys that a name allows; `None` if it does not say, as `{team}` does not.
     fn keys(&self, name: &str) -> Option<BTreeSet<String>> {
         let words = naming::words(name)?;

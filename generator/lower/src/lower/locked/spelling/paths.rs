@@ -6,7 +6,7 @@ use crate::infer;
 use crate::lower::locked::Body;
 use crate::lower::reference::operation_index;
 use crate::mapping::Mapping;
-use crate::model::{self, AttributeMap, Provider};
+use crate::model::{self, Attribute, AttributeMap, Provider};
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
@@ -103,7 +103,12 @@ impl Names {
         );
         let is_same = new.iter().map(|(_, name)| name).eq(&old);
         if !is_same {
-            let others = other_keys(api, previous, locked, &operation.path);
+            // Inference must also see the new name if the key's property has been renamed with it.
+            let is_refused = |object: &Selected, names: [&str; 2], key: Option<&Attribute>| {
+                object.is_other_key(names, key)
+                    || key.is_some_and(|one| object.has_renamed(one, names[1]))
+            };
+            let others = positions(api, previous, locked, &operation.path, is_refused);
             self.refused
                 .extend(others.into_iter().map(|at| new[at].clone()));
         }
@@ -122,8 +127,18 @@ impl Names {
 pub fn other_keys(
     api: &Api,
     previous: &Provider,
+    call: (&model::Operation, &AttributeMap),
+    path: &str,
+) -> Vec<usize> {
+    positions(api, previous, call, path, Selected::is_other_key)
+}
+
+fn positions(
+    api: &Api,
+    previous: &Provider,
     (call, attributes): (&model::Operation, &AttributeMap),
     path: &str,
+    test: fn(&Selected, [&str; 2], Option<&Attribute>) -> bool,
 ) -> Vec<usize> {
     let pairs = infer::parameters(&call.path)
         .into_iter()
@@ -133,7 +148,7 @@ pub fn other_keys(
             .path_parameters
             .get(old)
             .and_then(|name| attributes.find(name));
-        old != new && selected(api, previous, start).is_other_key([old, new], attribute)
+        old != new && test(&selected(api, previous, start), [old, new], attribute)
     });
     others.map(|(at, _)| at).collect()
 }

@@ -2,18 +2,19 @@
 //! merge then finds their attributes as if nothing had changed.
 
 use super::meaning::Selected;
+use crate::infer;
 use crate::lower::locked::body::{Body, is_sent, request_location};
 use crate::lower::locked::index::Index;
 use crate::lower::locked::place::Place;
 use crate::lower::operation::parameter::is_ours;
 use crate::lower::schema::validators;
 use crate::model::{
-    Argument, Attribute, AttributeMap, Operation, Presence, Returned, Sent, Validator,
+    Argument, Attribute, AttributeMap, Operation, Presence, Resource, Returned, Sent, Validator,
 };
-use crate::naming::fold;
+use crate::naming::{fold, singular};
 use crate::openapi::{self, Api, Location, Parameter};
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Renames the query parameters, headers and cookies of the locked `calls`.
 pub fn parameters<'a>(
@@ -91,7 +92,11 @@ fn successors(
         |_, old, new| {
             !old.description.is_empty() && fold(&old.description) == fold(&new.description)
         },
-        |_, old, new| new.required && old.presence != Presence::Optional,
+        |_, old, new| {
+            new.required
+                && old.presence != Presence::Optional
+                && !are_unrelated(&old.description, &new.description)
+        },
     ];
     let mut found = Vec::new();
     for is_same in rounds {
@@ -113,6 +118,45 @@ fn successors(
         }
     }
     found
+}
+
+/// Reads the computed key of a resource from `gear_id` or the like, if responses have that in place of `id`.
+pub fn key(api: &Api, index: &Index, locked: &mut Resource) -> Option<()> {
+    let (name, path) = (
+        locked.import.last()?,
+        &index.operation(api, locked.operations.read.as_ref()?)?.path,
+    );
+    let key = locked
+        .attributes
+        .get(name)
+        .filter(|one| one.presence == Presence::Computed)?;
+    let names = Place::of_resource(api, index, locked).read.names(api);
+    let noun = fold(&singular(infer::fixed_segments(path).pop()?));
+    let (old, parameter) = (fold(&key.wire), fold(&infer::parameters(path).pop()?));
+    let spellings = [
+        parameter,
+        format!("{noun}{old}"),
+        old.trim_start_matches(&noun).to_owned(),
+    ];
+    let object = Selected {
+        noun,
+        properties: names.iter().map(|one| fold(one)).collect(),
+    };
+    let new = only(names.into_iter().filter(|new| {
+        spellings.contains(&fold(new))
+            && object.has_renamed(key, new)
+            && !object.is_other_key([&key.wire, new], Some(key))
+            && locked.attributes.values().all(|one| one.wire != *new)
+    }))?;
+    locked.attributes.get_mut(name)?.wire = new;
+    Some(())
+}
+
+/// Whether both are described, and in wholly other words.
+fn are_unrelated(old: &str, new: &str) -> bool {
+    let words =
+        |text: &str| BTreeSet::from_iter(text.split(' ').map(fold).filter(|word| word.len() > 3));
+    !old.is_empty() && !new.is_empty() && words(old).is_disjoint(&words(new))
 }
 
 /// The `locked` members of the object at `place`, with the spelling that each body has for their properties.
