@@ -53,8 +53,10 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
         let is_set = after.is_set[index];
         let was_set = after.generations[index] > 0 && !field.is_const();
         let is_create_only = draw.is_create_only(field);
-        let is_written_along =
-            field.is_nested || draw.update.is_full() || draw.update == Update::Element || draw.merge == Merge::Replace;
+        let is_written_along = field.is_nested
+            || draw.update.is_full()
+            || draw.update == Update::Element
+            || draw.merge == Merge::Replace;
         let sends_holder = before.label != after.label
             || matches!(draw.update, Update::Names | Update::Template)
             || (draw.fields.iter().enumerate()).any(|(other, one)| {

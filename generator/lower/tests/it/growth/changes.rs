@@ -53,13 +53,14 @@ fn log(old: &Run, new: &Run) -> String {
 
 #[test]
 fn a_path_parameter_may_have_any_name_for_the_same_key() {
-    let api = with("slug: {type: string}");
+    let api = with("slug: {type: string}, username: {type: string}");
     for (old, new) in [
         ("id", "drinkId"),
         ("id", "drink"),
         ("id", "uuid"),
         ("drink_slug", "drink_id_or_slug"),
         ("slug", "p1"),
+        ("username", "the_username"),
     ] {
         let first = Run::first_of(&with_key(api, old), api);
         assert_eq!(
@@ -393,4 +394,25 @@ fn a_property_that_only_the_update_newly_requires_is_a_warning() {
         &[],
     );
     assert_eq!(run.breaks, ["size was added and is required"]);
+}
+
+#[test]
+fn a_version_in_the_path_stays_filled_in_under_another_name() {
+    let versioned = |name: &str| {
+        let mut document = yaml(
+            &document(BAR)
+                .to_string()
+                .replace("/drinks", &format!("/{{{name}}}/drinks")),
+        );
+        for item in document["paths"].as_object_mut().unwrap().values_mut() {
+            let mut all = item["parameters"].as_array().cloned().unwrap_or_default();
+            all.push(json!({"name": name, "in": "path", "required": true, "schema": {"type": "string", "default": "v2"}}));
+            item["parameters"] = json!(all);
+        }
+        document
+    };
+    let run =
+        Run::first_of(&versioned("version"), BAR).regenerated(&versioned("release"), BAR, &[]);
+    assert_eq!(run.drink().operations.create.path, "/v2/drinks");
+    assert_eq!(run.breaks, NONE);
 }

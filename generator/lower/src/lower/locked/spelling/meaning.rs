@@ -27,6 +27,7 @@ impl Selected {
             .into_iter()
             .flatten()
             .any(|keys| keys.is_subset(&wanted))
+            || fold(old) == fold(new)
         {
             return false;
         }
@@ -73,7 +74,9 @@ impl Selected {
             .any(|all| all.contains(&last.as_str()));
         match self.properties.contains(&own) {
             true => Some(own),
-            false if is_key => Some(last),
+            false if is_key || last.ends_with("name") && self.properties.contains(&last) => {
+                Some(last)
+            }
             false => last.ends_with("name").then(|| "name".to_owned()),
         }
     }

@@ -26,6 +26,7 @@ struct Names {
 }
 
 pub fn restore(api: &mut Api, mapping: &Mapping, previous: &Provider) {
+    keep_versions(api, previous);
     let names = Names::of(api, previous);
     if names.by_parameter.iter().all(|((_, new), old)| new == old)
         && names
@@ -54,6 +55,36 @@ pub fn restore(api: &mut Api, mapping: &Mapping, previous: &Provider) {
         }
     }
     (api.operations).sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
+}
+
+/// Fills in a leading parameter whose default the locked paths have in its place, as they have for `{version}`.
+fn keep_versions(api: &mut Api, previous: &Provider) {
+    let starts = BTreeSet::from_iter(
+        operation_index::calls(previous).filter_map(|(call, _)| call.path.split('/').nth(1)),
+    );
+    let pinned = |operation: &Operation| {
+        let (name, rest) = operation.path.strip_prefix("/{")?.split_once("}/")?;
+        let at = (operation.parameters.iter())
+            .position(|one| one.location == Location::Path && one.name == name)?;
+        let schema = api.schema(operation.parameters[at].schema.as_ref()?);
+        let value = schema
+            .default
+            .as_ref()
+            .or(schema.values.first())?
+            .as_str()?;
+        (starts.contains(value) && value.contains(char::is_numeric))
+            .then(|| (at, format!("/{value}/{rest}")))
+    };
+    if starts.iter().any(|start| start.starts_with('{')) {
+        return;
+    }
+    let all = Vec::from_iter(api.operations.iter().map(pinned));
+    for (operation, pinned) in api.operations.iter_mut().zip(all) {
+        if let Some((at, path)) = pinned {
+            operation.parameters.remove(at);
+            operation.path = path;
+        }
+    }
 }
 
 impl Names {
