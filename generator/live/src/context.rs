@@ -1,6 +1,7 @@
 //! Holds the state that all resource tests of one live run share (server, progress, log, adjusted sample values), and
 //! builds the in-process provider that each test starts.
 
+use crate::fixture::Kept;
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
 use crate::outcome::Step;
@@ -40,6 +41,8 @@ pub struct Context<'a> {
     activity: Rc<RefCell<[String; 2]>>,
     /// The URL for samples that the server may call.
     pub sink: String,
+/// Each worker has its own.
+pub kept: Rc<RefCell<Kept>>,
     url: Url,
     /// The types that the user agreed to create.
     pub confirmed: Rc<BTreeSet<String>>,
@@ -86,7 +89,7 @@ impl<'a> Context<'a> {
             options,
             server,
             progress,
-            activity: Rc::default(),
+            activity: Rc::default(), kept: Rc::default(),
             sink,
             url,
             confirmed: Rc::new(confirmed),
@@ -106,7 +109,7 @@ impl<'a> Context<'a> {
     pub fn worker(&self) -> Self {
         Self {
             server: self.server.new_worker(),
-            activity: Rc::default(),
+            activity: Rc::default(), kept: Rc::default(),
             ..self.clone()
         }
     }
@@ -225,7 +228,11 @@ impl<'a> Context<'a> {
             .unwrap_or_default()
     }
 
-    pub fn adjust(&self, type_name: &str, adjustments: Adjustments) {
+    pub fn readjust(&self, type_name: &str, change: impl FnOnce(&mut Adjustments)) {
+change(self.adjustments.borrow_mut().entry(type_name.to_owned()).or_default());
+}
+
+pub fn adjust(&self, type_name: &str, adjustments: Adjustments) {
         self.adjustments
             .borrow_mut()
             .insert(type_name.to_owned(), adjustments);

@@ -175,3 +175,10 @@ pub fn analyse_again(
     let model = complete(lowered, &mapping, inputs, sink).ok()?;
     Some(report::Analysis::new(api, mapping, model))
 }
+
+/// Adds the references that the schemas show, which a model has only if it has pages. The live test always needs them.
+#[doc(hidden)]
+pub fn with_references(mut analysis: report::Analysis) -> report::Analysis {
+    lower::pages::add_unpublished_references(&analysis.api, &mut analysis.model);
+    analysis
+}

@@ -19,7 +19,21 @@ DATABASES = {'default': {'ENGINE': 'django.db.backends.postgresql', 'NAME': 'nau
 CACHES = {'default': {'BACKEND': 'django_redis.cache.RedisCache', 'LOCATION': 'redis://127.0.0.1:$((PORT + 2))/1', 'TIMEOUT': 300}}
 CELERY_BROKER_URL = 'redis://127.0.0.1:$((PORT + 2))/0'
 INSTALLATION_METRICS_ENABLED = False
+# These only save time.
+import gc, socketserver
+gc.set_threshold(50000)
+socketserver.StreamRequestHandler.disable_nagle_algorithm = True
+DATABASES['default']['OPTIONS'] = {'options': '-c jit=off -c join_collapse_limit=1'}
+REST_FRAMEWORK['DEFAULT_FILTER_BACKENDS'] = ('lazy_filters.Backend', *REST_FRAMEWORK['DEFAULT_FILTER_BACKENDS'][1:])
 SETTINGS
+# Building the filters takes a third of each request, even of one without a query.
+export PYTHONPATH=$DATA
+cat >"$DATA/lazy_filters.py" <<MODULE
+from nautobot.core.api.filter_backends import NautobotFilterBackend
+class Backend(NautobotFilterBackend):
+    def filter_queryset(self, request, queryset, view):
+        return super().filter_queryset(request, queryset, view) if request.query_params else queryset
+MODULE
 
 # The migrations take minutes, so their result is cached.
 if [[ -f $ROOT/migrated.dump ]]; then

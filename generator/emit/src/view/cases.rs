@@ -35,12 +35,12 @@ pub fn lifecycle(provider: &Provider) -> LifecycleView {
 }
 
 pub fn cases(provider: &Provider) -> Cases {
-    let parents = sweep::Parents::of(provider);
+    let parents = super::references::parents::Parents::listed(provider);
     let resources = provider.resources.iter().map(|(name, resource)| {
         (
             name.clone(),
             Case {
-                sweep: parents.listing(resource),
+                sweep: sweep::listing(&parents, name, resource),
                 ..case(resource)
             },
         )

@@ -305,7 +305,9 @@ impl Reader<'_> {
                     _ => self.reject(&place, value, "`keep`, `ignore` or `{key: PROPERTY}`"),
                 },
                 "type" => attribute.of = self.attribute_type(value, &place),
-                "undocumented" => drop(self.flag(value, &place)),
+                // Lowering reads it, because it must fit the final type.
+"example" => {}
+"undocumented" => drop(self.flag(value, &place)),
                 "variants" => attribute.variants = self.variants_of_attribute(value, &place),
                 "clear" => attribute.clear = self.clear(value, &place),
                 "const" => attribute.constant = Some(literal(value)),

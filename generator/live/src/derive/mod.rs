@@ -23,14 +23,14 @@ mod waits;
 pub use argument_status::{ArgumentStatus, statuses};
 pub use location::relocations;
 pub use refresh::{note_on_refresh, refresh};
-pub use values::setting;
+pub use values::setting; pub use crate::plan::is_stated;
 
 use crate::draft::ACTIONS;
 use crate::plan::TestPlan;
 use crate::table::Table;
 use crate::table::trace::Tracer;
 use gen_lower::report::Analysis;
-use gen_model::model::{Attribute, Fact, Reason, Resource};
+use gen_model::model::{Attribute, Resource};
 use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 use std::rc::Rc;
@@ -156,7 +156,7 @@ impl Fix {
 
     pub fn forces_replacement(&self) -> bool {
         let mut all = self.entries.iter();
-        all.any(|(keys, value)| keys.last().is_some_and(|key| key == "replace") && *value != false)
+        all.any(|(keys, value)| keys.last().is_some_and(|key| key == "replace") && *value != false || *keys == ["update", "body"] && value.is_array())
     }
 
     /// The attribute that it is about; `None` for the whole object.
@@ -387,13 +387,3 @@ impl<'a> Facts<'a> {
     }
 }
 
-/// Whether the mapping sets one of these keys for the attribute.
-pub fn is_stated(attribute: &Attribute, keys: &[&str]) -> bool {
-    let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
-    let mut stated = attribute
-        .reasons
-        .iter()
-        .filter(is_entry)
-        .flat_map(Reason::names);
-    stated.any(|key| keys.contains(&key))
-}

@@ -33,17 +33,10 @@ impl Experiment<'_> {
                 && !self.fixture.is_withheld(path)
         });
         for (path, reference) in Vec::from_iter(references.take(most)) {
-            if let Ok(target) = self.fixture.create_referenced(reference).await {
-                let value = self
-                    .fixture
-                    .referenced(self.test_plan, path, reference, &target);
-                if self.measure_argument(path, value).await.is_none() {
-                    return;
-                }
-            }
+            if let Ok(value) = self.fixture.second_target(path, reference).await && self.measure_argument(path, value).await.is_none() { return; }
         }
 
-        self.check_merging().await;
+        if self.measure_mutual_needs().await.is_some() { self.check_merging().await; }
     }
 
     /// Updates only the free texts and the arguments in the overrides. For an existing singleton, which others rely on.
@@ -81,7 +74,7 @@ impl Experiment<'_> {
     }
 
     /// Sets the argument, clears it again, and records the responses. `None` if no object is left to go on with.
-    async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
+    pub(super) async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
         if self.is_stopped() {
             return None;
         }
@@ -185,16 +178,13 @@ impl Experiment<'_> {
             return Some(first);
         };
         let tracer = argument.value.clone();
-        let asked = asked_for(self.test_plan, path, &rejection.body);
+        if first.1.is_none() && self.has_updated() && let Some(write) = self.set_with_companion(path, &tracer, &rejection.body).await { return Some((write, None)); }
+let asked = asked_for(self.test_plan, path, &rejection.body);
         for value in asked.into_iter().chain(self.other_choices(path, &tracer)) {
             argument.value = value;
             let next = self.set_or_enumerate(path, argument).await?;
             if next.0.rejection().is_none() {
-                let mut adjustments = self.context.adjustments(&self.test_plan.type_name);
-                adjustments
-                    .samples
-                    .insert(path.to_owned(), argument.value.clone());
-                self.context.adjust(&self.test_plan.type_name, adjustments);
+                self.context.readjust(&self.test_plan.type_name, |all| { all.samples.insert(path.to_owned(), argument.value.clone()); });
                 return Some(next);
             }
         }
@@ -315,7 +305,7 @@ impl Experiment<'_> {
                 && one.call.is_none()
                 && !one.removals.is_empty()
                 && !body::is_empty(&one.value);
-            is_plain && !path.contains('.')
+            is_plain && !path.contains('.') && self.fixture.companions(path).is_empty()
         });
         let mut stored: Vec<_> = stored
             .map(|(path, one)| (path.clone(), one.value.clone()))

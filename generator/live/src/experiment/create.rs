@@ -320,8 +320,7 @@ impl Experiment<'_> {
         }
         let mut twins = Vec::new();
         for (path, reference) in ends {
-            let target = self.fixture.create_referenced(reference).await.ok()?;
-            let value = self.fixture.referenced(test_plan, path, reference, &target);
+            let value = self.fixture.second_target(path, reference).await.ok()?;
             let twin = self.create_another(&[(path.clone(), value)]).await.ok()?;
             twins.push(twin.read.clone());
             if !self.delete(twin).await {

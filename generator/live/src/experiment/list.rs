@@ -132,12 +132,7 @@ impl Experiment<'_> {
             };
             !is_set(&self.subject.read) && others.iter().filter(|one| is_set(one)).count() == 1
         };
-        let mut adjustments = self.context.adjustments(&self.test_plan.type_name);
-        adjustments.exclusive = candidates(self.test_plan)
-            .into_iter()
-            .filter(is_exclusive)
-            .collect();
-        self.context.adjust(&self.test_plan.type_name, adjustments);
+        let flags = candidates(self.test_plan).into_iter().filter(is_exclusive).collect(); self.context.readjust(&self.test_plan.type_name, |all| all.exclusive = flags);
         Some(())
     }
 

@@ -5,7 +5,7 @@
 //! only encodes the requests: no decision of the provider is involved.
 
 mod arguments;
-mod create;
+mod companions; mod create;
 mod delete;
 mod dialect;
 mod list;

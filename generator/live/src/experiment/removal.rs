@@ -66,7 +66,7 @@ impl Experiment<'_> {
                 path,
                 argument.value.clone(),
             );
-            let Ok(request) = self.request(&variant, path, &value) else {
+            let Ok(request) = self.request(&variant, &[(path.to_owned(), value.clone())]) else {
                 continue;
             };
             let write = match tried.iter().find(|(sent, _)| *sent == request.body) {

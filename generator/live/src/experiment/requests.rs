@@ -27,15 +27,14 @@ pub struct Variant {
     pub operation: Option<Operation>,
 }
 
-/// An object before an update, and the argument that changes.
+/// An object before an update, and the arguments that change.
 pub struct Change<'a> {
     pub config: &'a Json,
     pub read: &'a Json,
     pub id: &'a Parameters,
     pub token: &'a str,
-    pub path: &'a str,
-    /// Null removes it.
-    pub value: &'a Json,
+    /// By path. Null removes an argument.
+pub values: &'a [(String, Json)],
 }
 
 pub struct Requests<'a> {
@@ -75,8 +74,7 @@ impl<'a> Requests<'a> {
             }
         }
         let mut plan = prior.clone();
-        let steps = Vec::from_iter(change.path.split('.').map(str::to_owned));
-        tree::put(&mut plan, &steps, change.value.clone());
+        for (path, value) in change.values { let steps = Vec::from_iter(path.split('.').map(str::to_owned)); tree::put(&mut plan, &steps, value.clone()); }
         if let Some((other, name)) = variant
             .dialect
             .name_in

@@ -27,17 +27,13 @@ impl Experiment<'_> {
     pub(super) fn request(
         &self,
         variant: &Variant,
-        path: &str,
-        value: &Json,
-    ) -> Result<HttpRequest, String> {
+        values: &[(String, Json)]) -> Result<HttpRequest, String> {
         let object = self.context.server.object(self.subject.index);
         let change = Change {
             config: &self.subject.instance.config,
             read: &self.subject.read,
             id: object.id(),
-            token: &self.table.token,
-            path,
-            value,
+            token: &self.table.token, values,
         };
         let mut request = self.requests.update(variant, &change)?;
         let update = self.test_plan.resource.operations.update.as_ref();
@@ -52,13 +48,13 @@ impl Experiment<'_> {
     /// Sets the subject's argument, or removes it if `value` is null, and updates the subject's configuration and read.
     pub(super) async fn update(&mut self, variant: &Variant, path: &str, value: &Json) -> Write {
         let before = self.subject.read.clone();
-        let sent = match self.request(variant, path, value) {
+        let base = (self.table.first_config(), &*self.subject.instance.marker); let changes = self.fixture.changes(base, path, value).await; let sent = match self.request(variant, &changes) {
             Ok(request) => self.write(&request).await,
             Err(why) => Err(Response::unsent(why)),
         };
         if !matches!(&sent, Err(rejected) if (400..500).contains(&rejected.status)) {
-            self.fixture
-                .note_change(&self.subject.instance, path, value);
+            for (path, value) in &changes { self.fixture
+                .note_change(&self.subject.instance, path, value); }
         }
         let exchange = match sent {
             Ok(exchange) => exchange,
@@ -69,7 +65,7 @@ impl Experiment<'_> {
                 .updated
                 .get_or_insert_with(|| exchange.body.clone());
         }
-        body::set(&mut self.subject.instance.config, path, value.clone());
+        for (path, value) in changes { body::set(&mut self.subject.instance.config, &path, value); }
         self.follow_id(&exchange, path).await;
         self.await_change(&exchange, &before, value).await;
         Write::Accepted {
@@ -126,7 +122,7 @@ impl Experiment<'_> {
         if is_partial && self.has_updated() {
             return None;
         }
-        let request = self.request(&self.variant(), "", &Json::Null).ok()?;
+        let request = self.request(&self.variant(), &[]).ok()?;
         let Err(error) = self.write(&request).await else {
             let mut subject = self.subject.clone();
             self.refresh(&mut subject, &Json::Null).await?;
@@ -144,7 +140,7 @@ impl Experiment<'_> {
             .deletion
             .as_ref()
             .is_none_or(|one| !matches!(one.after.status, 200..300 | 404 | 410));
-        let request = self.request(&self.variant(), "", &Json::Null);
+        let request = self.request(&self.variant(), &[]);
         if let (Ok(mut request), true) = (request, is_unusual) {
             request.body = b"{".to_vec();
             self.table.invalid = self.write(&request).await.err();

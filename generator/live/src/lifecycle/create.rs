@@ -134,13 +134,13 @@ impl Lifecycle<'_> {
         let unchanged = rows.into_iter().filter(|row| {
             !paths.contains(row) && body::get(&self.base, row).is_null() && self.is_in_scope(row)
         });
-        let unchanged = Vec::from_iter(unchanged.filter(|row| self.initial_sample(row).is_some()));
+        let unchanged = unchanged.filter(|row| self.initial_sample(row).is_some()); let (own_id, unchanged): (Vec<_>, _) = unchanged.partition(|row| self.test_plan.is_own_uuid(row));
         let mut suspects = self.doubtful_arguments(&paths);
         suspects.retain(|path| {
             !self.can_recreate()
                 || !self.outcome.is_proven(Step::Import, path)
                 || self.has_failed_before(path)
-                || self.has_sampled_member(path)
+                || self.changes_others(path)
         });
         paths.retain(|path| !suspects.contains(path));
         // A create may fill in the members that an object lacks, so each object is also created with only one.
@@ -152,7 +152,7 @@ impl Lifecycle<'_> {
         let (first, mut last): (Vec<_>, Vec<_>) =
             objects.map(ends).filter(|_| paths.len() > 1).unzip();
         last.retain(|path| !first.contains(path));
-        let alone = suspects.into_iter().map(|path| vec![path]);
+        paths.extend(own_id); let alone = suspects.into_iter().map(|path| vec![path]);
         let mut groups =
             Groups::from_iter([paths, first, last, unchanged].into_iter().chain(alone));
         groups.retain(|group| !group.is_empty());
@@ -239,7 +239,7 @@ impl Lifecycle<'_> {
     async fn create_with(&mut self, samples: &[Sample]) -> Checked {
         self.begin(Step::Create);
         for sample in samples {
-            body::set(&mut self.subject.config, &sample.path, sample.value.clone());
+            self.configure(&sample.path, &sample.value).await;
         }
         self.context.server.learn_secrets(&self.subject.config);
         self.fixture

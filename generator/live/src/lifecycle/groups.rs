@@ -39,7 +39,7 @@ impl Lifecycle<'_> {
             || self.can_recreate() && doubtful.iter().filter(|one| has_passed(one)).count() > 1;
         paths.retain(|path| {
             is_needed
-                && (!doubtful.contains(path) || has_passed(path) && !self.has_sampled_member(path))
+                && (!doubtful.contains(path) || has_passed(path) && !self.changes_others(path))
         });
         // The name comes last, because the object's URL may change.
         let name = (self.test_plan.name.iter())
@@ -83,13 +83,13 @@ impl Lifecycle<'_> {
             !self.can_recreate()
                 || self.statuses.get(*path) == Some(&ArgumentStatus::Suspect)
                 || self.has_failed_before(path)
-                || self.has_sampled_member(path)
+                || self.changes_others(path)
         };
         paths.iter().filter(is_suspect).cloned().collect()
     }
 
-    /// Whether the overrides give a part of this object, whose value would replace the samples of its other members.
-    pub(super) fn has_sampled_member(&self, path: &str) -> bool {
+    /// Whether its value would replace the samples of others: it has companions, or the overrides give a part of this object.
+pub(super) fn changes_others(&self, path: &str) -> bool { !self.fixture.companions(path).is_empty() ||
         self.test_plan.overrides["update"][path].is_object()
             && self
                 .sampled_paths()
@@ -179,7 +179,7 @@ impl Lifecycle<'_> {
             )?;
         }
         for sample in &changed {
-            self.record_pass(Step::Update, &sample.path);
+            self.record_pass(Step::Update, &sample.path); self.note_excluded(&sample.path).await;
         }
         self.import().await;
         match self.drift(samples).await {

@@ -66,8 +66,6 @@ struct Lifecycle<'a> {
     initial: Json,
     /// The subject's raw read since the last write.
     current: Option<Json>,
-    /// The values of references. Each points to an object created for it.
-    targets: BTreeMap<String, Json>,
     /// How the raw read showed each argument's latest value.
     seen: BTreeMap<String, Seen>,
     /// The checks that passed, but whose result no raw read shows.
@@ -109,7 +107,7 @@ pub async fn run(
         base: Json::Null,
         initial: Json::Null,
         current: None,
-        targets: BTreeMap::new(),
+        
         seen: BTreeMap::new(),
         unseen: BTreeSet::new(),
         original: None,

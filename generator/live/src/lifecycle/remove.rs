@@ -86,7 +86,15 @@ impl Lifecycle<'_> {
         Ok(())
     }
 
-    fn is_unremoved(&self, path: &str) -> bool {
+    /// Records the removal of the arguments that the one at `path` has just taken the place of.
+pub(super) async fn note_excluded(&mut self, path: &str) {
+for other in self.fixture.companions(path).excludes {
+let read = self.read().await;
+let [before, after] = [&self.initial, &read].map(|one| self.decoded(one, &other));
+if !read.is_null() && !body::is_blank(&before) && body::is_blank(&after) { self.record(Step::Remove, &other, Cell::Proven); }
+}}
+
+fn is_unremoved(&self, path: &str) -> bool {
         self.statuses.get(path) == Some(&ArgumentStatus::Unremoved)
     }
 
@@ -100,7 +108,7 @@ impl Lifecycle<'_> {
         let rows = Vec::from_iter(rows);
         let paths = Vec::from_iter(samples.iter().map(|one| one.path.as_str()));
         for path in &paths {
-            body::set(&mut self.subject.config, path, Json::Null);
+            self.configure(path, &Json::Null).await;
         }
         let warning = self.apply_in_place().await?.warning;
         let after = self.read().await;

@@ -187,19 +187,11 @@ impl Lifecycle<'_> {
     }
 
     async fn new_target(&mut self, path: &str, reference: &Reference) -> Option<Sample> {
-        if !self.targets.contains_key(path) {
-            let target = self.fixture.create_referenced(reference).await;
-            let target = target.map_err(|failure| {
-                self.record(Step::Update, path, Cell::NotTried(failure.message));
-            });
-            let value = self
-                .fixture
-                .referenced(self.test_plan, path, reference, &target.ok()?);
-            self.targets.insert(path.to_owned(), value);
-        }
-        // An optional reference is inferred from its name alone.
-        let is_new = !body::covers(body::get(&self.subject.config, path), &self.targets[path]);
-        is_new.then(|| self.sample(path, self.targets[path].clone(), reference.is_needed))
+        let value = self.fixture.second_target(path, reference).await;
+let value = value.map_err(|one| self.record(Step::Update, path, Cell::NotTried(one.message))).ok()?;
+let is_new = !body::covers(body::get(&self.subject.config, path), &value);
+// An optional reference is inferred from its name alone.
+is_new.then(|| self.sample(path, value, reference.is_needed))
     }
 
     fn new_value(&self, path: &str) -> Option<Sample> {

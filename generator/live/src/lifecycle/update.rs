@@ -1,5 +1,6 @@
 //! Checks in the live test that an update in place stores the new values and keeps the others.
 
+use serde_json::Value as Json;
 use super::Lifecycle;
 use super::samples::Sample;
 use crate::body;
@@ -53,7 +54,13 @@ impl Lifecycle<'_> {
         Ok(Applied { warning })
     }
 
-    /// Sets the values. The server must then have them and the other arguments, and the plan must be empty.
+    /// Puts the value into the subject's configuration, with those of its companions.
+pub(super) async fn configure(&mut self, path: &str, value: &Json) {
+let base = (&self.base, &*self.subject.marker);
+for (path, value) in self.fixture.changes(base, path, value).await { body::set(&mut self.subject.config, &path, value); }
+}
+
+/// Sets the values. The server must then have them and the other arguments, and the plan must be empty.
     pub(super) async fn update(&mut self, samples: &[Sample]) -> Checked {
         let Some(first) = samples.first() else {
             return Ok(());
@@ -64,7 +71,7 @@ impl Lifecycle<'_> {
         );
         let (earlier, before) = (self.subject.config.clone(), self.read().await);
         for sample in samples {
-            body::set(&mut self.subject.config, &sample.path, sample.value.clone());
+            self.configure(&sample.path, &sample.value).await;
         }
         let applied = self.apply_in_place().await;
         self.note_changes(samples);

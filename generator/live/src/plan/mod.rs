@@ -16,11 +16,12 @@ pub use planner::{Learned, Planner};
 pub use probes::{DEEPEST, Probe, candidates, unsorted};
 pub use references::{Reference, referring};
 pub use risk::is_harmless;
-pub use rules::{Rule, Rules};
+pub use rules::{Companions, Rule, Rules};
 pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits};
 pub use values::{Adjustments, Sampler, is_setting};
 
+use gen_model::model::{Fact, Reason};
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
     Attribute, AttributeMap, Kind, OnDestroy, Operation, Presence, Provider, Resource, Sent,
@@ -191,7 +192,13 @@ impl TestPlan {
         self.references.contains_key(path) || self.untried.contains_key(path)
     }
 
-    pub fn is_overridden(&self, path: &str) -> bool {
+    /// Whether its shape shows a reference, or it is named for the id of one of the API's other collections.
+fn is_surely_reference(&self, path: &str, attribute: &Attribute) -> bool {
+let noun = path.strip_suffix("_id").filter(|one| !self.type_name.ends_with(one) && choices(attribute).is_none());
+gen_emit::view::has_reference_shape(attribute) || noun.is_some_and(|one| self.nouns.get(one) == Some(&true))
+}
+
+pub fn is_overridden(&self, path: &str) -> bool {
         let root = body::root(path);
         ["create", "update"]
             .iter()
@@ -352,3 +359,15 @@ pub fn import_id(resource: &Resource, state: &Json) -> String {
 pub fn method_and_path(operation: &Operation) -> String {
     format!("{} {}", operation.method.as_str(), operation.path)
 }
+
+/// Whether the mapping sets one of these keys for the attribute.
+pub fn is_stated(attribute: &Attribute, keys: &[&str]) -> bool {
+    let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
+    let mut stated = attribute
+        .reasons
+        .iter()
+        .filter(is_entry)
+        .flat_map(Reason::names);
+    stated.any(|key| keys.contains(&key))
+}
+

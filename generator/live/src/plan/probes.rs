@@ -1,9 +1,10 @@
 //! Chooses the arguments that the live test changes, and their values: from the `--overrides` file, or generated where
 //! that cannot affect other objects. Generated strings contain the object's unique *marker*.
 
+use gen_model::model::Validator;
 use super::risk::{OTHER_OBJECTS, is_safe};
 use super::validators::{choices, has_form};
-use super::values::{command_in, in_days, is_deadline};
+use super::values::{command_in, in_days};
 use super::{Sampler, TestPlan, arguments, is_in_create_path};
 use crate::body::{self, normalised};
 use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent};
@@ -117,7 +118,7 @@ pub enum Class {
     Labels,
     Choice,
     Number,
-    Deadline,
+    Time,
     /// A string in a format that names nothing, such as a duration.
     Formatted,
     /// Any other string.
@@ -144,10 +145,8 @@ impl Class {
                 Self::Choice
             }
             Kind::String if TEXTS.contains(&name.as_str()) => Self::Text,
-            Kind::String if has_form(attribute, Form::Timestamp) && is_deadline(path) => {
-                Self::Deadline
-            }
-            Kind::String if has_form(attribute, Form::Date) => Self::Deadline,
+            Kind::String if has_form(attribute, Form::Timestamp) => Self::Time,
+            Kind::String if has_form(attribute, Form::Date) => Self::Time,
             Kind::String
                 if !attribute.sensitive
                     && AMOUNTS.iter().any(|form| has_form(attribute, *form)) =>
@@ -316,10 +315,10 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 .map(|one| json!(one.saturating_add(1)));
             first.into_iter().chain(next).collect()
         }
-        (Class::Deadline, _) if has_form(attribute, Form::Date) => {
+        (Class::Time, _) if has_form(attribute, Form::Date) => {
             [8, 9].map(|days| in_days(days)[..10].into()).into()
         }
-        (Class::Deadline, _) => [8, 9].map(|days| in_days(days).into()).into(),
+        (Class::Time, _) => [8, 9].map(|days| in_days(days).into()).into(),
         // The sampler keeps only an example that names nothing.
         (Class::Word, _) => ["a", "b"]
             .iter()
@@ -330,7 +329,7 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 };
                 other
                     .sample(path.rsplit('.').next()?, attribute)
-                    .filter(|value| body::mentions(value, marker) || is_example(attribute, value))
+                    .filter(|value| body::mentions(value, marker) || is_example(attribute, value) || has_strict_format(path, attribute))
             })
             .collect(),
         (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => KEYS
@@ -365,6 +364,12 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
             .into_iter()
             .collect(),
     }
+}
+
+/// Whether its values may have no room for the marker, although they name neither an object nor a host.
+fn has_strict_format(path: &str, attribute: &Attribute) -> bool {
+let has_pattern = attribute.validators.iter().any(|one| matches!(one, Validator::Pattern(_)));
+has_pattern && !super::values::may_address(path, attribute)
 }
 
 fn is_example(attribute: &Attribute, value: &Json) -> bool {

@@ -4,7 +4,7 @@
 use super::values::placeholders;
 use super::{arguments, own_parameter};
 use crate::body;
-use gen_emit::view::{Evidence, Parents, References, id_member, is_collapsed, key_attribute};
+use gen_emit::view::{Evidence, Parents, References, id_member,  key_attribute};
 use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Resource};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -108,20 +108,7 @@ pub fn referring(argument: &Attribute, state: &Json, key: &str) -> Json {
     }
 }
 
-/// Whether the argument's shape shows a reference, whatever its target: an id alone, or with a type and a link.
-pub fn is_shaped_as_one(attribute: &Attribute) -> bool {
-    let describes = |name: &String| {
-        ["id", "type", "kind", "url", "uri", "href"]
-            .iter()
-            .any(|end| name.ends_with(end))
-    };
-    is_collapsed(attribute)
-        || id_member(attribute).is_some()
-            && attribute
-                .kind
-                .object()
-                .is_some_and(|all| all.keys().all(describes))
-}
+
 
 /// Finds the resource's references, by argument path.
 pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<String, Reference> {

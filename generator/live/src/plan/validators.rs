@@ -50,3 +50,5 @@ pub fn has_form(attribute: &Attribute, form: Form) -> bool {
     attribute.validators.contains(&Validator::Form(form))
         || attribute.equality == gen_model::model::Equality::Form(form)
 }
+
+

@@ -116,7 +116,7 @@ pub fn run(
     let progress = Progress::new(input.format);
     let show = |text: &str| progress.show(text);
     let mapping = mapping_path(input);
-    let analyse = |draft: &Draft| analyse_with(input, &mapping, draft);
+    let analyse = |draft: &Draft| analyse_with(input, &mapping, draft).map(gen_lower::with_references); let analysis = gen_lower::with_references(analysis);
     let save = |files: &Files| save_mapping(&mapping, files);
     let text = match read_mapping(input, &mapping) {
         Err(problem) if live_arguments.fix => return Err(problem),

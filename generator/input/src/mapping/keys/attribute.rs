@@ -38,6 +38,7 @@ blocks! {
         "type": Text => "A Terraform type such as `map(set(string))` or `object({name = string, size = optional(integer)})`, whose members are the API's properties. `list`, `set` and `map` alone keep the elements; `json` is a JSON string, and `dynamic` any value. `reference` sends the id of an object, and `reference(slug)` another of its properties.";
         "validate": Either(&[Value::False, Object(&VALIDATE)]) => "Validators of the configured value. `false` drops those from the document.";
         "description": Text => "Replaces the document's description.";
+        "example": Any => "A valid value that is fit to publish. It replaces the document's example in pages and tests.";
         "deprecated": Either(&[Text, Value::False]) => "A deprecation message; `false` removes the document's.";
     }
     RULE + ATTRIBUTE + SETTINGS ["match"]: "Settings for all attributes that match. A setting skips the attributes that it does not fit." {

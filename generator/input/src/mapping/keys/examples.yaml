@@ -235,6 +235,12 @@ resources:
       region: {optional: true, computed: true}
       revision: {volatile: true}
 ---
+# Pages show this value, and `gen test --live` sends it.
+resources:
+  widget:
+    attributes:
+      region: {example: eu-west}
+---
 # Removing `size` restores 3, and removing `note` sends "". Each full body has `kind`.
 resources:
   widget:

@@ -1,6 +1,7 @@
 //! Guesses from an argument's name and description whether its sample value may identify an object. The live test
 //! replaces such samples, because they could address somebody else's object.
 
+use gen_model::model::Form;
 use super::choices;
 use gen_emit::view::is_amount;
 use gen_model::model::{Attribute, BYTES, Equality, Literal, Validator};
@@ -28,6 +29,7 @@ const CONTENT: &str = "annotation arg argument attribute body config configurati
     definition detail document env extra field filter header input json label manifest mapping meta metadata \
     option param parameter payload policy property propertie query rule schema setting spec template value variable";
 
+const HOSTS: &str = "address email endpoint hostname ip uri url";
 /// Numbers that objects rarely share, so that a server may take one for a key.
 const NUMERIC_KEYS: &str = "asn number port vid vlan vni";
 
@@ -50,6 +52,12 @@ pub fn is_id(name: &str, attribute: &Attribute) -> bool {
         || ["an existing", "of existing"]
             .iter()
             .any(|words| description.contains(words))
+}
+
+/// Whether its value may be the key of an object, or lead to a host.
+pub fn may_address(name: &str, attribute: &Attribute) -> bool {
+let has_form = |form| crate::plan::validators::has_form(attribute, form);
+number_may_refer(name, attribute) || is_among(name, HOSTS) || [Form::Url, Form::DnsName, Form::Ip, Form::Uuid].into_iter().any(has_form)
 }
 
 pub fn is_numeric_key(name: &str) -> bool {

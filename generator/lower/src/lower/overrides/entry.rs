@@ -89,7 +89,7 @@ pub fn apply_to_data_source(
             written: entry
                 .written
                 .iter()
-                .filter(|(key, _)| !matches!(&**key, "to" | "equal" | "default"))
+                .filter(|(key, _)| !matches!(&**key, "to" | "equal" | "default" | "example"))
                 .filter(|(key, _)| &**key != "type" || entry.reference_key().is_none())
                 .cloned()
                 .collect(),
@@ -161,7 +161,9 @@ fn change(
         Some(Order::Key(key)) => attribute.equality = Equality::KeyedBy(key.clone()),
         None => {}
     }
-    constraints::misfit(attribute, &entry.validators)
+    let example = super::example::stated(entry, attribute).map_err(|why| Refusal::Misfit("example", why))?;
+attribute.example = example.or(attribute.example.take());
+constraints::misfit(attribute, &entry.validators)
         .map_or(Ok(()), |why| Err(Refusal::Misfit("validate", why)))
 }
 

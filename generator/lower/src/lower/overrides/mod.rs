@@ -5,6 +5,7 @@ pub mod attribute_paths;
 mod constraints;
 pub mod documentation;
 pub mod entry;
+mod example;
 pub mod inapplicable;
 pub mod layout;
 pub mod ownership;

@@ -37,6 +37,13 @@ pub fn add_references(api: &Api, provider: &mut Provider, type_name: &str) {
     }
 }
 
+/// Finds the references that [`add`] leaves out of a provider without pages.
+pub fn add_unpublished_references(api: &Api, provider: &mut Provider) {
+    if !provider.docs {
+        references::add(api, &Index::new(api), provider, None);
+    }
+}
+
 /// The vendor's documentation and support, for the provider's own page.
 fn add_links(api: &Api, provider: &mut Provider) {
     let file = api.sources.file(api.file);

@@ -75,7 +75,7 @@ impl Stated {
     fn of_key(key: &str) -> Self {
         let mut stated = Self::default();
         match key {
-            "description" | "deprecated" | "ignore" | "block" => {}
+            "description" | "deprecated" | "example" | "ignore" | "block" => {}
             "rename" => stated.name = true,
             "from" | "to" => (stated.place, stated.kind) = (true, true),
             "read" => (stated.place, stated.presence) = (true, true),

@@ -1,0 +1,74 @@
+//! Finds the other argument that a rejected one needs or excludes, as a width needs its unit.
+
+use super::Experiment;
+use crate::body;
+use crate::plan::{Companions, arguments};
+use crate::table::{Write, blame::named_arguments};
+use gen_model::model::Presence;
+use serde_json::Value as Json;
+
+const MOST_TRIED: usize = 4;
+
+impl Experiment<'_> {
+    /// Repeats the rejected update with each companion that `error` suggests, and keeps the first that helps.
+    pub(super) async fn set_with_companion(&mut self, path: &str, value: &Json, error: &Json) -> Option<Write> {
+        if !self.fixture.companions(path).is_empty() || self.table.is_borrowed {
+            return None;
+        }
+        for companions in self.suggested_companions(path, error) {
+            self.note_companions(path, companions);
+            let write = self.update(&self.variant(), path, value).await;
+            if write.rejection().is_none() {
+                return Some(write);
+            }
+        }
+        self.note_companions(path, Companions::default());
+        None
+    }
+
+    /// The optional arguments that the error names, then those whose last word it has.
+    fn suggested_companions(&self, path: &str, error: &Json) -> Vec<Companions> {
+        let (test_plan, words) = (self.test_plan, body::words(&body::texts(error).into()));
+        let named = named_arguments(test_plan, error);
+        let is_named = |other: &str| named.iter().any(|(name, _)| *name == other);
+        let mut all = arguments(&test_plan.resource.attributes, 1);
+        all.retain(|(other, one)| {
+            let last = other.trim_end_matches("_id").rsplit(['_', '.']).next();
+            (is_named(other) || words.iter().any(|word| Some(word.as_str()) == last))
+                && one.presence != Presence::Required
+                && !body::is_related(other, path)
+                && test_plan.is_updated(other)
+                && !(test_plan.is_key(other) || test_plan.is_skipped(other) || self.fixture.is_withheld(other))
+        });
+        all.sort_by_key(|(other, _)| !is_named(other));
+        let suggestion = |(other, _): (String, _)| {
+            let is_unset = |one: &String| body::get(self.table.first_config(), one).is_null();
+            let (needs, excludes) = [other].into_iter().partition(is_unset);
+            Companions { needs, excludes }
+        };
+        all.into_iter().take(MOST_TRIED).map(suggestion).collect()
+    }
+
+    /// Measures again each unstored argument that another needs, now with that one: a unit may need a width too.
+    pub(super) async fn measure_mutual_needs(&mut self) -> Option<()> {
+        for path in Vec::from_iter(self.table.arguments.keys().cloned()) {
+            for other in self.fixture.companions(&path).needs {
+                if let Some(argument) = self.table.arguments.get(&other)
+                    && argument.update.as_ref().is_some_and(|one| !self.is_stored(&other, &argument.value, one))
+                    && self.fixture.companions(&other).is_empty()
+                {
+                    let (needs, excludes) = (vec![path.clone()], Vec::new());
+                    self.note_companions(&other, Companions { needs, excludes });
+                    self.measure_argument(&other, argument.value.clone()).await?;
+                }
+            }
+        }
+        Some(())
+    }
+
+    fn note_companions(&self, path: &str, companions: Companions) {
+        self.context.readjust(&self.test_plan.type_name, |all| {
+            all.companions.insert(path.to_owned(), companions);
+        });
+    }
+}

@@ -1,0 +1,27 @@
+//! Reads the mapping's `example` of an attribute.
+
+use crate::lower::schema::values::literal;
+use crate::mapping::AttributeMapping;
+use crate::model::{Attribute, Literal, Presence};
+
+/// The entry's example as a value of the attribute.
+///
+/// # Errors
+/// Why the attribute cannot have it.
+pub fn stated(entry: &AttributeMapping, attribute: &Attribute) -> Result<Option<Literal>, &'static str> {
+    let Some((_, value)) = entry.written.iter().find(|(key, _)| &**key == "example") else {
+        return Ok(None);
+    };
+    if attribute.sensitive {
+        return Err("it is sensitive, and examples are published");
+    }
+    if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
+        return Err("it is not an argument");
+    }
+    if attribute.kind.object().is_some() { return Err("the example of an object is built from those of its members"); }
+let example = literal(value, &attribute.kind).ok_or("the value has another type")?;
+    match attribute.validators.iter().any(|one| one.refuses(&example).is_some()) {
+        true => Err("the value does not pass its validators"),
+        false => Ok(Some(example)),
+    }
+}
