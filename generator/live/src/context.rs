@@ -4,6 +4,7 @@
 use crate::fixture::Kept;
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
+use crate::outcome::Recorded;
 use crate::outcome::Step;
 use crate::plan::{Adjustments, Changes, Learned, TestPlan};
 use crate::server::{Journal, Server, Store};
@@ -41,11 +42,13 @@ pub struct Context<'a> {
     activity: Rc<RefCell<[String; 2]>>,
     /// The URL for samples that the server may call.
     pub sink: String,
-/// Each worker has its own.
-pub kept: Rc<RefCell<Kept>>,
+    /// Each worker has its own.
+    pub kept: Rc<RefCell<Kept>>,
     url: Url,
     /// The types that the user agreed to create.
     pub confirmed: Rc<BTreeSet<String>>,
+    /// By type name.
+    pub recorded: Rc<BTreeMap<String, Recorded>>,
     /// See [`Learned::objects`].
     pub looked_up: Rc<RefCell<BTreeMap<(String, String), Json>>>,
     /// Types whose objects stay `pending`, or the like, when the server has finished.
@@ -89,11 +92,13 @@ impl<'a> Context<'a> {
             options,
             server,
             progress,
-            activity: Rc::default(), kept: Rc::default(),
+            activity: Rc::default(),
+            kept: Rc::default(),
             sink,
             url,
             confirmed: Rc::new(confirmed),
             pending: Rc::default(),
+            recorded: Rc::default(),
             looked_up: Rc::default(),
             timed_out: Rc::default(),
             changes: Rc::default(),
@@ -109,7 +114,8 @@ impl<'a> Context<'a> {
     pub fn worker(&self) -> Self {
         Self {
             server: self.server.new_worker(),
-            activity: Rc::default(), kept: Rc::default(),
+            activity: Rc::default(),
+            kept: Rc::default(),
             ..self.clone()
         }
     }
@@ -229,10 +235,15 @@ impl<'a> Context<'a> {
     }
 
     pub fn readjust(&self, type_name: &str, change: impl FnOnce(&mut Adjustments)) {
-change(self.adjustments.borrow_mut().entry(type_name.to_owned()).or_default());
-}
+        change(
+            self.adjustments
+                .borrow_mut()
+                .entry(type_name.to_owned())
+                .or_default(),
+        );
+    }
 
-pub fn adjust(&self, type_name: &str, adjustments: Adjustments) {
+    pub fn adjust(&self, type_name: &str, adjustments: Adjustments) {
         self.adjustments
             .borrow_mut()
             .insert(type_name.to_owned(), adjustments);

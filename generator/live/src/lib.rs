@@ -68,6 +68,27 @@ pub async fn run(
     selection: Selection,
     environment: Environment<'_>,
 ) -> Result<Report, String> {
+    run_with_record(
+        options,
+        analysis,
+        selection,
+        environment,
+        &Record::default(),
+    )
+    .await
+}
+
+/// Like [`run`], and sends fewer requests for the arguments that `record` has as proven.
+///
+/// # Errors
+/// Why the run could not start.
+pub async fn run_with_record(
+    options: &Options,
+    analysis: Analysis,
+    selection: Selection,
+    environment: Environment<'_>,
+    record: &Record,
+) -> Result<Report, String> {
     let (store, progress) = (environment.journal, environment.progress);
     options.check_overrides(&analysis)?;
     let journal = Journal::empty(&options.url, &selection.token);
@@ -75,7 +96,9 @@ pub async fn run(
         .tests
         .iter()
         .flat_map(|(_, created)| created.clone());
-    let context = Context::start(options, journal, store, progress, confirmed.collect()).await?;
+    let mut context =
+        Context::start(options, journal, store, progress, confirmed.collect()).await?;
+    context.recorded = record.baselines().into();
     fixture::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
     fixture::look_up_all(&context, &analysis.model).await?;
     let fixer = std::cell::RefCell::new(Fixer::new(&context, analysis, environment.rebuild));

@@ -100,11 +100,13 @@ async fn test(
     type_name: &str,
 ) -> Result<Tested, String> {
     let work = async {
-let mut result = Box::pin(repair::run(context, fixer, type_name)).await;
-crate::fixture::delete_kept(context).await;
-if let Ok(tested) = &mut result { tested.requests = context.server.own_requests(); }
-result
-};
+        let mut result = Box::pin(repair::run(context, fixer, type_name)).await;
+        crate::fixture::delete_kept(context).await;
+        if let Ok(tested) = &mut result {
+            tested.requests = context.server.own_requests();
+        }
+        result
+    };
     tokio::select! {
         result = work => result,
         never = context.report_waits() => match never {},

@@ -20,10 +20,11 @@ mod update;
 mod values;
 mod waits;
 
+pub use crate::plan::is_stated;
 pub use argument_status::{ArgumentStatus, statuses};
 pub use location::relocations;
 pub use refresh::{note_on_refresh, refresh};
-pub use values::setting; pub use crate::plan::is_stated;
+pub use values::setting;
 
 use crate::draft::ACTIONS;
 use crate::plan::TestPlan;
@@ -156,7 +157,10 @@ impl Fix {
 
     pub fn forces_replacement(&self) -> bool {
         let mut all = self.entries.iter();
-        all.any(|(keys, value)| keys.last().is_some_and(|key| key == "replace") && *value != false || *keys == ["update", "body"] && value.is_array())
+        all.any(|(keys, value)| {
+            keys.last().is_some_and(|key| key == "replace") && *value != false
+                || *keys == ["update", "body"] && value.is_array()
+        })
     }
 
     /// The attribute that it is about; `None` for the whole object.
@@ -386,4 +390,3 @@ impl<'a> Facts<'a> {
         self.test_plan.decoded(self.object(read))
     }
 }
-

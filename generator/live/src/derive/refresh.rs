@@ -60,6 +60,14 @@ fn why_unsafe(facts: &Facts) -> Option<String> {
         return Some(why.to_owned());
     }
     let listed = &facts.table.listed;
+    if let Some(name) = listed
+        .last()
+        .and_then(|one| facts.test_plan.skipped_and_empty(&one.read))
+    {
+        return Some(format!(
+            "`{name}` never had a value, so the list may omit it"
+        ));
+    }
     if !listed.iter().any(|one| one.follows_update) {
         return Some("the list was not compared with a read after an update".to_owned());
     }

@@ -19,6 +19,7 @@ impl Experiment<'_> {
         let most = self.context.options.most_arguments();
         for path in candidates(self.test_plan) {
             if self.table.arguments.len() < most
+                && !self.is_spared(&path)
                 && let Some(value) = self.sample(&path)
                 && self.measure_argument(&path, value).await.is_none()
             {
@@ -28,15 +29,27 @@ impl Experiment<'_> {
         let references = self.test_plan.references.iter();
         let references = references.filter(|(path, one)| {
             !one.is_parent
+                && !self.is_spared(path)
                 && !self.test_plan.is_skipped(path)
                 && self.test_plan.attribute(path).is_some()
                 && !self.fixture.is_withheld(path)
         });
         for (path, reference) in Vec::from_iter(references.take(most)) {
-            if let Ok(value) = self.fixture.second_target(path, reference).await && self.measure_argument(path, value).await.is_none() { return; }
+            if let Ok(value) = self.fixture.second_target(path, reference).await
+                && self.measure_argument(path, value).await.is_none()
+            {
+                return;
+            }
         }
 
-        if self.measure_mutual_needs().await.is_some() { self.check_merging().await; }
+        if self.measure_mutual_needs().await.is_some() {
+            self.check_merging().await;
+        }
+    }
+
+    /// Whether the lifecycle alone tests the argument. Only the experiment finds an update that works, and compares the list.
+    fn is_spared(&self, path: &str) -> bool {
+        self.recorded.proven.contains_key(path) && self.has_updated() && !self.compares_list
     }
 
     /// Updates only the free texts and the arguments in the overrides. For an existing singleton, which others rely on.
@@ -178,13 +191,22 @@ impl Experiment<'_> {
             return Some(first);
         };
         let tracer = argument.value.clone();
-        if first.1.is_none() && self.has_updated() && let Some(write) = self.set_with_companion(path, &tracer, &rejection.body).await { return Some((write, None)); }
-let asked = asked_for(self.test_plan, path, &rejection.body);
+        if first.1.is_none()
+            && self.has_updated()
+            && let Some(write) = self
+                .set_with_companion(path, &tracer, &rejection.body)
+                .await
+        {
+            return Some((write, None));
+        }
+        let asked = asked_for(self.test_plan, path, &rejection.body);
         for value in asked.into_iter().chain(self.other_choices(path, &tracer)) {
             argument.value = value;
             let next = self.set_or_enumerate(path, argument).await?;
             if next.0.rejection().is_none() {
-                self.context.readjust(&self.test_plan.type_name, |all| { all.samples.insert(path.to_owned(), argument.value.clone()); });
+                self.context.readjust(&self.test_plan.type_name, |all| {
+                    all.samples.insert(path.to_owned(), argument.value.clone());
+                });
                 return Some(next);
             }
         }
@@ -321,12 +343,9 @@ let asked = asked_for(self.test_plan, path, &rejection.body);
     /// Changes the object's name. This comes last, because the object's URL may change.
     pub(super) async fn rename(&mut self) {
         let marker = &self.subject.instance.marker;
-        let Some(path) = self
-            .test_plan
-            .name
-            .as_ref()
-            .filter(|_| !self.is_stopped() && !self.subject.read.is_null())
-        else {
+        let Some(path) = self.test_plan.name.as_ref().filter(|path| {
+            !self.is_spared(path) && !self.is_stopped() && !self.subject.read.is_null()
+        }) else {
             return;
         };
         let old = body::get(&self.subject.instance.config, path)

@@ -11,7 +11,12 @@ const MOST_TRIED: usize = 4;
 
 impl Experiment<'_> {
     /// Repeats the rejected update with each companion that `error` suggests, and keeps the first that helps.
-    pub(super) async fn set_with_companion(&mut self, path: &str, value: &Json, error: &Json) -> Option<Write> {
+    pub(super) async fn set_with_companion(
+        &mut self,
+        path: &str,
+        value: &Json,
+        error: &Json,
+    ) -> Option<Write> {
         if !self.fixture.companions(path).is_empty() || self.table.is_borrowed {
             return None;
         }
@@ -38,7 +43,9 @@ impl Experiment<'_> {
                 && one.presence != Presence::Required
                 && !body::is_related(other, path)
                 && test_plan.is_updated(other)
-                && !(test_plan.is_key(other) || test_plan.is_skipped(other) || self.fixture.is_withheld(other))
+                && !(test_plan.is_key(other)
+                    || test_plan.is_skipped(other)
+                    || self.fixture.is_withheld(other))
         });
         all.sort_by_key(|(other, _)| !is_named(other));
         let suggestion = |(other, _): (String, _)| {
@@ -54,12 +61,16 @@ impl Experiment<'_> {
         for path in Vec::from_iter(self.table.arguments.keys().cloned()) {
             for other in self.fixture.companions(&path).needs {
                 if let Some(argument) = self.table.arguments.get(&other)
-                    && argument.update.as_ref().is_some_and(|one| !self.is_stored(&other, &argument.value, one))
+                    && argument
+                        .update
+                        .as_ref()
+                        .is_some_and(|one| !self.is_stored(&other, &argument.value, one))
                     && self.fixture.companions(&other).is_empty()
                 {
                     let (needs, excludes) = (vec![path.clone()], Vec::new());
                     self.note_companions(&other, Companions { needs, excludes });
-                    self.measure_argument(&other, argument.value.clone()).await?;
+                    self.measure_argument(&other, argument.value.clone())
+                        .await?;
                 }
             }
         }

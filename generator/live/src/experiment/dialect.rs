@@ -141,7 +141,11 @@ impl Experiment<'_> {
         write: &Write,
     ) -> Option<&'c String> {
         let (before, after) = write.reads()?;
-        let excluded = self.fixture.companions(path).excludes; let mut others = config.as_object()?.iter().filter(|(name, _)| body::root(path) != *name && !excluded.contains(name));
+        let excluded = self.fixture.companions(path).excludes;
+        let mut others = config
+            .as_object()?
+            .iter()
+            .filter(|(name, _)| body::root(path) != *name && !excluded.contains(name));
         let (name, _) = others.find(|(name, value)| {
             match self.tracer(name, value).in_object(&Json::Null, before) {
                 Trace::At(keys) => {

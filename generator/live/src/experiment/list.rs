@@ -89,7 +89,8 @@ impl Experiment<'_> {
             self.table.is_list_incomparable = true;
             return self.table.listed.clear();
         }
-        self.compares_list = !own.is_empty();
+        self.compares_list =
+            !own.is_empty() && self.test_plan.skipped_and_empty(&subject.read).is_none();
         self.table.listed.push(Listed {
             read: subject.read.clone(),
             element: own.pop().unwrap_or_default(),
@@ -132,7 +133,12 @@ impl Experiment<'_> {
             };
             !is_set(&self.subject.read) && others.iter().filter(|one| is_set(one)).count() == 1
         };
-        let flags = candidates(self.test_plan).into_iter().filter(is_exclusive).collect(); self.context.readjust(&self.test_plan.type_name, |all| all.exclusive = flags);
+        let flags = candidates(self.test_plan)
+            .into_iter()
+            .filter(is_exclusive)
+            .collect();
+        self.context
+            .readjust(&self.test_plan.type_name, |all| all.exclusive = flags);
         Some(())
     }
 

@@ -5,7 +5,8 @@
 //! only encodes the requests: no decision of the provider is involved.
 
 mod arguments;
-mod companions; mod create;
+mod companions;
+mod create;
 mod delete;
 mod dialect;
 mod list;
@@ -17,6 +18,7 @@ mod update;
 use crate::context::Context;
 use crate::fixture::status::Pauses;
 use crate::fixture::{Fixture, Instance};
+use crate::outcome::Recorded;
 use crate::plan::TestPlan;
 use crate::server::Exchange;
 use crate::table::trace::Tracer;
@@ -45,6 +47,7 @@ struct Experiment<'a> {
     test_plan: &'a TestPlan,
     fixture: Fixture<'a>,
     requests: Requests<'a>,
+    recorded: &'a Recorded,
     subject: Subject,
     /// Whether each new value is also looked up in the list.
     compares_list: bool,
@@ -64,6 +67,7 @@ pub async fn run(
     analysis: &Analysis,
     test_plans: &[TestPlan],
     may_fix: bool,
+    recorded: &Recorded,
 ) -> Result<Table, String> {
     let fixture = Fixture::start(context, analysis, test_plans).await?;
     let mut experiment = Experiment {
@@ -73,6 +77,7 @@ pub async fn run(
         compares_list: fixture.test_plan.resource.why_read_singly().is_none()
             && (may_fix || Fact::RefreshesFromList.is_among(&fixture.test_plan.resource.reasons)),
         fixture,
+        recorded,
         subject: Subject::default(),
         longest_read_lag: update::FIRST_READ_LAG,
         instances: Vec::new(),

@@ -34,7 +34,7 @@ pub struct Change<'a> {
     pub id: &'a Parameters,
     pub token: &'a str,
     /// By path. Null removes an argument.
-pub values: &'a [(String, Json)],
+    pub values: &'a [(String, Json)],
 }
 
 pub struct Requests<'a> {
@@ -74,7 +74,10 @@ impl<'a> Requests<'a> {
             }
         }
         let mut plan = prior.clone();
-        for (path, value) in change.values { let steps = Vec::from_iter(path.split('.').map(str::to_owned)); tree::put(&mut plan, &steps, value.clone()); }
+        for (path, value) in change.values {
+            let steps = Vec::from_iter(path.split('.').map(str::to_owned));
+            tree::put(&mut plan, &steps, value.clone());
+        }
         if let Some((other, name)) = variant
             .dialect
             .name_in

@@ -27,13 +27,15 @@ impl Experiment<'_> {
     pub(super) fn request(
         &self,
         variant: &Variant,
-        values: &[(String, Json)]) -> Result<HttpRequest, String> {
+        values: &[(String, Json)],
+    ) -> Result<HttpRequest, String> {
         let object = self.context.server.object(self.subject.index);
         let change = Change {
             config: &self.subject.instance.config,
             read: &self.subject.read,
             id: object.id(),
-            token: &self.table.token, values,
+            token: &self.table.token,
+            values,
         };
         let mut request = self.requests.update(variant, &change)?;
         let update = self.test_plan.resource.operations.update.as_ref();
@@ -48,13 +50,17 @@ impl Experiment<'_> {
     /// Sets the subject's argument, or removes it if `value` is null, and updates the subject's configuration and read.
     pub(super) async fn update(&mut self, variant: &Variant, path: &str, value: &Json) -> Write {
         let before = self.subject.read.clone();
-        let base = (self.table.first_config(), &*self.subject.instance.marker); let changes = self.fixture.changes(base, path, value).await; let sent = match self.request(variant, &changes) {
+        let base = (self.table.first_config(), &*self.subject.instance.marker);
+        let changes = self.fixture.changes(base, path, value).await;
+        let sent = match self.request(variant, &changes) {
             Ok(request) => self.write(&request).await,
             Err(why) => Err(Response::unsent(why)),
         };
         if !matches!(&sent, Err(rejected) if (400..500).contains(&rejected.status)) {
-            for (path, value) in &changes { self.fixture
-                .note_change(&self.subject.instance, path, value); }
+            for (path, value) in &changes {
+                self.fixture
+                    .note_change(&self.subject.instance, path, value);
+            }
         }
         let exchange = match sent {
             Ok(exchange) => exchange,
@@ -65,7 +71,9 @@ impl Experiment<'_> {
                 .updated
                 .get_or_insert_with(|| exchange.body.clone());
         }
-        for (path, value) in changes { body::set(&mut self.subject.instance.config, &path, value); }
+        for (path, value) in changes {
+            body::set(&mut self.subject.instance.config, &path, value);
+        }
         self.follow_id(&exchange, path).await;
         self.await_change(&exchange, &before, value).await;
         Write::Accepted {

@@ -134,7 +134,9 @@ impl Lifecycle<'_> {
         let unchanged = rows.into_iter().filter(|row| {
             !paths.contains(row) && body::get(&self.base, row).is_null() && self.is_in_scope(row)
         });
-        let unchanged = unchanged.filter(|row| self.initial_sample(row).is_some()); let (own_id, unchanged): (Vec<_>, _) = unchanged.partition(|row| self.test_plan.is_own_uuid(row));
+        let unchanged = unchanged.filter(|row| self.initial_sample(row).is_some());
+        let (own_id, unchanged): (Vec<_>, _) =
+            unchanged.partition(|row| self.test_plan.is_own_uuid(row));
         let mut suspects = self.doubtful_arguments(&paths);
         suspects.retain(|path| {
             !self.can_recreate()
@@ -152,7 +154,8 @@ impl Lifecycle<'_> {
         let (first, mut last): (Vec<_>, Vec<_>) =
             objects.map(ends).filter(|_| paths.len() > 1).unzip();
         last.retain(|path| !first.contains(path));
-        paths.extend(own_id); let alone = suspects.into_iter().map(|path| vec![path]);
+        paths.extend(own_id);
+        let alone = suspects.into_iter().map(|path| vec![path]);
         let mut groups =
             Groups::from_iter([paths, first, last, unchanged].into_iter().chain(alone));
         groups.retain(|group| !group.is_empty());

@@ -89,12 +89,13 @@ impl Lifecycle<'_> {
     }
 
     /// Whether its value would replace the samples of others: it has companions, or the overrides give a part of this object.
-pub(super) fn changes_others(&self, path: &str) -> bool { !self.fixture.companions(path).is_empty() ||
-        self.test_plan.overrides["update"][path].is_object()
-            && self
-                .sampled_paths()
-                .iter()
-                .any(|other| other != path && body::is_within(other, path))
+    pub(super) fn changes_others(&self, path: &str) -> bool {
+        !self.fixture.companions(path).is_empty()
+            || self.test_plan.overrides["update"][path].is_object()
+                && self
+                    .sampled_paths()
+                    .iter()
+                    .any(|other| other != path && body::is_within(other, path))
     }
 
     /// Checks each group and undoes its changes; a failed group is split and requeued. `false` if the object is lost.
@@ -179,7 +180,8 @@ pub(super) fn changes_others(&self, path: &str) -> bool { !self.fixture.companio
             )?;
         }
         for sample in &changed {
-            self.record_pass(Step::Update, &sample.path); self.note_excluded(&sample.path).await;
+            self.record_pass(Step::Update, &sample.path);
+            self.note_excluded(&sample.path).await;
         }
         self.import().await;
         match self.drift(samples).await {

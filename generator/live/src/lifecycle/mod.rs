@@ -107,7 +107,7 @@ pub async fn run(
         base: Json::Null,
         initial: Json::Null,
         current: None,
-        
+
         seen: BTreeMap::new(),
         unseen: BTreeSet::new(),
         original: None,

@@ -87,14 +87,17 @@ impl Lifecycle<'_> {
     }
 
     /// Records the removal of the arguments that the one at `path` has just taken the place of.
-pub(super) async fn note_excluded(&mut self, path: &str) {
-for other in self.fixture.companions(path).excludes {
-let read = self.read().await;
-let [before, after] = [&self.initial, &read].map(|one| self.decoded(one, &other));
-if !read.is_null() && !body::is_blank(&before) && body::is_blank(&after) { self.record(Step::Remove, &other, Cell::Proven); }
-}}
+    pub(super) async fn note_excluded(&mut self, path: &str) {
+        for other in self.fixture.companions(path).excludes {
+            let read = self.read().await;
+            let [before, after] = [&self.initial, &read].map(|one| self.decoded(one, &other));
+            if !read.is_null() && !body::is_blank(&before) && body::is_blank(&after) {
+                self.record(Step::Remove, &other, Cell::Proven);
+            }
+        }
+    }
 
-fn is_unremoved(&self, path: &str) -> bool {
+    fn is_unremoved(&self, path: &str) -> bool {
         self.statuses.get(path) == Some(&ArgumentStatus::Unremoved)
     }
 

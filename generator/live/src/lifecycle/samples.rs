@@ -188,10 +188,12 @@ impl Lifecycle<'_> {
 
     async fn new_target(&mut self, path: &str, reference: &Reference) -> Option<Sample> {
         let value = self.fixture.second_target(path, reference).await;
-let value = value.map_err(|one| self.record(Step::Update, path, Cell::NotTried(one.message))).ok()?;
-let is_new = !body::covers(body::get(&self.subject.config, path), &value);
-// An optional reference is inferred from its name alone.
-is_new.then(|| self.sample(path, value, reference.is_needed))
+        let value = value
+            .map_err(|one| self.record(Step::Update, path, Cell::NotTried(one.message)))
+            .ok()?;
+        let is_new = !body::covers(body::get(&self.subject.config, path), &value);
+        // An optional reference is inferred from its name alone.
+        is_new.then(|| self.sample(path, value, reference.is_needed))
     }
 
     fn new_value(&self, path: &str) -> Option<Sample> {

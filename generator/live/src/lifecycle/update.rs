@@ -1,11 +1,11 @@
 //! Checks in the live test that an update in place stores the new values and keeps the others.
 
-use serde_json::Value as Json;
 use super::Lifecycle;
 use super::samples::Sample;
 use crate::body;
 use crate::fixture::{Applied, Instance, Planned};
 use crate::outcome::{Cause, Checked, Failure, Step};
+use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
 pub(super) const REPLACES: &str = "a change replaces the object";
@@ -55,12 +55,14 @@ impl Lifecycle<'_> {
     }
 
     /// Puts the value into the subject's configuration, with those of its companions.
-pub(super) async fn configure(&mut self, path: &str, value: &Json) {
-let base = (&self.base, &*self.subject.marker);
-for (path, value) in self.fixture.changes(base, path, value).await { body::set(&mut self.subject.config, &path, value); }
-}
+    pub(super) async fn configure(&mut self, path: &str, value: &Json) {
+        let base = (&self.base, &*self.subject.marker);
+        for (path, value) in self.fixture.changes(base, path, value).await {
+            body::set(&mut self.subject.config, &path, value);
+        }
+    }
 
-/// Sets the values. The server must then have them and the other arguments, and the plan must be empty.
+    /// Sets the values. The server must then have them and the other arguments, and the plan must be empty.
     pub(super) async fn update(&mut self, samples: &[Sample]) -> Checked {
         let Some(first) = samples.first() else {
             return Ok(());

@@ -194,6 +194,22 @@ pub fn attribute_of((step, subject): &Key) -> Option<&str> {
     is_attribute.then_some(subject)
 }
 
+/// What `live.record.yaml` has for one resource.
+#[derive(Clone, Default)]
+pub struct Recorded {
+    pub has_passed: bool,
+    /// The arguments whose update is proven and that have no open check, each with its proven checks.
+    pub proven: BTreeMap<String, Vec<Step>>,
+}
+
+impl Recorded {
+    pub fn is_confirmed_by(&self, outcome: &Outcome) -> bool {
+        self.proven
+            .iter()
+            .all(|(path, checks)| checks.iter().all(|step| outcome.is_proven(*step, path)))
+    }
+}
+
 /// An object that the run could not delete.
 #[derive(Debug, Serialize)]
 pub struct Leftover {

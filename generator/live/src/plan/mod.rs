@@ -21,11 +21,11 @@ pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits};
 pub use values::{Adjustments, Sampler, is_setting};
 
-use gen_model::model::{Fact, Reason};
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
     Attribute, AttributeMap, Kind, OnDestroy, Operation, Presence, Provider, Resource, Sent,
 };
+use gen_model::model::{Fact, Reason};
 use gen_search::tree::Steps;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -175,6 +175,16 @@ impl TestPlan {
         })
     }
 
+    /// A readable argument that the overrides skip and that `read` lacks, so that the test never sees a value of it.
+    pub fn skipped_and_empty(&self, read: &Json) -> Option<&String> {
+        let values = self.decoded(read.pointer(&self.envelope())?);
+        let mut all = self.resource.attributes.iter();
+        let (name, _) = all.find(|(name, one)| {
+            one.is_readable() && self.is_skipped(name) && body::is_empty(&values[name.as_str()])
+        })?;
+        Some(name)
+    }
+
     /// Whether the value would mark the object as deleted, according to the mapping's `soft_delete`.
     pub fn marks_deletion(&self, path: &str, value: &Json) -> bool {
         self.resource.soft_delete.as_ref().is_some_and(|mark| {
@@ -193,12 +203,15 @@ impl TestPlan {
     }
 
     /// Whether its shape shows a reference, or it is named for the id of one of the API's other collections.
-fn is_surely_reference(&self, path: &str, attribute: &Attribute) -> bool {
-let noun = path.strip_suffix("_id").filter(|one| !self.type_name.ends_with(one) && choices(attribute).is_none());
-gen_emit::view::has_reference_shape(attribute) || noun.is_some_and(|one| self.nouns.get(one) == Some(&true))
-}
+    fn is_surely_reference(&self, path: &str, attribute: &Attribute) -> bool {
+        let noun = path
+            .strip_suffix("_id")
+            .filter(|one| !self.type_name.ends_with(one) && choices(attribute).is_none());
+        gen_emit::view::has_reference_shape(attribute)
+            || noun.is_some_and(|one| self.nouns.get(one) == Some(&true))
+    }
 
-pub fn is_overridden(&self, path: &str) -> bool {
+    pub fn is_overridden(&self, path: &str) -> bool {
         let root = body::root(path);
         ["create", "update"]
             .iter()
@@ -370,4 +383,3 @@ pub fn is_stated(attribute: &Attribute, keys: &[&str]) -> bool {
         .flat_map(Reason::names);
     stated.any(|key| keys.contains(&key))
 }
-

@@ -32,8 +32,8 @@ pub fn random_letters(count: usize) -> String {
 
 /// A number that fits a byte of an address, and differs between 251 consecutive markers.
 pub fn number(marker: &str) -> usize {
-let counter = marker.bytes().skip(TOKEN_LENGTH);
-1 + counter.fold(0, |sum, letter| (sum * 26 + usize::from(letter)) % 251)
+    let counter = marker.bytes().skip(TOKEN_LENGTH);
+    1 + counter.fold(0, |sum, letter| (sum * 26 + usize::from(letter)) % 251)
 }
 
 /// The marker in an object's second name.

@@ -76,8 +76,10 @@ impl<'a> Planner<'a> {
             decoded: Default::default(),
         };
         let mut rules = self.rules.by_argument(self.model, type_name);
-for (path, example) in mapped_examples(&plan) { rules.entry(path).or_default().fall_back_to(example); }
-for (path, rule) in rules {
+        for (path, example) in mapped_examples(&plan) {
+            rules.entry(path).or_default().fall_back_to(example);
+        }
+        for (path, rule) in rules {
             self.apply(&mut plan, path, rule);
         }
         let given = plan.overrides["create"]
@@ -121,7 +123,8 @@ for (path, rule) in rules {
         let has_own =
             |given: &Json| given.get(&path).is_some() || !body::get(given, &path).is_null();
         if has_own(&plan.overrides["create"]) || has_own(&plan.overrides["update"]) {
-            rule.take_source(Rule::default()); rule.always = false;
+            rule.take_source(Rule::default());
+            rule.always = false;
         }
         match rule.target(self.model) {
             Some((source, key)) if rule.lookup.is_some() => {
@@ -165,7 +168,8 @@ for (path, rule) in rules {
             let reason = match plan.references.get(&path) {
                 Some(reference) => self.why_untried(plan, &path, reference)?,
                 None if plan.is_overridden(&path) || plan.is_key(&path) => return None,
-                None => plan.is_surely_reference(&path, attribute)
+                None => plan
+                    .is_surely_reference(&path, attribute)
                     .then_some(NO_TARGET)?
                     .to_owned(),
             };
@@ -286,14 +290,21 @@ fn with_identity(resource: &Resource) -> Resource {
 
 /// The mapping's examples that may be sent. They are written for readers, so they name no object or host of this server.
 fn mapped_examples(plan: &TestPlan) -> Vec<(String, Json)> {
-let name = names::attribute(&plan.resource, &plan.references);
-let example = |(path, one): (String, &Attribute)| {
-let is_usable = one.example.is_some() && is_stated(one, &["example"])
-&& Some(&path) != name.as_ref()
-&& !(plan.is_key(&path) || plan.is_reference(&path) || plan.is_surely_reference(&path, one))
-&& !(values::may_address(&path, one) || values::is_command(&path));
-let value = is_usable.then(|| values::documented(&path, one))??;
-(!body::mentions(&value, "://") && !plan.marks_deletion(&path, &value)).then_some((path, value))
-};
-arguments(&plan.resource.attributes, super::DEEPEST).into_iter().filter_map(example).collect()
+    let name = names::attribute(&plan.resource, &plan.references);
+    let example = |(path, one): (String, &Attribute)| {
+        let is_usable = one.example.is_some()
+            && is_stated(one, &["example"])
+            && Some(&path) != name.as_ref()
+            && !(plan.is_key(&path)
+                || plan.is_reference(&path)
+                || plan.is_surely_reference(&path, one))
+            && !(values::may_address(&path, one) || values::is_command(&path));
+        let value = is_usable.then(|| values::documented(&path, one))??;
+        (!body::mentions(&value, "://") && !plan.marks_deletion(&path, &value))
+            .then_some((path, value))
+    };
+    arguments(&plan.resource.attributes, super::DEEPEST)
+        .into_iter()
+        .filter_map(example)
+        .collect()
 }

@@ -1,12 +1,12 @@
 //! Chooses the arguments that the live test changes, and their values: from the `--overrides` file, or generated where
 //! that cannot affect other objects. Generated strings contain the object's unique *marker*.
 
-use gen_model::model::Validator;
 use super::risk::{OTHER_OBJECTS, is_safe};
 use super::validators::{choices, has_form};
 use super::values::{command_in, in_days};
 use super::{Sampler, TestPlan, arguments, is_in_create_path};
 use crate::body::{self, normalised};
+use gen_model::model::Validator;
 use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent};
 use serde_json::{Value as Json, json};
 
@@ -329,7 +329,11 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 };
                 other
                     .sample(path.rsplit('.').next()?, attribute)
-                    .filter(|value| body::mentions(value, marker) || is_example(attribute, value) || has_strict_format(path, attribute))
+                    .filter(|value| {
+                        body::mentions(value, marker)
+                            || is_example(attribute, value)
+                            || has_strict_format(path, attribute)
+                    })
             })
             .collect(),
         (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => KEYS
@@ -368,8 +372,11 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
 
 /// Whether its values may have no room for the marker, although they name neither an object nor a host.
 fn has_strict_format(path: &str, attribute: &Attribute) -> bool {
-let has_pattern = attribute.validators.iter().any(|one| matches!(one, Validator::Pattern(_)));
-has_pattern && !super::values::may_address(path, attribute)
+    let has_pattern = attribute
+        .validators
+        .iter()
+        .any(|one| matches!(one, Validator::Pattern(_)));
+    has_pattern && !super::values::may_address(path, attribute)
 }
 
 fn is_example(attribute: &Attribute, value: &Json) -> bool {

@@ -4,7 +4,7 @@
 use super::values::placeholders;
 use super::{arguments, own_parameter};
 use crate::body;
-use gen_emit::view::{Evidence, Parents, References, id_member,  key_attribute};
+use gen_emit::view::{Evidence, Parents, References, id_member, key_attribute};
 use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Resource};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -107,8 +107,6 @@ pub fn referring(argument: &Attribute, state: &Json, key: &str) -> Json {
         _ => one,
     }
 }
-
-
 
 /// Finds the resource's references, by argument path.
 pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<String, Reference> {

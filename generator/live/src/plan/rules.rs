@@ -28,7 +28,9 @@ pub struct Rule {
     /// A resource, and after a dot its attribute.
     pub reference: Option<String>,
     /// Whether every object gets the argument, although it is optional.
-    pub always: bool, needs: Vec<String>, excludes: Vec<String>,
+    pub always: bool,
+    needs: Vec<String>,
+    excludes: Vec<String>,
     pub skip: Option<String>,
     /// The reason, by check.
     pub accept: BTreeMap<String, String>,
@@ -37,16 +39,20 @@ pub struct Rule {
 /// The other arguments that change whenever one is set.
 #[derive(Clone, Debug, Default)]
 pub struct Companions {
-/// These get a new value too.
-pub needs: Vec<String>,
-/// These are removed.
-pub excludes: Vec<String>,
+    /// These get a new value too.
+    pub needs: Vec<String>,
+    /// These are removed.
+    pub excludes: Vec<String>,
 }
 
 impl Companions {
-pub fn paths(&self) -> impl Iterator<Item = &String> { self.needs.iter().chain(&self.excludes) }
+    pub fn paths(&self) -> impl Iterator<Item = &String> {
+        self.needs.iter().chain(&self.excludes)
+    }
 
-pub fn is_empty(&self) -> bool { self.paths().next().is_none() }
+    pub fn is_empty(&self) -> bool {
+        self.paths().next().is_none()
+    }
 }
 
 #[derive(Default)]
@@ -106,9 +112,11 @@ impl Rules {
                     own.take_source(rule.clone());
                 }
                 own.always |= rule.always;
-let is_other = |one: &&String| **one != path;
-own.needs.extend(rule.needs.iter().filter(is_other).cloned());
-own.excludes.extend(rule.excludes.iter().filter(is_other).cloned());
+                let is_other = |one: &&String| **one != path;
+                own.needs
+                    .extend(rule.needs.iter().filter(is_other).cloned());
+                own.excludes
+                    .extend(rule.excludes.iter().filter(is_other).cloned());
                 own.accept.extend(rule.accept.clone());
             }
         }
@@ -129,14 +137,23 @@ fn section<'j, T: Deserialize<'j>>(overrides: &'j Json, key: &str) -> Result<Vec
 
 impl Rule {
     /// Replaces the keys that decide the argument's values.
-pub fn take_source(&mut self, other: Self) {
-(self.values, self.lookup) = (other.values, other.lookup);
-(self.reference, self.skip) = (other.reference, other.skip);
-}
+    pub fn take_source(&mut self, other: Self) {
+        (self.values, self.lookup) = (other.values, other.lookup);
+        (self.reference, self.skip) = (other.reference, other.skip);
+    }
 
-pub fn fall_back_to(&mut self, value: Json) { if self.source_count() == 0 { self.values.push(value); } }
+    pub fn fall_back_to(&mut self, value: Json) {
+        if self.source_count() == 0 {
+            self.values.push(value);
+        }
+    }
 
-pub fn companions(&self) -> Companions { Companions { needs: self.needs.clone(), excludes: self.excludes.clone() } }
+    pub fn companions(&self) -> Companions {
+        Companions {
+            needs: self.needs.clone(),
+            excludes: self.excludes.clone(),
+        }
+    }
 
     /// The paths of the type's arguments that it applies to.
     pub fn matches(&self, model: &Provider, type_name: &str) -> Vec<String> {
@@ -184,7 +201,11 @@ pub fn companions(&self) -> Companions { Companions { needs: self.needs.clone(),
             () if self.lookup.is_some() && !has_searches => {
                 "`lookup` needs the data source's arguments under `values`, such as `[{name: Active}]`"
             }
-            () if self.source_count() == 0 && self.accept.is_empty() && !self.always && self.companions().is_empty() => {
+            () if self.source_count() == 0
+                && self.accept.is_empty()
+                && !self.always
+                && self.companions().is_empty() =>
+            {
                 "it has no effect; add `values`, `reference`, `always`, `needs`, `excludes`, `skip` or `accept`"
             }
             () if self.values.contains(&Json::Null) => {
@@ -204,15 +225,24 @@ pub fn companions(&self) -> Companions { Companions { needs: self.needs.clone(),
     }
 
     fn check_companions(&self, model: &Provider) -> Result<(), String> {
-for path in self.companions().paths() {
-for (name, resource) in &model.resources {
-if !resource.attributes.find(path).is_some_and(super::is_argument) && !self.matches(model, name).is_empty() {
-return Err(format!("it matches `{name}`, which has no argument `{path}`"));
-}}}
-Ok(())
-}
+        for path in self.companions().paths() {
+            for (name, resource) in &model.resources {
+                if !resource
+                    .attributes
+                    .find(path)
+                    .is_some_and(super::is_argument)
+                    && !self.matches(model, name).is_empty()
+                {
+                    return Err(format!(
+                        "it matches `{name}`, which has no argument `{path}`"
+                    ));
+                }
+            }
+        }
+        Ok(())
+    }
 
-fn check_target(&self, model: &Provider) -> Result<(), String> {
+    fn check_target(&self, model: &Provider) -> Result<(), String> {
         let Some((name, key)) = self.target(model) else {
             return Ok(());
         };

@@ -50,5 +50,3 @@ pub fn has_form(attribute: &Attribute, form: Form) -> bool {
     attribute.validators.contains(&Validator::Form(form))
         || attribute.equality == gen_model::model::Equality::Form(form)
 }
-
-

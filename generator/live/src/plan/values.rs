@@ -40,8 +40,8 @@ pub struct Adjustments {
     pub is_unmarked: bool,
     /// Flags that only one object may have, so that setting them would change somebody else's.
     pub exclusive: Vec<String>,
-/// By the argument that the server took only with them.
-pub companions: BTreeMap<String, super::Companions>,
+    /// By the argument that the server took only with them.
+    pub companions: BTreeMap<String, super::Companions>,
 }
 
 /// Makes the values of one object.
@@ -133,7 +133,8 @@ impl Sampler<'_> {
         {
             require(&mut attributes, path);
         }
-        self.expect_no_reference(&attributes)?; let mut config = view::configuration(&attributes)
+        self.expect_no_reference(&attributes)?;
+        let mut config = view::configuration(&attributes)
             .ok_or("no valid value was found for a required argument")?;
         self.make_unique(&attributes, &mut config, given);
         let command = attributes
@@ -148,16 +149,21 @@ impl Sampler<'_> {
     }
 
     /// Refuses to make up the id of a required reference.
-fn expect_no_reference(&self, attributes: &AttributeMap) -> Result<(), String> {
-let reasons = Vec::from_iter(attributes.iter().filter_map(|(name, one)| {
-let why = self.test_plan.untried.get(name)?;
-let is_needed = one.presence == Presence::Required && self.test_plan.is_surely_reference(name, one);
-is_needed.then(|| format!("the create needs `{name}`, which was {why}"))
-}));
-if reasons.is_empty() { Ok(()) } else { Err(reasons.join("; ")) }
-}
+    fn expect_no_reference(&self, attributes: &AttributeMap) -> Result<(), String> {
+        let reasons = Vec::from_iter(attributes.iter().filter_map(|(name, one)| {
+            let why = self.test_plan.untried.get(name)?;
+            let is_needed =
+                one.presence == Presence::Required && self.test_plan.is_surely_reference(name, one);
+            is_needed.then(|| format!("the create needs `{name}`, which was {why}"))
+        }));
+        if reasons.is_empty() {
+            Ok(())
+        } else {
+            Err(reasons.join("; "))
+        }
+    }
 
-/// Puts the marker into the first optional texts.
+    /// Puts the marker into the first optional texts.
     fn add_texts(&self, config: &mut Json, given: &Json) {
         let probes = candidates(self.test_plan)
             .into_iter()
@@ -227,7 +233,8 @@ if reasons.is_empty() { Ok(()) } else { Err(reasons.join("; ")) }
                 });
                 let own = text
                     .replace(UNIQUE, self.marker)
-                    .replace("{sink}", self.sink).replace("{unique_number}", &names::number(self.marker).to_string());
+                    .replace("{sink}", self.sink)
+                    .replace("{unique_number}", &names::number(self.marker).to_string());
                 referenced
                     .fold(own, |text, (placeholder, value)| {
                         text.replace(&placeholder, &value)
@@ -261,15 +268,20 @@ if reasons.is_empty() { Ok(()) } else { Err(reasons.join("; ")) }
     /// The document's sample of one attribute.
     pub fn sample(&self, name: &str, attribute: &Attribute) -> Option<Json> {
         let mut value = documented(name, attribute)?;
-self.make_value_unique(name, attribute, &attribute.kind, &mut value);
-Some(value) } }
+        self.make_value_unique(name, attribute, &attribute.kind, &mut value);
+        Some(value)
+    }
+}
 
 /// The attribute's example, or else any valid value.
 pub fn documented(name: &str, attribute: &Attribute) -> Option<Json> {
-let mut required = Attribute { presence: Presence::Required, ..attribute.clone() };
-required.validators.retain(|check| !check.is_relation());
-let alone = AttributeMap::from_iter([(name.to_owned(), required)]);
-view::configuration(&alone)?.get(name).cloned()
+    let mut required = Attribute {
+        presence: Presence::Required,
+        ..attribute.clone()
+    };
+    required.validators.retain(|check| !check.is_relation());
+    let alone = AttributeMap::from_iter([(name.to_owned(), required)]);
+    view::configuration(&alone)?.get(name).cloned()
 }
 
 /// The path of a free string in the argument's `value` that a server may run.

@@ -78,6 +78,8 @@ impl Repair<'_, '_> {
             family: self.context.options.searches.family(self.type_name),
         };
         let mut cells = Vec::from_iter(&self.best.outcome.cells);
+        let accepted = self.accept_stated(&mut self.best.outcome.clone());
+        cells.retain(|(key, cell)| !(accepted.contains(key) && matches!(cell, Cell::Failed(_))));
         cells.sort_by_key(|(_, cell)| !matches!(cell, Cell::Failed(_)));
         cells.into_iter().find_map(|(key, cell)| {
             let is_failed = matches!(cell, Cell::Failed(_));

@@ -128,7 +128,7 @@ impl Repair<'_, '_> {
     }
 
     /// Closes the cells that a rule of the overrides accepts or skips, and returns them. A skip hides no failure.
-    fn accept_stated(&self, outcome: &mut Outcome) -> Vec<Key> {
+    pub(super) fn accept_stated(&self, outcome: &mut Outcome) -> Vec<Key> {
         let rules = self.test_plan().map(|one| one.rules).unwrap_or_default();
         let accept = |(key, cell): (&Key, &mut Cell)| {
             let path =

@@ -22,6 +22,7 @@ use crate::fix::Fixer;
 use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{Cause, Outcome, Step};
+use crate::outcome::{Cell, Recorded};
 use crate::plan::TestPlan;
 use crate::table::Table;
 use crate::{experiment, lifecycle, search};
@@ -76,6 +77,8 @@ struct Repair<'a, 'f> {
     fixer: &'a RefCell<Fixer<'f>>,
     type_name: &'a str,
     table: Table,
+    /// The experiment leaves out its proven arguments, for as long as the lifecycle confirms them.
+    recorded: Recorded,
     /// With only the user's mapping. Under `--fix`, a search may come first instead, so that no objects are lost.
     baseline: Option<Attempt>,
     /// The best attempt before the lines of the latest experiment.
@@ -110,6 +113,7 @@ pub async fn run(
         fixer,
         type_name,
         table: Table::default(),
+        recorded: context.recorded.get(type_name).cloned().unwrap_or_default(),
         baseline: None,
         known: None,
         best,
@@ -140,13 +144,12 @@ impl Repair<'_, '_> {
             false => self.context.options.searches.is_pending(self.type_name),
         };
         let has_structure = searches_first && self.search().await?;
-        self.run_experiment().await?;
-        if !has_structure {
-            self.best.outcome = self
-                .run_lifecycle(&self.best.analysis, Scope::Whole)
-                .await?;
-            self.baseline = Some(self.best.clone());
-            if !self.may_improve() {
+        if has_structure {
+            self.recorded = Recorded::default();
+            self.run_experiment().await?;
+        } else {
+            self.run_baseline().await?;
+            if !self.may_improve() || self.passes_as_recorded() {
                 return Ok(());
             }
             if !searches_first && self.may_lack_operations() && self.search().await? {
@@ -164,6 +167,33 @@ impl Repair<'_, '_> {
             self.run_experiment().await?;
         }
         Ok(())
+    }
+
+    /// Tests the user's own mapping. If a recorded proof is lost, it starts again and measures every argument.
+    async fn run_baseline(&mut self) -> Result<(), String> {
+        loop {
+            self.run_experiment().await?;
+            let outcome = self
+                .run_lifecycle(&self.best.analysis, Scope::Whole)
+                .await?;
+            if self.recorded.is_confirmed_by(&outcome) || self.is_stopped() {
+                self.best.outcome = outcome;
+                self.baseline = Some(self.best.clone());
+                return Ok(());
+            }
+            self.recorded = Recorded::default();
+        }
+    }
+
+    /// Whether a run without `--fix` has no reason to try a line.
+    fn passes_as_recorded(&self) -> bool {
+        let mut outcome = self.best.outcome.clone();
+        self.flag_unproven_replacements(&mut outcome);
+        self.accept_stated(&mut outcome);
+        self.recorded.has_passed
+            && !self.fixer.borrow().may_write()
+            && !outcome.has_failures()
+            && !outcome.cells.values().any(Cell::is_open)
     }
 
     /// No line helps where the test has no values or no parent.
@@ -243,6 +273,7 @@ impl Repair<'_, '_> {
             &analysis,
             &test_plans,
             may_fix,
+            &self.recorded,
         ))
         .await?;
         self.table.is_searched = is_searched;

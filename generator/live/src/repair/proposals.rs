@@ -67,7 +67,10 @@ impl Proposals<'_> {
             Step::Destroy | Step::Disappears => all.extend(self.signs_of_absence(failure)),
             _ => {}
         }
-        all.extend(failure.advice.iter().map(fix_from_advice)); if (failure.cause, *step) == (Cause::Rejected, Step::Update) { all.extend(self.without_offender(path, failure)); }
+        all.extend(failure.advice.iter().map(fix_from_advice));
+        if (failure.cause, *step) == (Cause::Rejected, Step::Update) {
+            all.extend(self.without_offender(path, failure));
+        }
         all
     }
 
@@ -218,26 +221,43 @@ impl Proposals<'_> {
     }
 
     /// If no update works, proposes bodies that each lack one unchanged argument: those that the error names, or any.
-fn without_offender(&self, path: &str, failure: &Failure) -> Vec<Fix> {
-let has_updated = self.outcome.cells.keys().any(|(_, other)| self.outcome.is_proven(Step::Update, other));
-let Some(rejection) = failure.rejection().filter(|_| !has_updated) else { return Vec::new(); };
-let mut updated = arguments(&self.test_plan.resource.attributes, 0);
-updated.retain(|(_, one)| matches!(one.sent, Sent::Always | Sent::OnUpdate));
-let (sent, named) = (body::members(&rejection.sent), named_arguments(self.test_plan, &rejection.body));
-let suspects = updated.iter().filter(|(name, one)| {
-name != body::root(path)
-&& sent.iter().any(|member| member.key() == body::normalised(&one.request_property()))
-&& (named.is_empty() || named.iter().any(|(other, _)| *other == name))
-});
-let fix = |(name, _): &(String, _)| {
-let others = updated.iter().map(|(other, _)| other.as_str()).filter(|other| other != name);
-let evidence = format!("an update that repeats `{name}` returns {}", rejection.status);
-Fix::new(&["update", "body"], Json::from_iter(others), &evidence)
-};
-suspects.take(MOST_SUSPECTS).map(fix).collect()
-}
+    fn without_offender(&self, path: &str, failure: &Failure) -> Vec<Fix> {
+        let has_updated = self
+            .outcome
+            .cells
+            .keys()
+            .any(|(_, other)| self.outcome.is_proven(Step::Update, other));
+        let Some(rejection) = failure.rejection().filter(|_| !has_updated) else {
+            return Vec::new();
+        };
+        let mut updated = arguments(&self.test_plan.resource.attributes, 0);
+        updated.retain(|(_, one)| matches!(one.sent, Sent::Always | Sent::OnUpdate));
+        let (sent, named) = (
+            body::members(&rejection.sent),
+            named_arguments(self.test_plan, &rejection.body),
+        );
+        let suspects = updated.iter().filter(|(name, one)| {
+            name != body::root(path)
+                && sent
+                    .iter()
+                    .any(|member| member.key() == body::normalised(&one.request_property()))
+                && (named.is_empty() || named.iter().any(|(other, _)| *other == name))
+        });
+        let fix = |(name, _): &(String, _)| {
+            let others = updated
+                .iter()
+                .map(|(other, _)| other.as_str())
+                .filter(|other| other != name);
+            let evidence = format!(
+                "an update that repeats `{name}` returns {}",
+                rejection.status
+            );
+            Fix::new(&["update", "body"], Json::from_iter(others), &evidence)
+        };
+        suspects.take(MOST_SUSPECTS).map(fix).collect()
+    }
 
-/// The value that every new object has, unless that may be a reference or a time.
+    /// The value that every new object has, unless that may be a reference or a time.
     fn initial(&self, path: &str) -> Option<Json> {
         derive::setting(self.table, self.analysis, self.test_plan, path)
     }

@@ -1,6 +1,7 @@
 //! Stores the result of each check of a live test in a file that the user commits, and compares a later run with it.
 
 use super::{Check, Report, ResourceReport, Status, Verdict};
+use crate::outcome::Recorded;
 use crate::outcome::Step;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -100,6 +101,29 @@ impl Record {
                 .all(|one| *one > Grade::Untried)
         };
         self.resources.get(type_name).is_some_and(is_closed)
+    }
+
+    pub(crate) fn baselines(&self) -> BTreeMap<String, Recorded> {
+        let proven = |(path, grades): (&String, &BTreeMap<String, Grade>)| {
+            let is_proven = |step: &Step| grades.get(&step.to_string()) == Some(&Grade::Proven);
+            let is_closed = path != OBJECT
+                && is_proven(&Step::Update)
+                && grades.values().all(|one| *one > Grade::Accepted);
+            is_closed.then(|| {
+                (
+                    path.clone(),
+                    Step::CHECKS.into_iter().filter(is_proven).collect(),
+                )
+            })
+        };
+        let baseline = |(name, rows): (&String, &Rows)| {
+            let (has_passed, proven) = (
+                self.has_passed(name),
+                rows.iter().filter_map(proven).collect(),
+            );
+            (name.clone(), Recorded { has_passed, proven })
+        };
+        self.resources.iter().map(baseline).collect()
     }
 
     /// Compares the resources of `report`, and if it `is_whole` also the recorded ones that it lacks.

@@ -116,7 +116,9 @@ pub fn run(
     let progress = Progress::new(input.format);
     let show = |text: &str| progress.show(text);
     let mapping = mapping_path(input);
-    let analyse = |draft: &Draft| analyse_with(input, &mapping, draft).map(gen_lower::with_references); let analysis = gen_lower::with_references(analysis);
+    let analyse =
+        |draft: &Draft| analyse_with(input, &mapping, draft).map(gen_lower::with_references);
+    let analysis = gen_lower::with_references(analysis);
     let save = |files: &Files| save_mapping(&mapping, files);
     let text = match read_mapping(input, &mapping) {
         Err(problem) if live_arguments.fix => return Err(problem),
@@ -209,7 +211,12 @@ async fn execute(
         })?;
         let selection = record.narrow(options.select(&analysis, live_arguments.fix));
         confirm(arguments, &options, &analysis, &selection)?;
-        live::run(&options, analysis, selection, environment).await
+        match &record.record {
+            Some(record) => {
+                live::run_with_record(&options, analysis, selection, environment, record).await
+            }
+            None => live::run(&options, analysis, selection, environment).await,
+        }
     };
     let help = "check the URL, and the provider's environment variables, which `gen model` lists";
     result.map_err(|why| problem(why, help))

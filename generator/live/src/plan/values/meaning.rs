@@ -1,9 +1,9 @@
 //! Guesses from an argument's name and description whether its sample value may identify an object. The live test
 //! replaces such samples, because they could address somebody else's object.
 
-use gen_model::model::Form;
 use super::choices;
 use gen_emit::view::is_amount;
+use gen_model::model::Form;
 use gen_model::model::{Attribute, BYTES, Equality, Literal, Validator};
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
@@ -56,8 +56,12 @@ pub fn is_id(name: &str, attribute: &Attribute) -> bool {
 
 /// Whether its value may be the key of an object, or lead to a host.
 pub fn may_address(name: &str, attribute: &Attribute) -> bool {
-let has_form = |form| crate::plan::validators::has_form(attribute, form);
-number_may_refer(name, attribute) || is_among(name, HOSTS) || [Form::Url, Form::DnsName, Form::Ip, Form::Uuid].into_iter().any(has_form)
+    let has_form = |form| crate::plan::validators::has_form(attribute, form);
+    number_may_refer(name, attribute)
+        || is_among(name, HOSTS)
+        || [Form::Url, Form::DnsName, Form::Ip, Form::Uuid]
+            .into_iter()
+            .any(has_form)
 }
 
 pub fn is_numeric_key(name: &str) -> bool {

@@ -28,7 +28,13 @@ impl Sampler<'_> {
         }
     }
 
-    pub(super) fn make_value_unique(&self, name: &str, attribute: &Attribute, kind: &Kind, value: &mut Json) {
+    pub(super) fn make_value_unique(
+        &self,
+        name: &str,
+        attribute: &Attribute,
+        kind: &Kind,
+        value: &mut Json,
+    ) {
         match (kind, value) {
             (_, Json::Null) => {}
             (Kind::Object(members), value) => {

@@ -12,7 +12,7 @@ pub struct RecordFile<'a> {
     arguments: &'a Arguments,
     path: PathBuf,
     /// Absent if there is no file, or if the command tests nothing.
-    record: Option<Record>,
+    pub record: Option<Record>,
 }
 
 impl<'a> RecordFile<'a> {
