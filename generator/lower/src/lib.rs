@@ -72,7 +72,7 @@ pub fn understand_beside(
 
 /// Lowers all types, or `only` one resource, under the lock, and reports the changes that the lock holds back.
 fn lower_locked(
-    only: Option<&str>,
+    only: Option<lower::Part<'_>>,
     api: &openapi::Api,
     mapping: &mapping::Mapping,
     inputs: &Inputs,
@@ -158,7 +158,16 @@ pub fn analyse_again(
 ) -> Option<report::Analysis> {
     let sink = &mut Sink::default();
     let (api, mapping) = load(sources, inputs, sink).ok()?;
-    let only = Some(before.short(type_name));
+    // An entry may add an operation, and proposals refer to operations by index.
+    let has_same_operations = api.operations.len() == before.api.operations.len();
+    let proposed = match has_same_operations {
+        true => before.proposed.clone(),
+        false => Default::default(),
+    };
+    let only = Some(lower::Part {
+        name: before.short(type_name),
+        proposed: &proposed,
+    });
     let (part, known) = lower_locked(only, &api, &mapping, inputs, sink);
     // A resource that was split off by variant has no entry of its own.
     let lowered = match part.resources.contains_key(type_name) {
@@ -173,7 +182,9 @@ pub fn analyse_again(
         false => lower_locked(None, &api, &mapping, inputs, sink),
     };
     let model = complete(lowered, &mapping, inputs, sink).ok()?;
-    Some(report::Analysis::new(api, mapping, model))
+    let mut analysis = report::Analysis::new(api, mapping, model);
+    analysis.proposed = proposed;
+    Some(analysis)
 }
 
 /// Adds the references that the schemas show, which a model has only if it has pages. The live test always needs them.

@@ -223,3 +223,48 @@ fn a_required_etag_that_the_document_omits_needs_a_live_test() {
         "{text}"
     );
 }
+
+#[test]
+fn the_property_that_spoils_every_update_is_named_and_left_to_the_user() {
+    let shop = vans("plate: {type: string}", &["plate"], |call| {
+        match call.method {
+            "PATCH" if call.body["plate"].is_string() || call.body["name"].is_null() => {
+                (400, json!("No"))
+            }
+            _ => call.usual(),
+        }
+    });
+    shop.project.write(
+        "mapping.yaml",
+        "version: 4\nresources: {van: {update: {body: full}}}",
+    );
+    let report = shop.project.json("van --fix", 1);
+    let problem = &report["resources"]["shop_van"]["steps"]["update"]["failed"][0];
+    assert!(
+        problem["suggestion"]
+            .to_string()
+            .contains("repeats `plate`"),
+        "{report}"
+    );
+    assert_eq!(report["fixes"], json!([]));
+}
+
+#[test]
+fn a_finding_of_three_types_becomes_one_rule_that_names_them() {
+    let shop = shop("weight: {type: integer}", false, |call| {
+        match call.body.get("weight") {
+            None if call.method == "POST" => call.body["weight"] = 100.into(),
+            Some(Json::Null) => return (400, json!({"weight": ["invalid"]})),
+            _ => {}
+        }
+        call.usual()
+    });
+    shop.project.write("mapping.yaml", "version: 4\n");
+    shop.project.json("--fix", 0);
+    let mapping = shop.project.read("mapping.yaml").unwrap();
+    assert!(
+        mapping.contains("van}:weight\", default: 100}")
+            && mapping.matches("default: 100").count() == 1,
+        "{mapping}"
+    );
+}

@@ -1,6 +1,7 @@
 //! `gen test --live` against a loopback server that departs from its document in one way at a time.
 
 mod cases;
+mod companions;
 mod controls;
 mod cost;
 mod fix;

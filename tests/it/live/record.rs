@@ -80,3 +80,26 @@ fn a_singleton_without_values_is_incomplete() {
     );
     assert_eq!(shop.project.json("settings", 1)["incomplete"], 1);
 }
+
+#[test]
+fn a_recorded_run_sends_fewer_requests_and_still_finds_a_new_fault() {
+    let shop = vans(OWNER, &[], |call| {
+        match call.objects.contains_key("/broken") {
+            true => keeping_owner(call),
+            false => call.usual(),
+        }
+    });
+    let [first, second] = ["van --record", "van"]
+        .map(|words| shop.project.overridden(words, VALUES, 0)["requests"].as_u64());
+    assert!(second < first, "{first:?}, {second:?}");
+    shop.store().insert("/broken".to_owned(), json!({}));
+    let worse = shop.project.overridden("van", VALUES, 1)["record"]["worse"].take();
+    assert!(
+        worse
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|one| one["argument"] == "owner" && one["now"] == "failed"),
+        "{worse}"
+    );
+}

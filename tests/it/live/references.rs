@@ -178,3 +178,55 @@ fn a_parent_of_the_same_type_is_another_object() {
     assert_passes(&shop, "", "parent_id");
     shop.assert_untouched();
 }
+
+#[test]
+fn a_required_reference_without_a_target_gets_no_invented_id() {
+    let shop = vans(
+        &format!("home: {LINK}, start: {LINK}"),
+        &["home", "start"],
+        resolving,
+    );
+    let report = shop.project.json("van --fix", 1).to_string();
+    assert!(
+        report.contains("needs `home`") && report.contains("needs `start`"),
+        "{report}"
+    );
+    assert!(shop.writes().is_empty());
+}
+
+#[test]
+fn an_object_with_an_id_and_values_of_its_own_is_no_reference() {
+    let permit = "permit: {type: object, nullable: true, properties: {id: {type: string}, valid: {type: boolean}}}";
+    let report = vans(permit, &[], |call| call.usual())
+        .project
+        .json("van", 0);
+    assert_eq!(
+        report["resources"]["shop_van"]["arguments"]["permit.valid"]["update"], "proven",
+        "{report}"
+    );
+}
+
+#[test]
+fn the_schema_names_the_target_without_pages_too() {
+    let shop = vans(&format!("start: {SHELF}"), &["start"], resolving);
+    let mapping = "version: 4\nprovider: {docs: false}\nignore: ['/shelves/*/boxes/**']\nrules: [{match: 'van:*', type: reference}]";
+    shop.project.write("mapping.yaml", mapping);
+    assert_passes(&shop, "", "start_id");
+}
+
+#[test]
+fn each_target_is_created_once_for_a_resource() {
+    let shop = vans(&format!("shelf: {LINK}"), &["shelf"], resolving);
+    assert_eq!(
+        shop.project.overridden("van --fix", "fixtures: [shelf]", 0)["passed"],
+        1
+    );
+    assert_eq!(
+        shop.writes()
+            .iter()
+            .filter(|line| *line == "POST /shelves")
+            .count(),
+        2
+    );
+    shop.assert_untouched();
+}

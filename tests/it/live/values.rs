@@ -35,6 +35,7 @@ fn a_wrong_rule_is_reported_with_its_place_before_any_request() {
         ("{match: '*:nome', skip: a}", "matches no argument"),
         ("{match: '*:name', value: a}", "unknown field `value`"),
         ("{match: '*:name'}", "has no effect"),
+        ("{match: '*:name', needs: [nome]}", "no argument `nome`"),
         ("{match: '*:name', skip: ''}", "reason is empty"),
         ("{match: '*:name', skip: a, values: [b]}", "only one of"),
         ("{match: '*:name', accept: {plan: a}}", "takes the checks"),
@@ -119,4 +120,73 @@ fn the_mark_of_deletion_is_not_sent() {
     );
     shop.project.json("van", 0);
     assert!(!sent(&shop, "retired").contains(&json!(true)));
+}
+
+#[test]
+fn the_mappings_example_is_sent_unless_it_is_a_name_or_a_url() {
+    let shop = vans(
+        "fuel_type: {type: string, nullable: true}, hook: {type: string}",
+        &[],
+        |call| call.usual(),
+    );
+    let attributes = "fuel_type: {example: diesel}, name: {example: theirs}, hook: {example: 'http://127.0.0.1/theirs'}";
+    shop.project.write(
+        "mapping.yaml",
+        &format!("version: 4\nresources: {{van: {{attributes: {{{attributes}}}}}}}"),
+    );
+    assert_eq!(shop.project.json("van", 0)["passed"], 1);
+    let requests = format!("{:?}", shop.api.take());
+    assert!(
+        requests.contains("diesel") && !requests.contains("theirs"),
+        "{requests}"
+    );
+}
+
+#[test]
+fn an_example_that_does_not_fit_is_an_error_in_an_entry_and_skipped_in_a_rule() {
+    let shop = vans("axles: {type: integer, maximum: 4}", &[], |call| {
+        call.usual()
+    });
+    for (settings, message) in [
+        ("example: two", "another type"),
+        ("example: 5", "its validators"),
+        ("example: 3, sensitive: true", "are published"),
+    ] {
+        shop.project.write(
+            "mapping.yaml",
+            &format!("version: 4\nresources: {{van: {{attributes: {{axles: {{{settings}}}}}}}}}"),
+        );
+        let error = printed(&shop.project.output("van -y", 1));
+        assert!(
+            error.contains(message) && error.contains("mapping.yaml:2"),
+            "{error}"
+        );
+    }
+    shop.project.write(
+        "mapping.yaml",
+        "version: 4\nrules: [{match: 'van:*', example: sturdy}]",
+    );
+    let model = printed(&shop.project.generator("model").output().unwrap());
+    assert!(
+        model.contains("sturdy") && !model.contains("error"),
+        "{model}"
+    );
+}
+
+#[test]
+fn a_time_a_short_pattern_and_a_numbered_value_are_tested() {
+    let properties = "built: {type: string, format: date-time, nullable: true}, \
+    paint: {type: string, pattern: '^[0-9a-f]{6}$', nullable: true}, range: {type: string}";
+    let shop = vans(properties, &["range"], |call| call.usual());
+    let rules = "rules: [{match: 'van:range', values: ['{unique_number}']}]";
+    let report = shop.project.overridden("van", rules, 0);
+    assert_eq!(report["passed"], 1, "{report}");
+    let all = sent(&shop, "range");
+    assert!(
+        all.len() > 2
+            && all
+                .iter()
+                .all(|one| one.as_str().unwrap().parse::<u8>().is_ok()),
+        "{all:?}"
+    );
 }

@@ -113,10 +113,20 @@ pub fn lower_after(
     (provider, known)
 }
 
-/// Runs all passes, and also returns the types as inferred without the `previous` model. With `only`, a resource's name
-/// in the mapping, the provider has just that resource and its data sources.
+/// The proposals of a document, which no resource's entry changes. They take most of the time of lowering one resource.
+pub(crate) type Proposed = std::cell::OnceCell<Vec<crate::infer::Proposal>>;
+
+/// One resource and its data sources, to be lowered alone.
+#[derive(Clone, Copy)]
+pub(crate) struct Part<'a> {
+    /// Its name in the mapping.
+    pub name: &'a str,
+    pub proposed: &'a Proposed,
+}
+
+/// Runs all passes, for all types or `only` a part, and also returns the types as inferred without the `previous` model.
 pub(crate) fn lower_part(
-    only: Option<&str>,
+    only: Option<Part<'_>>,
     previous: Option<Previous<'_>>,
     api: &Api,
     mapping: &Mapping,

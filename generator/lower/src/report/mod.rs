@@ -22,6 +22,7 @@ pub struct Analysis {
     pub model: Provider,
     /// Indexes of the document's operations, by method and path as the model spells them.
     operations: BTreeMap<(model::Method, String), Vec<usize>>,
+    pub(crate) proposed: std::rc::Rc<crate::lower::Proposed>,
 }
 
 impl Analysis {
@@ -38,6 +39,7 @@ impl Analysis {
             mapping,
             model,
             operations,
+            proposed: Default::default(),
         }
     }
 

@@ -28,17 +28,18 @@ use crate::mapping::version::Rule;
 use crate::model::Provider;
 use std::collections::BTreeSet;
 
-/// Adds all generated types, and lists every other operation under `skipped`. With `only`, a resource's name in
-/// the mapping, it adds just that resource and its data sources.
+/// Adds all generated types, and lists every other operation under `skipped`. With `only`, it adds just that part.
 pub(super) fn add_types(
     context: Context<'_>,
     locked: &Locked<'_>,
     provider: &mut Provider,
-    only: Option<&str>,
+    only: Option<super::Part<'_>>,
     sink: &mut Sink,
 ) {
     let Context { api, mapping, .. } = context;
-    let mut proposals = propose(context, &provider.name, sink);
+    let infer = || propose(context, &provider.name);
+    let proposed = only.map_or_else(infer, |part| part.proposed.get_or_init(infer).clone());
+    let mut proposals = screened(context, proposed, sink);
     let inferred = locked.keeps_any().then(|| proposals.clone());
     let overruled = locked::operations::restore(context, locked, &mut proposals);
     let mut decided = vec![None; api.operations.len()];
@@ -52,7 +53,7 @@ pub(super) fn add_types(
     };
     let empty = provider.clone();
     let mut used = vec![false; api.operations.len()];
-    proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));
+    proposals.retain(|proposal| only.is_none_or(|part| proposal.name == part.name));
     let split_names = add_proposals(context, locked, &proposals, provider, &mut used, sink);
     if only.is_some() {
         return constants_in_braces::restore(provider, mapping);
@@ -98,12 +99,18 @@ pub(super) fn add_types(
     unused_operations::report(context, provider, before);
 }
 
-fn propose(context: Context<'_>, provider: &str, sink: &mut Sink) -> Vec<Proposal> {
+fn propose(context: Context<'_>, provider: &str) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
     let mut proposals = former_names::propose(api, mapping, provider);
     if mapping.follows(Rule::PairedBodies) {
         pairing::complete(context, provider, &mut proposals);
     }
+    proposals
+}
+
+/// Adds the mapping's own resources, and drops the unsafe ones.
+fn screened(context: Context<'_>, mut proposals: Vec<Proposal>, sink: &mut Sink) -> Vec<Proposal> {
+    let Context { api, mapping, .. } = context;
     additions::apply(api, mapping, &mut proposals);
     safety::screen(api, &mut proposals);
     let mut proposals = entities::apply(api, mapping, proposals, sink);

@@ -161,9 +161,10 @@ fn change(
         Some(Order::Key(key)) => attribute.equality = Equality::KeyedBy(key.clone()),
         None => {}
     }
-    let example = super::example::stated(entry, attribute).map_err(|why| Refusal::Misfit("example", why))?;
-attribute.example = example.or(attribute.example.take());
-constraints::misfit(attribute, &entry.validators)
+    let example =
+        super::example::stated(entry, attribute).map_err(|why| Refusal::Misfit("example", why))?;
+    attribute.example = example.or(attribute.example.take());
+    constraints::misfit(attribute, &entry.validators)
         .map_or(Ok(()), |why| Err(Refusal::Misfit("validate", why)))
 }
 

@@ -8,7 +8,10 @@ use crate::model::{Attribute, Literal, Presence};
 ///
 /// # Errors
 /// Why the attribute cannot have it.
-pub fn stated(entry: &AttributeMapping, attribute: &Attribute) -> Result<Option<Literal>, &'static str> {
+pub fn stated(
+    entry: &AttributeMapping,
+    attribute: &Attribute,
+) -> Result<Option<Literal>, &'static str> {
     let Some((_, value)) = entry.written.iter().find(|(key, _)| &**key == "example") else {
         return Ok(None);
     };
@@ -18,9 +21,15 @@ pub fn stated(entry: &AttributeMapping, attribute: &Attribute) -> Result<Option<
     if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
         return Err("it is not an argument");
     }
-    if attribute.kind.object().is_some() { return Err("the example of an object is built from those of its members"); }
-let example = literal(value, &attribute.kind).ok_or("the value has another type")?;
-    match attribute.validators.iter().any(|one| one.refuses(&example).is_some()) {
+    if attribute.kind.object().is_some() {
+        return Err("the example of an object is built from those of its members");
+    }
+    let example = literal(value, &attribute.kind).ok_or("the value has another type")?;
+    match attribute
+        .validators
+        .iter()
+        .any(|one| one.refuses(&example).is_some())
+    {
         true => Err("the value does not pass its validators"),
         false => Ok(Some(example)),
     }
