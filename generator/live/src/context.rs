@@ -1,7 +1,7 @@
 //! Holds the state that all resource tests of one live run share (server, progress, log, adjusted sample values), and
 //! builds the in-process provider that each test starts.
 
-use crate::fixture::Kept;
+use crate::instance::Kept;
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
 use crate::outcome::Recorded;

@@ -35,7 +35,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
         "generator/live/src/",
         &[
             &["body"],
-            &["marks"],
+            &["marks", "instance"],
             &["plan", "draft"],
             &["server", "table", "searches"],
             &["outcome", "derive", "options"],

@@ -209,7 +209,7 @@ fn an_object_with_an_id_and_values_of_its_own_is_no_reference() {
 #[test]
 fn the_schema_names_the_target_without_pages_too() {
     let shop = vans(&format!("start: {SHELF}"), &["start"], resolving);
-    let mapping = "version: 4\nprovider: {docs: false}\nignore: ['/shelves/*/boxes/**']\nrules: [{match: 'van:*', type: reference}]";
+    let mapping = "version: 4\ngenerate: {docs: false}\nignore: ['/shelves/*/boxes/**']\nrules: [{match: 'van:*', type: reference}]";
     shop.project.write("mapping.yaml", mapping);
     assert_passes(&shop, "", "start_id");
 }

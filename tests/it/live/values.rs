@@ -190,3 +190,34 @@ fn a_time_a_short_pattern_and_a_numbered_value_are_tested() {
         "{all:?}"
     );
 }
+
+#[test]
+fn numbers_are_positive_lists_of_them_change_and_a_blank_document_is_filled() {
+    let properties = "volts: {type: integer, minimum: -32768}, gears: {type: array, items: {type: integer}}, data: {}";
+    let shop = vans(
+        properties,
+        &["gears", "data"],
+        |call| match call.body["volts"].as_i64() {
+            Some(..0) => (400, json!({"volts": ["negative"]})),
+            _ if call.body["data"] == json!({}) => (400, json!({"data": ["blank"]})),
+            _ => call.usual(),
+        },
+    );
+    let report = shop.project.json("van --fix", 0);
+    assert_eq!(report["passed"], 1, "{report}");
+}
+
+#[test]
+fn an_error_that_quotes_another_value_is_not_about_the_name() {
+    let shop = vans("formula: {type: string}", &["formula"], |call| {
+        match call.method {
+            "POST" => (
+                400,
+                json!({"formula": [format!("Unexpected name {}", call.body["formula"])]}),
+            ),
+            _ => call.usual(),
+        }
+    });
+    shop.project.json("van --fix", 1);
+    assert!(shop.writes().len() <= 8);
+}

@@ -18,11 +18,9 @@ pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
                 [&facts.decoded(before), &facts.decoded(after)],
                 &mut changed_now,
             );
-            changed.extend(
-                changed_now
-                    .into_iter()
-                    .filter(|other| !body::is_related(other, path)),
-            );
+            changed.extend(changed_now.into_iter().filter(|other| {
+                !body::is_related(other, path) && !argument.companions.contains(other)
+            }));
         }
     }
     changed

@@ -119,6 +119,7 @@ impl Experiment<'_> {
             argument.call = self.unmodelled_call(operation.as_ref());
             argument.control = self.control(path, &write).await;
             argument.update = Some(write);
+            argument.companions = self.fixture.companions(path).paths().cloned().collect();
             if is_stored {
                 self.compare_with_list(&self.subject.clone(), true).await;
                 if operation.is_none() && !self.has_updated() {

@@ -202,12 +202,15 @@ impl TestPlan {
         self.references.contains_key(path) || self.untried.contains_key(path)
     }
 
-    /// Whether its shape shows a reference, or it is named for the id of one of the API's other collections.
+    /// Whether its shape shows a reference, or it is the UUID of an object whose type another argument gives, or it is
+    /// named for the id of one of the API's other collections.
     fn is_surely_reference(&self, path: &str, attribute: &Attribute) -> bool {
         let noun = path
             .strip_suffix("_id")
             .filter(|one| !self.type_name.ends_with(one) && choices(attribute).is_none());
+        let has_type = noun.is_some_and(|one| self.attribute(&format!("{one}_type")).is_some());
         gen_emit::view::has_reference_shape(attribute)
+            || has_type && validators::has_form(attribute, gen_model::model::Form::Uuid)
             || noun.is_some_and(|one| self.nouns.get(one) == Some(&true))
     }
 

@@ -299,7 +299,7 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
             .map(|one| json!(one))
             .collect(),
         (Class::Number, _) => {
-            // Zero cannot be told from no value.
+            // Zero cannot be told from no value, and a negative minimum is often only that of the server's type.
             let one = Literal::Number("1".to_owned());
             let takes_one = attribute
                 .validators
@@ -307,6 +307,9 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 .all(|check| check.refuses(&one).is_none());
             let first = sample().and_then(|first| match body::is_empty(&first) {
                 true => takes_one.then(|| json!(1)),
+                false if takes_one && attribute.example.is_none() && first.as_f64() < Some(0.0) => {
+                    Some(json!(1))
+                }
                 false => Some(first),
             });
             let next = first
@@ -360,6 +363,16 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
             [sample(), sample()].into_iter().flatten().collect()
         }
         (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
+        (_, Kind::List(element) | Kind::Set(element))
+            if **element == Kind::Integer && options.is_empty() =>
+        {
+            let first = sample();
+            let next = first
+                .as_ref()
+                .and_then(|all| all[0].as_i64())
+                .map(|one| json!([one.saturating_add(1)]));
+            first.into_iter().chain(next).collect()
+        }
         (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => KEYS
             .map(|(key, end)| json!({key: format!("{marker}{end}")}).to_string().into())
             .into(),

@@ -104,6 +104,8 @@ impl Repair<'_, '_> {
                     .any(is_same)
                     && !self.best.lines.iter().any(|one| is_same(&one.fix))
                     && !self.may_break_variants(fix)
+// A line that is never written is not worth another stuck object.
+&& (!fix.forces_replacement() || self.context.may_create(self.type_name))
                     && (is_failed || self.fixer.borrow().can_add(self.type_name, fix))
             })?;
             Some((key.clone(), line))

@@ -81,8 +81,16 @@ impl Repair<'_, '_> {
         self.check_routes().await;
         let best = self.best.clone();
         let may_write = self.fixer.borrow().may_write();
+        // An update that was advised to leave an argument out is no evidence that the server cannot change it.
+        let narrows_update = |one: &Line| {
+            one.kind == Kind::Advice
+                && one.fix.forces_replacement()
+                && one.fix.attribute_path().is_none()
+        };
+        let is_narrowed = best.lines.iter().any(narrows_update);
         let is_written = |line: &Line| {
             may_write
+                && !(is_narrowed && line.fix.forces_replacement())
                 && line.kind != Kind::Advice
                 && self.fixer.borrow().can_add(self.type_name, &line.fix)
         };

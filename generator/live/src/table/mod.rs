@@ -145,6 +145,9 @@ pub struct Argument {
     /// The error of an update without any change, after `update` was rejected. The argument is then not to blame.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub control: Option<Response>,
+    /// The other arguments that its updates changed on purpose.
+    #[serde(skip)]
+    pub companions: Vec<String>,
     /// The operation of `update`, if the model's own did not store the tracer and this one did.
     pub call: Option<String>,
     /// A create with the tracer. Its `before` is the object with only what is required.
