@@ -230,3 +230,15 @@ fn each_target_is_created_once_for_a_resource() {
     );
     shop.assert_untouched();
 }
+
+#[test]
+fn a_sensitive_reference_is_removed_and_its_drift_is_tested() {
+    let shop = vans("shelf_id: {type: integer, nullable: true}", &[], |call| {
+        call.usual()
+    });
+    shop.project.write(
+        "mapping.yaml",
+        "version: 4\nrules: [{match: 'van:shelf_id', sensitive: true}]",
+    );
+    assert_passes(&shop, "fixtures: [shelf]", "shelf_id");
+}

@@ -28,7 +28,9 @@ impl Lifecycle<'_> {
             () if attribute.presence == Presence::Required || attribute.is(Fact::Needed) => {
                 Cell::not_applicable("it is required")
             }
-            () if attribute.sensitive => Cell::not_applicable("a secret is not removed"),
+            () if attribute.sensitive && !self.test_plan.is_reference(path) => {
+                Cell::not_applicable("a secret is not removed")
+            }
             () if added.iter().any(|name| name == path) => {
                 let message = "the server rejects a create without it, although it is optional";
                 Cell::Limited(Failure::new(Cause::Rejected, message).of(path))

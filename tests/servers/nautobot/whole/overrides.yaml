@@ -1,16 +1,67 @@
 fixtures: ["*"]
 rules:
-  - {match: "*:{custom_fields,relationships,front_image,rear_image}", skip: it needs a definition or an upload that the provider lacks}
+  - {match: "*:{custom_fields,relationships}", skip: the server has no definitions}
+  - {match: "*:{front,rear}_image", skip: it is an upload}
+  - {match: "*:{secrets_group_id,external_integration_id,user_id,user_ids,*owner_content_type*,*owner_object_id}", skip: the mapping ignores its target}
   - {match: "*:{content_types,object_types}", values: [[dcim.device, dcim.rack], [dcim.device]]}
-  - {match: "tag:content_types", values: [[cloud.cloudservice, virtualization.cluster, dcim.inventoryitem, extras.metadatatype, dcim.moduletype, ipam.namespace, dcim.rack, dcim.softwareversion, ipam.vlangroup, vpn.vpnphase1policy]]}
-  - {match: "location_type:content_types", always: true, values: [[dcim.device, dcim.rack, dcim.rackgroup, dcim.controller, virtualization.cluster, ipam.namespace, ipam.vlangroup]]}
-  - {match: "cloud_resource_type:content_types", values: [[cloud.cloudservice]]}
-  - {match: "*:status_id", lookup: extra_status, values: [{name: Active}, {name: Deprecated}]}
-  - {match: "software_version:status_id", lookup: extra_status, values: [{name: Active}, {name: End-of-Life}]}
-  - {match: "dynamic_group:content_type", values: [dcim.device]}
+  - {match: "tag:content_types", values: [[circuits.circuit, circuits.circuittermination, circuits.provider, circuits.providernetwork, cloud.cloudaccount, cloud.cloudnetwork, cloud.cloudresourcetype, cloud.cloudservice, dcim.cable, dcim.cabletype, dcim.consoleport, dcim.consoleserverport, dcim.controller, dcim.controllermanageddevicegroup, dcim.device, dcim.devicebay, dcim.devicefamily, dcim.deviceredundancygroup, dcim.devicetype, dcim.frontport, dcim.interface, dcim.interfaceredundancygroup, dcim.inventoryitem, dcim.location, dcim.module, dcim.modulebay, dcim.moduletype, dcim.powerfeed, dcim.poweroutlet, dcim.powerpanel, dcim.powerport, dcim.rack, dcim.rackreservation, dcim.rearport, dcim.softwareimagefile, dcim.softwareversion, dcim.virtualchassis, dcim.virtualdevicecontext, extras.contact, extras.dynamicgroup, extras.metadatatype, extras.team, ipam.ipaddress, ipam.ipaddressrange, ipam.namespace, ipam.prefix, ipam.routetarget, ipam.service, ipam.vlan, ipam.vlangroup, ipam.vrf, load_balancers.certificateprofile, load_balancers.healthcheckmonitor, load_balancers.loadbalancerpool, load_balancers.loadbalancerpoolmember, load_balancers.virtualserver, tenancy.tenant, virtualization.cluster, virtualization.virtualmachine, virtualization.vminterface, vpn.vpn, vpn.vpnphase1policy, vpn.vpnphase2policy, vpn.vpnprofile, vpn.vpntermination, vpn.vpntunnel, vpn.vpntunnelendpoint, wireless.radioprofile, wireless.supporteddatarate, wireless.wirelessnetwork], [dcim.device]]}
+  - {match: "role:content_types", values: [[dcim.controller, dcim.device, dcim.interface, dcim.module, dcim.rack, dcim.virtualdevicecontext, extras.contactassociation, ipam.ipaddress, ipam.ipaddressrange, ipam.prefix, ipam.vlan, virtualization.virtualmachine, virtualization.vminterface, vpn.vpn, vpn.vpnprofile, vpn.vpntunnel, vpn.vpntunnelendpoint], [dcim.device]]}
+  - {match: "location_type:content_types", always: true, accept: {remove: its locations need it}, values: [[circuits.circuittermination, dcim.controller, dcim.device, dcim.module, dcim.powerpanel, dcim.rack, dcim.rackgroup, ipam.namespace, ipam.prefix, ipam.vlan, ipam.vlangroup, virtualization.cluster], [dcim.device]]}
+  - {match: "cloud_resource_type:content_types", values: [[cloud.cloudservice, cloud.cloudnetwork], [cloud.cloudservice]]}
+  - {match: "*:status_id", lookup: extra_status, values: [{name: Active}, {name: Planned}]}
+  - {match: "{ip_address*,prefix,vlan,vrf,vpn_tunnel}:status_id", lookup: extra_status, values: [{name: Active}, {name: Deprecated}]}
+  - {match: "software_*:status_id", lookup: extra_status, values: [{name: Active}, {name: End-of-Life}]}
+  - {match: "{cable,vpn}:status_id", reference: extra_status}
+  - {match: "extra_status:content_types", values: [[dcim.cable, vpn.vpn], [dcim.cable]]}
+  - {match: "dynamic_group:content_type", values: [dcim.device, dcim.rack]}
   - {match: "cloud_*:*provider*", reference: manufacturer}
-  - {match: "power_*_template:device_type_id", always: true, accept: {remove: a template needs a device type or a module type}}
-  - {match: "power_*_template:module_type_id", skip: it excludes the device type}
-  - {match: "*:{part_id,facility_id,range}", values: ["1-10", "1-20"]}
+  - {match: "{*_port,power_outlet,dcim_interface,module_bay,*_template}:{device_id,parent_device_id,device_type_id}", always: true}
+  - {match: "*:{part_id,facility_id,range,contact_name,xconnect_id,protocol_group_id,tunnel_id}", values: ["1-10", "1-20"]}
   - {match: "*:power_factor", values: ["0.50", "0.75"]}
   - {match: "metadata_type:data_type", values: [select, multi-select]}
+  - {match: "prefix:prefix", values: ["2001:db8:{unique_number}::/64", "2001:db8:{unique_number}::/63"]}
+  - {match: "ip_address:address", values: ["{nautobot_prefix.network}{unique_number}/64", "{nautobot_prefix.network}{unique_number}/128"]}
+  - {match: "ip_address_range:start_address", values: ["{nautobot_prefix.network}{unique_number}:1", "{nautobot_prefix.network}{unique_number}:2"]}
+  - {match: "ip_address_range:end_address", values: ["{nautobot_prefix.network}{unique_number}:8", "{nautobot_prefix.network}{unique_number}:9"]}
+  - {match: "ip_address*:parent_id", reference: prefix, always: true}
+  - {match: "module:location_id", always: true}
+  - {match: "*:color", values: [aa1409, 2196f3]}
+  - {match: "*:mac_address", values: ["02:00:00:00:00:01", "02:00:00:00:00:02"]}
+  - {match: "location:{latitude,longitude}", values: ["1.500000", "2.500000"]}
+  - {match: "location:time_zone", values: [Europe/Paris, Asia/Tokyo]}
+  - {match: "user_permission:actions", values: [[view], [add]]}
+  - {match: "*:primary_ip*", skip: the address must first be assigned to an interface of this object}
+  - {match: "{*_port,power_outlet,dcim_interface}:module_id", excludes: [device_id]}
+  - {match: "*_template:module_type_id", excludes: [device_type_id]}
+  - {match: "module_bay:parent_module_id", excludes: [parent_device_id]}
+  - {match: "ip_address*:{parent_id,namespace_id}", accept: {create: &fixed the address decides it, import: *fixed, update: *fixed, drift: *fixed, remove: *fixed}}
+  - {match: "*:{nat_inside_id,vip_id,virtual_ip_id}", reference: ip_address}
+  - {match: "dcim_interface:bridge_id", reference: dcim_interface}
+  - {match: "{virtualization_interface,ipam_*,vpn_termination}:{bridge_id,vm_interface_id}", reference: virtualization_interface}
+  - {match: "*_interface:untagged_vlan_id", needs: [mode]}
+  - {match: "device:{position,face}", needs: [rack_id, face]}
+  - {match: "rack:outer_*", needs: [outer_unit, outer_width]}
+  - {match: "config_context_schema:data_schema", values: ['{"properties":{"a":{}},"type":"object"}', '{"properties":{"b":{}},"type":"object"}']}
+  - {match: "device_type:subdevice_role", always: true, values: [parent, ""], accept: {remove: device bays need it}}
+  - {match: "location_type:nestable", always: true, values: [true, false], accept: {remove: nested locations need it}}
+  - {match: "dynamic_group:filter", values: ['{"name":["a"]}', '{"name":["b"]}']}
+  - {match: "*:{default_image,is_default,is_primary,is_global_default}", values: [true]}
+  - {match: "vpn:vpn_id", values: ["{unique_number}"]}
+  - {match: "rear_port*:positions", always: true, values: [4, 5], accept: {remove: front ports need it}}
+  - {match: "front_port*:{device,module}*_id", accept: {create: &rear it must be that of the rear port, import: *rear, update: *rear, drift: *rear, remove: *rear}}
+  - {match: "vpn_tunnel_endpoint:protected_prefixes_dg_ids", reference: dynamic_group}
+  - {match: "{*_interface,device,vpn_tunnel_endpoint}:{vrf_id,lag_id,tagged_vlan_ids,parent_bay_id,software_image_file_ids,source_ipaddress_id}", skip: it needs an assignment of a third object}
+  - {match: "device:virtual_chassis_id", needs: [vc_position]}
+  - {match: "front_port:rear_port_position", accept: {remove: the server requires it}}
+  - {match: "{dcim_interface,interface_template}:type", values: [1000base-t, 10gbase-t]}
+  - {match: "*:{associated,assigned}_object_type", values: [dcim.device], accept: {update: &typed the id decides it, drift: *typed}}
+  - {match: "*:{associated,assigned}_object_id", reference: device}
+  - {match: "contact_association:status_id", lookup: extra_status, values: [{name: Active}, {name: Primary}]}
+  - {match: "graphql_query:query", values: ["{ racks { id } }", "{ racks { name } }"]}
+  - {match: "virtual_server:source_nat_pool_id", reference: prefix}
+  - {match: "vpn_tunnel:endpoint_*_id", reference: vpn_tunnel_endpoint}
+  - {match: "dcim_virtual_chassis:master_id", skip: the device must first be a member}
+  - {match: "{prefix,vlan}:location_id", skip: no response has it; the assignments replace it}
+  - {match: "device_bay:installed_device_id", skip: it needs a device type with another role}
+  - {match: "ipam_ip_address_to_interface:interface_id", always: true}
+  - {match: "contact_association:contact_id", always: true}
