@@ -2,6 +2,7 @@
 
 use super::*;
 use generator::diagnostic::{Severity, Target};
+use generator::model::{AttributeMap, Literal};
 
 const CALLS: &str =
     "post /widgets name!,size,tags[],spec@Spec Widget=id,name,size,tags[],spec@Spec,made
@@ -118,11 +119,29 @@ fn samples(schema: &Json) -> Vec<Json> {
         .collect()
 }
 
+fn examples(attributes: &AttributeMap) -> Vec<&Literal> {
+    let nested = attributes
+        .values()
+        .filter_map(|one| one.kind.object())
+        .flat_map(examples);
+    attributes
+        .values()
+        .filter_map(|one| one.example.as_ref())
+        .chain(nested)
+        .collect()
+}
+
 /// The declarations, which are all that Terraform and the API get to see, and the additions to pages.
 fn behaviour(model: &Provider) -> String {
     let hooks = generator::declared::hand_written(model);
+    let arguments = model
+        .resources
+        .values()
+        .map(|one| &one.attributes)
+        .chain(model.actions.values().map(|one| &one.arguments));
+    let examples = Vec::from_iter(arguments.flat_map(examples));
     format!(
-        "{:?}{:?}{:?}{hooks:?}",
+        "{:?}{:?}{:?}{hooks:?}{examples:?}",
         generator::declared::provider(model),
         generator::declared::extensions(model),
         model.pages

@@ -191,7 +191,9 @@ fn a_required_reference_without_a_target_gets_no_invented_id() {
         report.contains("needs `home`") && report.contains("needs `start`"),
         "{report}"
     );
-    assert!(shop.writes().is_empty());
+    assert!(report.contains("takes a create without"), "{report}");
+    assert!(sent(&shop, "home").is_empty());
+    shop.assert_untouched();
 }
 
 #[test]

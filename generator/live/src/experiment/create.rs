@@ -91,10 +91,13 @@ impl Experiment<'_> {
 
     /// `None` if the values are invalid, or a parent cannot be created. The lifecycle reports that.
     async fn configure(&mut self, instance: &mut Instance) -> Option<()> {
-        self.fixture
-            .configure(self.test_plan, instance)
-            .await
-            .ok()?;
+        let result = self.fixture.configure(self.test_plan, instance).await;
+        // A raw create can omit a reference without a target, which shows whether the server needs it.
+        let omits_reference = || {
+            self.fixture.expect_targets(self.test_plan).is_err()
+                && body::mentions(&instance.config, &instance.marker)
+        };
+        (result.is_ok() || omits_reference()).then_some(())?;
         if let Some(name) = &self.table.refused_id {
             body::set(&mut instance.config, name, Json::Null);
         }

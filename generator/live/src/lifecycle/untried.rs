@@ -18,6 +18,11 @@ impl Lifecycle<'_> {
     /// replacement.
     pub(super) fn explain_empty_cells(&mut self, has_created: bool) {
         if !has_created {
+            if self.table.created.is_some() && self.fixture.expect_targets(self.test_plan).is_err()
+            {
+                let note = "the server takes a create without the references that have no target, so the mapping may make them `optional`";
+                self.outcome.note(note.to_owned());
+            }
             // The create may have failed because one of these references was missing.
             let untried = self.test_plan.untried.iter();
             return (self.outcome.notes)

@@ -133,7 +133,8 @@ impl Sampler<'_> {
         {
             require(&mut attributes, path);
         }
-        self.expect_no_reference(&attributes)?;
+        let lacking = self.lacking_references();
+        attributes.retain(|name, _| !lacking.contains(name));
         let mut config = view::configuration(&attributes)
             .ok_or("no valid value was found for a required argument")?;
         self.make_unique(&attributes, &mut config, given);
@@ -148,19 +149,20 @@ impl Sampler<'_> {
         }
     }
 
-    /// Refuses to make up the id of a required reference.
-    fn expect_no_reference(&self, attributes: &AttributeMap) -> Result<(), String> {
-        let reasons = Vec::from_iter(attributes.iter().filter_map(|(name, one)| {
-            let why = self.test_plan.untried.get(name)?;
-            let is_needed =
-                one.presence == Presence::Required && self.test_plan.is_surely_reference(name, one);
-            is_needed.then(|| format!("the create needs `{name}`, which was {why}"))
-        }));
-        if reasons.is_empty() {
-            Ok(())
-        } else {
-            Err(reasons.join("; "))
-        }
+    /// The references that a create needs, and that have neither a target nor a value. No id is made up for them.
+    pub fn lacking_references(&self) -> Vec<String> {
+        let (test_plan, given) = (self.test_plan, self.given());
+        let lacking = test_plan.resource.attributes.iter().filter(|(name, one)| {
+            let is_needed = one.presence == Presence::Required
+                || self.adjustments.added.contains(name)
+                || test_plan.rules.get(*name).is_some_and(|rule| rule.always);
+            is_needed
+                && given.get(name).is_none()
+                && !test_plan.provided.contains(*name)
+                && test_plan.untried.contains_key(*name)
+                && test_plan.is_surely_reference(name, one)
+        });
+        lacking.map(|(name, _)| name.clone()).collect()
     }
 
     /// Puts the marker into the first optional texts.
