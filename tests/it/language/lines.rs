@@ -123,7 +123,7 @@ fn examples(attributes: &AttributeMap) -> Vec<&Literal> {
     let nested = attributes
         .values()
         .filter_map(|one| one.kind.object())
-        .flat_map(examples);
+        .flat_map(|one| examples(one));
     attributes
         .values()
         .filter_map(|one| one.example.as_ref())
@@ -139,7 +139,7 @@ fn behaviour(model: &Provider) -> String {
         .values()
         .map(|one| &one.attributes)
         .chain(model.actions.values().map(|one| &one.arguments));
-    let examples = Vec::from_iter(arguments.flat_map(examples));
+    let examples = Vec::from_iter(arguments.flat_map(|one| examples(one)));
     format!(
         "{:?}{:?}{:?}{hooks:?}{examples:?}",
         generator::declared::provider(model),
