@@ -33,7 +33,7 @@ pub use name::package;
 pub use provider::Crate;
 #[doc(hidden)]
 pub use references::{
-    Evidence, References, id_member, is_amount, has_reference_shape, key_attribute,
+    Evidence, References, has_reference_shape, id_member, is_amount, key_attribute,
     parents::{Ancestor, Parents, Prefix},
 };
 pub(crate) use rust::beside::view as beside;

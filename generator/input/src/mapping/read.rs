@@ -306,8 +306,8 @@ impl Reader<'_> {
                 },
                 "type" => attribute.of = self.attribute_type(value, &place),
                 // Lowering reads it, because it must fit the final type.
-"example" => {}
-"undocumented" => drop(self.flag(value, &place)),
+                "example" => {}
+                "undocumented" => drop(self.flag(value, &place)),
                 "variants" => attribute.variants = self.variants_of_attribute(value, &place),
                 "clear" => attribute.clear = self.clear(value, &place),
                 "const" => attribute.constant = Some(literal(value)),

@@ -125,19 +125,24 @@ impl Core {
     /// # Errors
     /// Provider errors or rule violations.
     pub async fn plan(&mut self, address: &str, config: Json) -> Result<Plan, Failure> {
-self.ensure_configured().await?;
-self.config(&self.target(address)?.schema, &config)?;
-self.refresh(address).await?;
-self.plan_without_refresh(address, config).await
-}
+        self.ensure_configured().await?;
+        self.config(&self.target(address)?.schema, &config)?;
+        self.refresh(address).await?;
+        self.plan_without_refresh(address, config).await
+    }
 
-/// Plans the change to `config` from the stored state, as `terraform plan -refresh=false` does.
-///
-/// # Errors
-/// Provider errors or rule violations.
-pub async fn plan_without_refresh(&mut self, address: &str, config: Json) -> Result<Plan, Failure> {
-self.ensure_configured().await?;
-let target = self.target(address)?; let config = self.config(&target.schema, &config)?;
+    /// Plans the change to `config` from the stored state, as `terraform plan -refresh=false` does.
+    ///
+    /// # Errors
+    /// Provider errors or rule violations.
+    pub async fn plan_without_refresh(
+        &mut self,
+        address: &str,
+        config: Json,
+    ) -> Result<Plan, Failure> {
+        self.ensure_configured().await?;
+        let target = self.target(address)?;
+        let config = self.config(&target.schema, &config)?;
         self.validate_value(&target, &config, self.capabilities())
             .await?;
         let stored = self.instances.get(&target.address).cloned();

@@ -8,17 +8,24 @@ use tfsdk_conventions::id;
 
 /// `None` if the resource cannot be listed, or a parameter of its list has no source.
 pub fn listing(parents: &Parents, type_name: &str, resource: &Resource) -> Option<Listing> {
-let list = resource.queryable_list()?;
-let mut listing = Listing { name: name(resource), ..Listing::default() };
-let mut ancestors = parents.ancestors(type_name, list, true).into_iter();
-let Some(parent) = ancestors.find(|one| one.attributes.len() == Prefix::all(list).len()) else {
-let mut needed = list.path_parameters.values();
-return needed.all(|name| resource.from_provider.contains_key(name)).then_some(listing);
-};
-let pairs = parent.attributes.into_iter();
-listing.from_parent.extend(pairs.map(|(own, theirs)| (own.to_owned(), theirs.to_owned())));
-listing.parent = Some(parent.type_name.to_owned());
-Some(listing)
+    let list = resource.queryable_list()?;
+    let mut listing = Listing {
+        name: name(resource),
+        ..Listing::default()
+    };
+    let mut ancestors = parents.ancestors(type_name, list, true).into_iter();
+    let Some(parent) = ancestors.find(|one| one.attributes.len() == Prefix::all(list).len()) else {
+        let mut needed = list.path_parameters.values();
+        return needed
+            .all(|name| resource.from_provider.contains_key(name))
+            .then_some(listing);
+    };
+    let pairs = parent.attributes.into_iter();
+    listing
+        .from_parent
+        .extend(pairs.map(|(own, theirs)| (own.to_owned(), theirs.to_owned())));
+    listing.parent = Some(parent.type_name.to_owned());
+    Some(listing)
 }
 
 /// The attribute that holds a name chosen by the object's creator, and not its parent's name.

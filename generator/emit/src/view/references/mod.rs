@@ -277,12 +277,17 @@ pub fn id_member(attribute: &Attribute) -> Option<&'static str> {
 /// Whether the argument's shape shows a reference, whatever its target: a nested id, beside which at most the target's
 /// type and URL can be set.
 pub fn has_reference_shape(attribute: &Attribute) -> bool {
-let describes_target = |(name, one): (&String, &Attribute)| {
-let last = name.rsplit('_').next().unwrap_or_default();
-one.presence == Presence::Computed || id::PLAIN.contains(&last) || ["type", "kind", "url", "uri", "href"].contains(&last)
-};
-let members = attribute.kind.object().filter(|_| id_member(attribute).is_some());
-is_collapsed(attribute) || members.is_some_and(|all| all.iter().all(describes_target))
+    let describes_target = |(name, one): (&String, &Attribute)| {
+        let last = name.rsplit('_').next().unwrap_or_default();
+        one.presence == Presence::Computed
+            || id::PLAIN.contains(&last)
+            || ["type", "kind", "url", "uri", "href"].contains(&last)
+    };
+    let members = attribute
+        .kind
+        .object()
+        .filter(|_| id_member(attribute).is_some());
+    is_collapsed(attribute) || members.is_some_and(|all| all.iter().all(describes_target))
 }
 
 /// The attribute of `target` whose value goes into the argument `name`.
