@@ -1,8 +1,10 @@
 //! Holds the state that all resource tests of one live run share (server, progress, log, adjusted sample values), and
 //! builds the in-process provider that each test starts.
 
+use crate::instance::Kept;
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
+use crate::outcome::Recorded;
 use crate::outcome::Step;
 use crate::plan::{Adjustments, Changes, Learned, TestPlan};
 use crate::server::{Journal, Server, Store};
@@ -40,9 +42,13 @@ pub struct Context<'a> {
     activity: Rc<RefCell<[String; 2]>>,
     /// The URL for samples that the server may call.
     pub sink: String,
+    /// Each worker has its own.
+    pub kept: Rc<RefCell<Kept>>,
     url: Url,
     /// The types that the user agreed to create.
     pub confirmed: Rc<BTreeSet<String>>,
+    /// By type name.
+    pub recorded: Rc<BTreeMap<String, Recorded>>,
     /// See [`Learned::objects`].
     pub looked_up: Rc<RefCell<BTreeMap<(String, String), Json>>>,
     /// Types whose objects stay `pending`, or the like, when the server has finished.
@@ -87,10 +93,12 @@ impl<'a> Context<'a> {
             server,
             progress,
             activity: Rc::default(),
+            kept: Rc::default(),
             sink,
             url,
             confirmed: Rc::new(confirmed),
             pending: Rc::default(),
+            recorded: Rc::default(),
             looked_up: Rc::default(),
             timed_out: Rc::default(),
             changes: Rc::default(),
@@ -107,6 +115,7 @@ impl<'a> Context<'a> {
         Self {
             server: self.server.new_worker(),
             activity: Rc::default(),
+            kept: Rc::default(),
             ..self.clone()
         }
     }
@@ -223,6 +232,15 @@ impl<'a> Context<'a> {
             .get(type_name)
             .cloned()
             .unwrap_or_default()
+    }
+
+    pub fn readjust(&self, type_name: &str, change: impl FnOnce(&mut Adjustments)) {
+        change(
+            self.adjustments
+                .borrow_mut()
+                .entry(type_name.to_owned())
+                .or_default(),
+        );
     }
 
     pub fn adjust(&self, type_name: &str, adjustments: Adjustments) {

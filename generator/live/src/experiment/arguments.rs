@@ -19,6 +19,7 @@ impl Experiment<'_> {
         let most = self.context.options.most_arguments();
         for path in candidates(self.test_plan) {
             if self.table.arguments.len() < most
+                && !self.is_spared(&path)
                 && let Some(value) = self.sample(&path)
                 && self.measure_argument(&path, value).await.is_none()
             {
@@ -28,22 +29,27 @@ impl Experiment<'_> {
         let references = self.test_plan.references.iter();
         let references = references.filter(|(path, one)| {
             !one.is_parent
+                && !self.is_spared(path)
                 && !self.test_plan.is_skipped(path)
                 && self.test_plan.attribute(path).is_some()
                 && !self.fixture.is_withheld(path)
         });
         for (path, reference) in Vec::from_iter(references.take(most)) {
-            if let Ok(target) = self.fixture.create_referenced(reference).await {
-                let value = self
-                    .fixture
-                    .referenced(self.test_plan, path, reference, &target);
-                if self.measure_argument(path, value).await.is_none() {
-                    return;
-                }
+            if let Ok(value) = self.fixture.second_target(path, reference).await
+                && self.measure_argument(path, value).await.is_none()
+            {
+                return;
             }
         }
 
-        self.check_merging().await;
+        if self.measure_mutual_needs().await.is_some() {
+            self.check_merging().await;
+        }
+    }
+
+    /// Whether the lifecycle alone tests the argument. Only the experiment finds an update that works, and compares the list.
+    fn is_spared(&self, path: &str) -> bool {
+        self.recorded.proven.contains_key(path) && self.has_updated() && !self.compares_list
     }
 
     /// Updates only the free texts and the arguments in the overrides. For an existing singleton, which others rely on.
@@ -81,7 +87,7 @@ impl Experiment<'_> {
     }
 
     /// Sets the argument, clears it again, and records the responses. `None` if no object is left to go on with.
-    async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
+    pub(super) async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
         if self.is_stopped() {
             return None;
         }
@@ -113,6 +119,7 @@ impl Experiment<'_> {
             argument.call = self.unmodelled_call(operation.as_ref());
             argument.control = self.control(path, &write).await;
             argument.update = Some(write);
+            argument.companions = self.fixture.companions(path).paths().cloned().collect();
             if is_stored {
                 self.compare_with_list(&self.subject.clone(), true).await;
                 if operation.is_none() && !self.has_updated() {
@@ -185,16 +192,22 @@ impl Experiment<'_> {
             return Some(first);
         };
         let tracer = argument.value.clone();
+        if first.1.is_none()
+            && self.has_updated()
+            && let Some(write) = self
+                .set_with_companion(path, &tracer, &rejection.body)
+                .await
+        {
+            return Some((write, None));
+        }
         let asked = asked_for(self.test_plan, path, &rejection.body);
         for value in asked.into_iter().chain(self.other_choices(path, &tracer)) {
             argument.value = value;
             let next = self.set_or_enumerate(path, argument).await?;
             if next.0.rejection().is_none() {
-                let mut adjustments = self.context.adjustments(&self.test_plan.type_name);
-                adjustments
-                    .samples
-                    .insert(path.to_owned(), argument.value.clone());
-                self.context.adjust(&self.test_plan.type_name, adjustments);
+                self.context.readjust(&self.test_plan.type_name, |all| {
+                    all.samples.insert(path.to_owned(), argument.value.clone());
+                });
                 return Some(next);
             }
         }
@@ -315,7 +328,7 @@ impl Experiment<'_> {
                 && one.call.is_none()
                 && !one.removals.is_empty()
                 && !body::is_empty(&one.value);
-            is_plain && !path.contains('.')
+            is_plain && !path.contains('.') && self.fixture.companions(path).is_empty()
         });
         let mut stored: Vec<_> = stored
             .map(|(path, one)| (path.clone(), one.value.clone()))
@@ -331,12 +344,9 @@ impl Experiment<'_> {
     /// Changes the object's name. This comes last, because the object's URL may change.
     pub(super) async fn rename(&mut self) {
         let marker = &self.subject.instance.marker;
-        let Some(path) = self
-            .test_plan
-            .name
-            .as_ref()
-            .filter(|_| !self.is_stopped() && !self.subject.read.is_null())
-        else {
+        let Some(path) = self.test_plan.name.as_ref().filter(|path| {
+            !self.is_spared(path) && !self.is_stopped() && !self.subject.read.is_null()
+        }) else {
             return;
         };
         let old = body::get(&self.subject.instance.config, path)

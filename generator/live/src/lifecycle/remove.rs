@@ -28,7 +28,9 @@ impl Lifecycle<'_> {
             () if attribute.presence == Presence::Required || attribute.is(Fact::Needed) => {
                 Cell::not_applicable("it is required")
             }
-            () if attribute.sensitive => Cell::not_applicable("a secret is not removed"),
+            () if attribute.sensitive && !self.test_plan.is_reference(path) => {
+                Cell::not_applicable("a secret is not removed")
+            }
             () if added.iter().any(|name| name == path) => {
                 let message = "the server rejects a create without it, although it is optional";
                 Cell::Limited(Failure::new(Cause::Rejected, message).of(path))
@@ -86,6 +88,17 @@ impl Lifecycle<'_> {
         Ok(())
     }
 
+    /// Records the removal of the arguments that the one at `path` has just taken the place of.
+    pub(super) async fn note_excluded(&mut self, path: &str) {
+        for other in self.fixture.companions(path).excludes {
+            let read = self.read().await;
+            let [before, after] = [&self.initial, &read].map(|one| self.decoded(one, &other));
+            if !read.is_null() && !body::is_blank(&before) && body::is_blank(&after) {
+                self.record(Step::Remove, &other, Cell::Proven);
+            }
+        }
+    }
+
     fn is_unremoved(&self, path: &str) -> bool {
         self.statuses.get(path) == Some(&ArgumentStatus::Unremoved)
     }
@@ -100,7 +113,7 @@ impl Lifecycle<'_> {
         let rows = Vec::from_iter(rows);
         let paths = Vec::from_iter(samples.iter().map(|one| one.path.as_str()));
         for path in &paths {
-            body::set(&mut self.subject.config, path, Json::Null);
+            self.configure(path, &Json::Null).await;
         }
         let warning = self.apply_in_place().await?.warning;
         let after = self.read().await;

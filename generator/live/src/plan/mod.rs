@@ -16,7 +16,7 @@ pub use planner::{Learned, Planner};
 pub use probes::{DEEPEST, Probe, candidates, unsorted};
 pub use references::{Reference, referring};
 pub use risk::is_harmless;
-pub use rules::{Rule, Rules};
+pub use rules::{Companions, Rule, Rules};
 pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits};
 pub use values::{Adjustments, Sampler, is_setting};
@@ -25,6 +25,7 @@ use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
     Attribute, AttributeMap, Kind, OnDestroy, Operation, Presence, Provider, Resource, Sent,
 };
+use gen_model::model::{Fact, Reason};
 use gen_search::tree::Steps;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -174,6 +175,16 @@ impl TestPlan {
         })
     }
 
+    /// A readable argument that the overrides skip and that `read` lacks, so that the test never sees a value of it.
+    pub fn skipped_and_empty(&self, read: &Json) -> Option<&String> {
+        let values = self.decoded(read.pointer(&self.envelope())?);
+        let mut all = self.resource.attributes.iter();
+        let (name, _) = all.find(|(name, one)| {
+            one.is_readable() && self.is_skipped(name) && body::is_empty(&values[name.as_str()])
+        })?;
+        Some(name)
+    }
+
     /// Whether the value would mark the object as deleted, according to the mapping's `soft_delete`.
     pub fn marks_deletion(&self, path: &str, value: &Json) -> bool {
         self.resource.soft_delete.as_ref().is_some_and(|mark| {
@@ -189,6 +200,18 @@ impl TestPlan {
     /// Whether the argument refers to another resource, whether or not the run creates one.
     pub fn is_reference(&self, path: &str) -> bool {
         self.references.contains_key(path) || self.untried.contains_key(path)
+    }
+
+    /// Whether its shape shows a reference, or it is the UUID of an object whose type another argument gives, or it is
+    /// named for the id of one of the API's other collections.
+    fn is_surely_reference(&self, path: &str, attribute: &Attribute) -> bool {
+        let noun = path
+            .strip_suffix("_id")
+            .filter(|one| !self.type_name.ends_with(one) && choices(attribute).is_none());
+        let has_type = noun.is_some_and(|one| self.attribute(&format!("{one}_type")).is_some());
+        gen_emit::view::has_reference_shape(attribute)
+            || has_type && validators::has_form(attribute, gen_model::model::Form::Uuid)
+            || noun.is_some_and(|one| self.nouns.get(one) == Some(&true))
     }
 
     pub fn is_overridden(&self, path: &str) -> bool {
@@ -351,4 +374,15 @@ pub fn import_id(resource: &Resource, state: &Json) -> String {
 /// `POST /pets`, as a mapping names the operation.
 pub fn method_and_path(operation: &Operation) -> String {
     format!("{} {}", operation.method.as_str(), operation.path)
+}
+
+/// Whether the mapping sets one of these keys for the attribute.
+pub fn is_stated(attribute: &Attribute, keys: &[&str]) -> bool {
+    let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
+    let mut stated = attribute
+        .reasons
+        .iter()
+        .filter(is_entry)
+        .flat_map(Reason::names);
+    stated.any(|key| keys.contains(&key))
 }

@@ -5,7 +5,7 @@ mod meaning;
 mod overrides;
 mod samples;
 
-pub use meaning::{is_command, is_setting};
+pub use meaning::{is_command, is_setting, may_address};
 pub(super) use overrides::for_resource;
 
 use super::names;
@@ -40,6 +40,8 @@ pub struct Adjustments {
     pub is_unmarked: bool,
     /// Flags that only one object may have, so that setting them would change somebody else's.
     pub exclusive: Vec<String>,
+    /// By the argument that the server took only with them.
+    pub companions: BTreeMap<String, super::Companions>,
 }
 
 /// Makes the values of one object.
@@ -131,6 +133,8 @@ impl Sampler<'_> {
         {
             require(&mut attributes, path);
         }
+        let lacking = self.lacking_references();
+        attributes.retain(|name, _| !lacking.contains(name));
         let mut config = view::configuration(&attributes)
             .ok_or("no valid value was found for a required argument")?;
         self.make_unique(&attributes, &mut config, given);
@@ -143,6 +147,22 @@ impl Sampler<'_> {
             )),
             None => Ok(config),
         }
+    }
+
+    /// The references that a create needs, and that have neither a target nor a value. No id is made up for them.
+    pub fn lacking_references(&self) -> Vec<String> {
+        let (test_plan, given) = (self.test_plan, self.given());
+        let lacking = test_plan.resource.attributes.iter().filter(|(name, one)| {
+            let is_needed = one.presence == Presence::Required
+                || self.adjustments.added.contains(name)
+                || test_plan.rules.get(*name).is_some_and(|rule| rule.always);
+            is_needed
+                && given.get(name).is_none()
+                && !test_plan.provided.contains(*name)
+                && test_plan.untried.contains_key(*name)
+                && test_plan.is_surely_reference(name, one)
+        });
+        lacking.map(|(name, _)| name.clone()).collect()
     }
 
     /// Puts the marker into the first optional texts.
@@ -215,7 +235,8 @@ impl Sampler<'_> {
                 });
                 let own = text
                     .replace(UNIQUE, self.marker)
-                    .replace("{sink}", self.sink);
+                    .replace("{sink}", self.sink)
+                    .replace("{unique_number}", &names::number(self.marker).to_string());
                 referenced
                     .fold(own, |text, (placeholder, value)| {
                         text.replace(&placeholder, &value)
@@ -248,16 +269,21 @@ impl Sampler<'_> {
 
     /// The document's sample of one attribute.
     pub fn sample(&self, name: &str, attribute: &Attribute) -> Option<Json> {
-        let mut required = Attribute {
-            presence: Presence::Required,
-            ..attribute.clone()
-        };
-        required.validators.retain(|check| !check.is_relation());
-        let alone = AttributeMap::from_iter([(name.to_owned(), required)]);
-        let mut config = view::configuration(&alone)?;
-        self.make_unique(&alone, &mut config, &Json::Null);
-        config.get(name).cloned()
+        let mut value = documented(name, attribute)?;
+        self.make_value_unique(name, attribute, &attribute.kind, &mut value);
+        Some(value)
     }
+}
+
+/// The attribute's example, or else any valid value.
+pub fn documented(name: &str, attribute: &Attribute) -> Option<Json> {
+    let mut required = Attribute {
+        presence: Presence::Required,
+        ..attribute.clone()
+    };
+    required.validators.retain(|check| !check.is_relation());
+    let alone = AttributeMap::from_iter([(name.to_owned(), required)]);
+    view::configuration(&alone)?.get(name).cloned()
 }
 
 /// The path of a free string in the argument's `value` that a server may run.

@@ -4,6 +4,7 @@
 use super::Owner;
 use crate::lower::attribute::relocated;
 use crate::lower::overrides::constraints::{self};
+use crate::lower::overrides::example;
 use crate::lower::overrides::retype::{self, Around};
 use crate::lower::overrides::wire_form;
 use crate::mapping::{AttributeMapping, Container, Order, Typed};
@@ -42,6 +43,7 @@ pub fn keys<'r>(
         "from" | "rename_from" | "to" => relocated::unresolved_key(rule, Some(attribute)).is_none(),
         "variants" | "max_depth" => attribute.kind.object().is_some() && owner != Owner::Call,
         "extra" => false,
+        "example" => is_input && outcome.is_some_and(|one| example::stated(rule, one).is_ok()),
         "rename" => target.is_followed || owner == Owner::DataSource,
         "version" => is_tracked && outcome.is_some_and(|one| one.write_only),
         "block" => target.is_followed && can_be_block(attribute, rule.block),
