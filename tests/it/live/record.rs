@@ -79,6 +79,11 @@ fn a_singleton_without_values_is_incomplete() {
         "version: 4\nresources: {settings: /settings}",
     );
     assert_eq!(shop.project.json("settings", 1)["incomplete"], 1);
+    shop.project.json("settings --record", 0);
+    assert_eq!(
+        shop.project.json("--remaining", 0)["record"]["unnamed"],
+        json!(["shop_settings"])
+    );
 }
 
 #[test]
@@ -102,4 +107,33 @@ fn a_recorded_run_sends_fewer_requests_and_still_finds_a_new_fault() {
             .any(|one| one["argument"] == "owner" && one["now"] == "failed"),
         "{worse}"
     );
+}
+
+#[test]
+fn fix_writes_no_replacement_for_an_update_that_was_proven_or_is_accepted() {
+    let shop = vans(OWNER, &[], |call| {
+        match (call.method, call.body.get("owner")) {
+            ("PATCH", Some(_)) if call.objects.contains_key("/broken") => {
+                (400, json!({"errors": ["No"]}))
+            }
+            _ => call.usual(),
+        }
+    });
+    let replaces = |values: &str, code| {
+        shop.project.overridden("van --fix", values, code)["fixes"]
+            .to_string()
+            .contains("replace")
+    };
+    shop.project.overridden("van --record", VALUES, 0);
+    shop.store().insert("/broken".to_owned(), json!({}));
+    assert!(!replaces(VALUES, 1));
+    shop.project.write(FILE, "format: 1");
+    assert!(!replaces(
+        &VALUES.replace(
+            "]}",
+            "], accept: {update: a bug, drift: a bug, remove: a bug}}"
+        ),
+        0
+    ));
+    assert!(replaces(VALUES, 0));
 }

@@ -27,7 +27,7 @@ const SECTIONS: [&str; 14] = [
 const NOT_DRAWN: &[(&str, &str)] = &[
     (
         "resource.description resource.docs resource.examples resource.deprecated \
-         attribute.description attribute.deprecated",
+         attribute.description attribute.deprecated attribute.example",
         "only documentation",
     ),
     (

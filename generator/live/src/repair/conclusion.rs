@@ -90,7 +90,7 @@ impl Repair<'_, '_> {
         let is_narrowed = best.lines.iter().any(narrows_update);
         let is_written = |line: &Line| {
             may_write
-                && !(is_narrowed && line.fix.forces_replacement())
+                && !(line.fix.forces_replacement() && (is_narrowed || self.is_updatable(&line.fix)))
                 && line.kind != Kind::Advice
                 && self.fixer.borrow().can_add(self.type_name, &line.fix)
         };
@@ -133,6 +133,21 @@ impl Repair<'_, '_> {
             tried: self.tried,
             requests: self.context.server.own_requests(),
         }
+    }
+
+    /// Whether the record has proven the argument's update, or the user accepts that it fails. Either way the server may
+    /// be at fault, so only the user may decide on a replacement.
+    fn is_updatable(&self, fix: &Fix) -> bool {
+        let rules = self.test_plan().map(|one| one.rules).unwrap_or_default();
+        let accepted = rules
+            .iter()
+            .filter(|(_, rule)| rule.accept.contains_key(&Step::Update.to_string()));
+        let recorded = self.context.recorded.get(self.type_name);
+        let mut paths = accepted
+            .map(|(path, _)| path)
+            .chain(recorded.into_iter().flat_map(|one| one.proven.keys()));
+        fix.attribute_path()
+            .is_some_and(|own| paths.any(|path| body::is_related(own, path)))
     }
 
     /// Closes the cells that a rule of the overrides accepts or skips, and returns them. A skip hides no failure.

@@ -45,6 +45,8 @@ pub struct Record {
 pub struct Comparison {
     worse: Vec<Difference>,
     better: Vec<Difference>,
+    /// The recorded resources that run only when they are named.
+    unnamed: Vec<String>,
 }
 
 #[derive(Debug, Serialize)]
@@ -133,6 +135,9 @@ impl Record {
         for name in BTreeSet::from_iter(report.resources.keys().chain(recorded)) {
             let resource = report.resources.get(name);
             if resource.is_some_and(|one| one.needs_naming) {
+                comparison
+                    .unnamed
+                    .extend(self.resources.contains_key(name).then(|| name.clone()));
                 continue;
             }
             let now = resource.map(rows).unwrap_or_default();
@@ -249,6 +254,9 @@ impl fmt::Display for Comparison {
                     one.resource, one.argument, one.check, one.recorded, one.now
                 )?;
             }
+        }
+        for name in &self.unnamed {
+            writeln!(f, "not compared: {name} runs only when it is named")?;
         }
         writeln!(
             f,
