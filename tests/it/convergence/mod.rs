@@ -20,6 +20,7 @@ mod refreshing;
 mod refusals;
 mod replacing;
 mod respellings;
+mod secret_writes;
 pub(crate) mod sequences;
 pub(crate) mod shared_lists;
 mod siblings;

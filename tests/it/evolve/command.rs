@@ -46,7 +46,10 @@ fn a_breaking_change_is_reported_recorded_and_then_settled() {
     provider("--strict", 1, "error[G402]");
     provider("--check", 3, "differs  CHANGELOG.md");
     provider("", 0, "warning[G402]");
-    assert!(read(&log).starts_with("# Mine\n\n## [Unreleased]\n\n### Changed\n\n- **Breaking:**"));
+    assert!(
+        read(&log)
+            .starts_with("# Mine\n\n## [Unreleased]\n\n### Breaking changes\n\n- **Breaking:**")
+    );
     assert!(read(&model).contains("schema_version: 1"));
     provider("--strict", 0, "0 files written");
     provider("--check", 0, "up to date");
@@ -63,7 +66,7 @@ fn a_breaking_change_is_reported_recorded_and_then_settled() {
     run(
         &format!("diff old.yaml {out} --format markdown"),
         3,
-        "### Changed",
+        "### Breaking changes",
     );
     run("diff old.yaml old.yaml", 0, "0 changes");
     run("diff old.yaml", 2, "");

@@ -259,3 +259,12 @@ fn a_value_that_rightly_stays_causes_no_warning() {
         .field(Type::List, Plain, &[OwnListed])
         .passes(&[Remove, RemoveHolder]);
 }
+
+#[test]
+fn a_secret_in_a_collection_that_was_set_again_does_not_go_without_a_warning() {
+    for place in [Place::List, Place::Map] {
+        draw(Update::Patch, Merge::Top, place, &[])
+            .field(Type::Text, Omitted, &[WriteOnly])
+            .passes(&[Remove, Import, ChangeLabel, Change(0), Remove, ChangeLabel]);
+    }
+}

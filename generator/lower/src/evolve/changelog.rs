@@ -112,11 +112,12 @@ fn heading_of(change: &Change) -> &'static str {
 /// Omits a harmless change of a request, and never names a field of the model.
 fn for_users(change: &Change) -> Option<Change> {
     let mut change = change.clone();
-    if change.rule == Rule::Request {
+    let is_request = matches!(change.rule, Rule::Request);
+    if is_request {
         "is exchanged with the API in another way".clone_into(&mut change.what);
     }
     change.hint.clear();
-    (change.breaking || change.rule != Rule::Request).then_some(change)
+    (change.breaking || !is_request).then_some(change)
 }
 
 fn line(entry: &Entry<'_>) -> String {

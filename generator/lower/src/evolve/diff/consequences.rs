@@ -46,7 +46,7 @@ impl Versions<'_> {
             && matches!(change.rule, Rule::Removed | Rule::Type)
             && simulate::find(self.old, path)
                 .is_ok_and(|one| is_only_in_state(one, !moves::is_read(self.old, path)));
-        if let Some(hint) = self.hint(path).filter(|_| change.rule == Rule::Removed) {
+        if let (Rule::Removed, Some(hint)) = (change.rule, self.hint(path)) {
             change.hint = hint;
         }
         for sentence in is_lost.then_some(DISCARDED).into_iter().chain(replacement) {

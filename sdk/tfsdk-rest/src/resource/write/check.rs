@@ -101,7 +101,7 @@ impl RestResource {
     pub(in crate::resource) fn note_left_out(&self, config: &Value, secrets: Vec<String>) {
         let left_out = &mut self.private.get().left_out;
         left_out.extend(secrets);
-        left_out.retain(|secret| at(config, secret).is_null());
+        left_out.retain(|secret| lacks(config, &Vec::from_iter(secret.split('.'))));
     }
 
     /// Fails before any request if a value that reads show changes, and the resource has no update.
@@ -251,4 +251,14 @@ fn warn(chain: &[&Attribute], problem: &str, detail: &str, diagnostics: &mut Dia
         format!("A value {problem}"),
         format!("`{}` {problem}. {detail}", address(chain)),
     );
+}
+
+/// Whether nothing is set at `path`, in `value` or in one element of a collection on the way.
+fn lacks(value: &Value, path: &[&str]) -> bool {
+    match (value, value.as_elements(), path) {
+        (_, _, []) => value.is_null(),
+        (Value::Map(all), ..) if !all.is_empty() => all.values().any(|one| lacks(one, path)),
+        (_, Some(all @ [_, ..]), _) => all.iter().any(|one| lacks(one, path)),
+        (_, _, [name, rest @ ..]) => lacks(member(value, name), rest),
+    }
 }
