@@ -74,6 +74,7 @@ use crate::source::{Pointer, Position};
 use std::rc::Rc;
 
 pub(crate) use self::assembly::import_lists::add as add_import_lists;
+pub(crate) use self::assembly::{Part, Proposed};
 pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
@@ -113,17 +114,6 @@ pub fn lower_after(
     });
     let (provider, known, _) = lower_part(None, previous, api, mapping, fallback, sink);
     (provider, known)
-}
-
-/// The proposals of a document, which no resource's entry changes. They take most of the time of lowering one resource.
-pub(crate) type Proposed = std::cell::OnceCell<Vec<crate::infer::Proposal>>;
-
-/// One resource and its data sources, to be lowered alone.
-#[derive(Clone, Copy)]
-pub(crate) struct Part<'a> {
-    /// Its name in the mapping.
-    pub name: &'a str,
-    pub proposed: &'a Proposed,
 }
 
 /// Runs all passes, for all types or `only` a part, and also returns the types as inferred without the `previous` model.

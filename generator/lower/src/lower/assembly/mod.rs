@@ -28,12 +28,23 @@ use crate::mapping::version::Rule;
 use crate::model::Provider;
 use std::collections::BTreeSet;
 
+/// The proposals of a document, which no resource's entry changes. They take most of the time of lowering one resource.
+pub(crate) type Proposed = std::cell::OnceCell<Vec<Proposal>>;
+
+/// One resource and its data sources, to be lowered alone.
+#[derive(Clone, Copy)]
+pub(crate) struct Part<'a> {
+    /// Its name in the mapping.
+    pub name: &'a str,
+    pub proposed: &'a Proposed,
+}
+
 /// Adds all generated types, and lists every other operation under `skipped`. With `only`, it adds just that part.
 pub(super) fn add_types(
     context: Context<'_>,
     locked: &Locked<'_>,
     provider: &mut Provider,
-    only: Option<super::Part<'_>>,
+    only: Option<Part<'_>>,
     sink: &mut Sink,
 ) {
     let Context { api, mapping, .. } = context;
