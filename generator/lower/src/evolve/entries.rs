@@ -57,13 +57,18 @@ impl Entry<'_> {
 
     /// The entry as a sentence without a full stop.
     pub fn sentence(&self) -> String {
-        let name = last_name(self.first());
+        let (first, name) = (self.first(), last_name(self.first()));
+        let is_that_type = |one: &&Change| one.attribute.is_empty() && one.name == first.name;
         match &self.0[..] {
             [only] => only.sentence(),
-            all if !name.is_empty() && all.iter().all(|one| last_name(one) == name) => {
-                format!("`{name}` {} ({})", self.first().what, subjects(all))
+            all if all.iter().all(is_that_type) => {
+                let kinds = Vec::from_iter(all.iter().map(|one| one.kind.to_string()));
+                format!("`{}` {} ({})", first.name, first.what, kinds.join(", "))
             }
-            all => format!("each of these {} ({})", self.first().what, subjects(all)),
+            all if !name.is_empty() && all.iter().all(|one| last_name(one) == name) => {
+                format!("`{name}` {} ({})", first.what, subjects(all))
+            }
+            all => format!("each of these {} ({})", first.what, subjects(all)),
         }
     }
 
