@@ -57,7 +57,7 @@ impl Advice<'_> {
     fn choices(&self, path: &str, effect: &str) -> String {
         let mut drop = format!("{} {effect}", self.dropping(path));
         if moves::is_costly(self.attributes, path) {
-            drop += ", so that users who configure it anew may replace their objects";
+            drop += ", so that users who configure it again may replace their objects";
         }
         match &moves::of(self.attributes, path, Names::Similar)[..] {
             [] if self.attributes[1].find(path).is_some() => drop,
