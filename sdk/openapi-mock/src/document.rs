@@ -214,6 +214,30 @@ impl Index {
         })
     }
 
+    /// The route of the object that `create` takes from a list of free ones, which have no id yet: `/addresses/{id}` for
+    /// `/pools/{id}/available-addresses`.
+    pub fn allocated_item(&self, create: &Route) -> Option<&Route> {
+        let free = (create.verb == Verb::Post && self.child(create).is_none())
+            .then(|| self.element(&create.shape))??;
+        let returned = self.payload(create);
+        let taken = if returned.kind() == "array" {
+            returned.items()
+        } else {
+            returned
+        };
+        let mut reads = self
+            .routes
+            .iter()
+            .filter(|route| route.verb == Verb::Get && route.is_item());
+        let is_allocation = taken.has("id")
+            && !free.has("id")
+            && create
+                .noun()
+                .split(['-', '_'])
+                .any(|word| words::among(word, "available free next unused"));
+        is_allocation.then(|| reads.find(|route| self.payload(route).names() == taken.names()))?
+    }
+
     /// Whether a route reads operation objects, which clients poll but do not create.
     pub fn polls(&self, route: &Route) -> bool {
         route.verb == Verb::Get

@@ -17,6 +17,9 @@ pub fn write(request: &Request, store: &mut Store) -> Reply {
         document, route, ..
     } = request;
     let supports = |verb| document.route(verb, &route.shape).is_some();
+    if let Some(item) = document.allocated_item(route) {
+        return create(request, store, Some(item), &document.object(item));
+    }
     let element = document.element(&route.shape);
     if adds_to_collection(request, element.as_ref()) {
         let is_singleton = element.is_none()

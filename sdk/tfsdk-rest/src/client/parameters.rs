@@ -1,4 +1,4 @@
-//! Defaults for path parameters, from the provider block or the environment.
+//! Defaults for parameters and properties such as `project`, from the provider block or the environment.
 
 use super::Client;
 use super::authentication::Environment;
@@ -38,7 +38,7 @@ impl Parameters {
     }
 
     fn of(&self, source: &str) -> (&Value, &'static str) {
-        let known = self.0.get(source);
+        let known = self.0.get(argument(source));
         known.map_or((&Value::Null, ""), |(value, variable)| (value, variable))
     }
 
@@ -51,7 +51,7 @@ impl Parameters {
     ) -> Result<Value, Failure> {
         let (value, _) = self.of(source);
         match value.as_str() {
-            Some(text) => typed(declared(attributes, name), source, text),
+            Some(text) => typed(declared(attributes, name), argument(source), text),
             None => Ok(value.clone()),
         }
     }
@@ -69,6 +69,15 @@ impl Parameters {
     }
 }
 
+/// Whether the attribute may stay unset if the provider has no default.
+pub(crate) fn is_optional(source: &str) -> bool {
+    source.ends_with('?')
+}
+
+fn argument(source: &str) -> &str {
+    source.trim_end_matches('?')
+}
+
 /// The error for a default that is still unknown.
 fn not_yet(name: &'static str, source: &str) -> Failure {
     Failure::of_attribute(
@@ -80,12 +89,23 @@ fn not_yet(name: &'static str, source: &str) -> Failure {
     )
 }
 
-/// Fills the unset attributes of `object` with the provider's defaults. Fails if one has none.
+/// Fills the unset attributes of `object` with the provider's defaults. Fails if a required one has none.
 pub(crate) fn fill(
     client: &Client,
     attributes: &'static [Attribute],
     from: FromProvider,
     object: &mut Value,
+) -> Result<(), Failure> {
+    fill_needed(client, attributes, from, object, |_| true)
+}
+
+/// Like [`fill`], and leaves an attribute without a default unset unless it `is_needed`.
+pub(crate) fn fill_needed(
+    client: &Client,
+    attributes: &'static [Attribute],
+    from: FromProvider,
+    object: &mut Value,
+    is_needed: impl Fn(&str) -> bool,
 ) -> Result<(), Failure> {
     let parameters = client.parameters();
     for (name, source) in from {
@@ -93,11 +113,14 @@ pub(crate) fn fill(
             continue;
         }
         let value = parameters.value(attributes, name, source)?;
+        if value.is_null() && (is_optional(source) || !is_needed(name)) {
+            continue;
+        }
         if value.is_null() {
             return Err(parameters.missing(name, source));
         }
         if value.is_unknown() {
-            return Err(not_yet(name, source));
+            return Err(not_yet(name, argument(source)));
         }
         if let Some(members) = object.as_object_mut() {
             members.insert((*name).to_owned(), value);

@@ -12,6 +12,8 @@ struct Creates {
     last: Option<Instant>,
     /// The create time of each object in Unix microseconds. It also tells apart two resources that claim one object.
     by_object: BTreeMap<String, u64>,
+    /// When an object was last created that others refer to by this value.
+    by_key: BTreeMap<String, Instant>,
 }
 
 impl Recent {
@@ -24,6 +26,19 @@ impl Recent {
         creates.last = Some(Instant::now());
         creates.by_object.extend(object.map(|key| (key, time)));
         time
+    }
+
+    /// Records the values by which others may refer to a new object.
+    pub(crate) fn add_keys(&self, keys: impl Iterator<Item = String>) {
+        let now = Instant::now();
+        self.lock().by_key.extend(keys.map(|key| (key, now)));
+    }
+
+    pub(crate) fn has_key_within(&self, key: &str, duration: Duration) -> bool {
+        self.lock()
+            .by_key
+            .get(key)
+            .is_some_and(|created| created.elapsed() < duration)
     }
 
     pub(crate) fn has_any_within(&self, duration: Duration) -> bool {

@@ -298,11 +298,6 @@ fn excluded_members<'a>(
     key: &'a str,
     object: &'a Value,
 ) -> impl Iterator<Item = String> + 'a {
-    let conflicts = |one: &Attribute, other: &Attribute| {
-        one.validators.iter().any(|rule| {
-            matches!(rule, Validator::ConflictsWith(names) | Validator::ExactlyOneOf(names) if names.contains(&other.name))
-        })
-    };
     let rank = |one: &Attribute| (is_zero(member(object, one.name)), one.name);
     let excluded = members.iter().filter(move |one| {
         let member_value = member(object, one.name);
@@ -310,7 +305,7 @@ fn excluded_members<'a>(
         if member_value.is_null() || one.presence == Presence::Required || one.replaces && !is_zero(member_value) {
             return false;
         }
-        let mut rivals = members.iter().filter(|other| conflicts(one, other) || conflicts(other, one));
+        let mut rivals = members.iter().filter(|other| one.excludes(other));
         let lacks_companion = one.validators.iter().any(|rule| {
             matches!(rule, Validator::Requires(names) if is_zero(member_value) && names.iter().any(|name| member(object, name).is_null()))
         });

@@ -151,6 +151,7 @@ pub(crate) fn predict_computed(
     let identity = identity(resource);
     let changes = Changes::of(resource.attributes, config, prior);
     predict_identity(resource, &changes, prior, plan);
+    forget_rivals(resource.attributes, [config, prior], plan);
     let same_id = identity
         .iter()
         .all(|name| look_up(plan, name) == look_up(prior, name));
@@ -174,6 +175,7 @@ pub(crate) fn predict_computed(
         };
         let is_new_member =
             value.is_null() && attribute.may_be_computed() && peers.was_excluded(attribute);
+        forget_rivals(attribute.kind.members(), [peers.other, peers.prior], value);
         if attribute.presence == Presence::Computed && attribute.returned && is_own_link() {
             *value = peers.prior.clone();
         } else if !changes.is_empty()
@@ -197,6 +199,30 @@ pub(crate) fn predict_computed(
         }
         true
     });
+}
+
+/// Makes the unconfigured members unknown that a changed one excludes: the server derives or clears them.
+fn forget_rivals(members: &[Attribute], [config, prior]: [&Value; 2], plan: &mut Value) {
+    if !members.iter().any(Attribute::has_exclusions) {
+        return;
+    }
+    let is_set = |one: &Attribute| !member(config, one.name).is_null();
+    for new in members.iter().filter(|one| {
+        is_set(one) && changed(one, member(config, one.name), member(prior, one.name))
+    }) {
+        for rival in members
+            .iter()
+            .filter(|one| one.excludes(new) && !is_set(one))
+        {
+            if rival.presence == Presence::OptionalComputed
+                && rival.returned
+                && !rival.replaces
+                && rival.default.is_none()
+            {
+                put(plan, rival.name, Value::unknown());
+            }
+        }
+    }
 }
 
 /// Makes the computed ids unknown that the update changes. An unknown id replaces the objects that refer to this one,

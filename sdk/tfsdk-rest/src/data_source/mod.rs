@@ -3,13 +3,12 @@
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute, Lookup, Operation, Presence};
 use crate::exchange::elements::{Elements, Found};
+use crate::exchange::lookup::Asker;
 use crate::exchange::{Exchange, Reply, check_types, further_reads};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
-use crate::value::{
-    Weight, computed_object, decode_value, member, nothing, pointer, with_defaults,
-};
+use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
 use crate::wire::request::Content;
 use crate::wire::response::{is_error_body, is_excluded, lacks_object, unwrap};
 use async_trait::async_trait;
@@ -156,7 +155,13 @@ impl RestDataSource {
         })?;
         let mut arguments = with_defaults(declaration.arguments, request.config);
         let (declared, from) = (declaration.arguments, declaration.from_provider);
-        parameters::fill(client, declared, from, &mut arguments)?;
+        let sought = self.sought(&arguments);
+        for pair in from
+            .iter()
+            .filter(|(name, _)| !sought.is_empty() || !self.is_only_for_search(name))
+        {
+            parameters::fill(client, declared, std::slice::from_ref(pair), &mut arguments)?;
+        }
         let known = Known::nothing().config(&arguments);
         let parameters = declaration.path_parameters;
         let exchange = Exchange::new(client, request.context, declared, parameters, &[&arguments])
@@ -166,7 +171,7 @@ impl RestDataSource {
         let may_be_missing = self.reports_missing && missing::is_ignored(request.config);
         let mut exists = true;
         let state = match declaration.lookup {
-            Lookup::One => match self.found(&exchange, &arguments, content).await {
+            Lookup::One => match self.found(&exchange, &arguments, sought).await {
                 Err(failure) if may_be_missing && failure.is_missing() => {
                     Box::pin(self.confirm_missing(&exchange, &arguments, content)).await?;
                     exists = false;
@@ -203,24 +208,21 @@ impl RestDataSource {
         &self,
         exchange: &Exchange<'_>,
         arguments: &Value,
-        content: Content<'_>,
+        sought: Vec<&'static str>,
     ) -> Result<BTreeMap<String, Value>, Failure> {
         let read = &self.declaration.read;
-        let given = (arguments, content);
+        let content = Content::of_arguments(arguments);
         if !read.among.is_empty() {
-            let names = read.among.iter().map(|(_, name)| *name);
-            let sought = Vec::from_iter(names.map(|name| (name, member(arguments, name))));
-            let found = self.search(exchange, read, given, &sought).await?;
+            let sought = read.among.iter().map(|(_, name)| *name).collect();
+            let found = self.search(exchange, read, arguments, sought).await?;
             return Ok(computed_object(self.declaration.attributes, &found));
         }
-        let Some(search) = self.declaration.search else {
+        let Some(search) = self.declaration.search.filter(|_| !sought.is_empty()) else {
             return self.one(exchange, arguments, content).await;
         };
-        let sought = self.sought(search, arguments);
-        if sought.is_empty() {
-            return self.one(exchange, arguments, content).await;
-        }
-        let found = self.search(exchange, &search.list, given, &sought).await?;
+        let found = self
+            .search(exchange, &search.list, arguments, sought)
+            .await?;
         // An element of a list may have less than the object itself.
         let mut addressed = arguments.clone();
         for argument in self.declaration.arguments {
@@ -329,11 +331,8 @@ impl RestDataSource {
     }
 }
 
-/// The error for a missing object. A 403 that the mapping lists under `gone` may also be a lack of permission.
 fn not_found_failure(gone: Failure) -> Failure {
-    let is_missing = !gone.is_forbidden();
-    gone.advise("The object was not found. Check the data source's arguments.")
-        .missing(is_missing)
+    Asker::DataSource(None).not_found(gone)
 }
 
 mod missing;

@@ -156,7 +156,8 @@ impl Binding {
         self
     }
 
-    /// Maps attributes to the provider arguments that supply their defaults.
+    /// Maps attributes to the provider arguments that supply their defaults. A `?` after such an argument lets the
+    /// attribute stay unset.
     pub const fn from_provider(
         mut self,
         attributes: &'static [(&'static str, &'static str)],

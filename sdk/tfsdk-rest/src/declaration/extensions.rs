@@ -15,6 +15,9 @@ pub struct Extensions {
     pub(crate) digest: &'static [&'static str],
     pub(crate) discovery: &'static [(&'static str, Source, &'static str)],
     pub(crate) private_key_jwt: &'static [(&'static str, Source)],
+    oidc: &'static [(&'static str, Source, Source, OidcFlow)],
+    deactivations: &'static [(&'static str, &'static str)],
+    max_properties: &'static [(&'static str, usize)],
     pub(crate) before_request: Option<BeforeRequest>,
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
@@ -33,6 +36,9 @@ impl Extensions {
             digest: &[],
             discovery: &[],
             private_key_jwt: &[],
+            oidc: &[],
+            deactivations: &[],
+            max_properties: &[],
             before_request: None,
             arguments: &[],
             has_controls: false,
@@ -115,6 +121,31 @@ impl Extensions {
         self
     }
 
+    /// Lets OAuth 2 schemes authenticate with an identity token. Each entry has a scheme's first attribute, the arguments
+    /// for the token and for its file, and how the token is sent.
+    pub const fn oidc(
+        mut self,
+        schemes: &'static [(&'static str, Source, Source, OidcFlow)],
+    ) -> Self {
+        self.oidc = schemes;
+        self
+    }
+
+    /// Names, by resource type, the operation that deactivates an object. The error of a refused delete mentions it.
+    pub const fn deactivations(
+        mut self,
+        operations: &'static [(&'static str, &'static str)],
+    ) -> Self {
+        self.deactivations = operations;
+        self
+    }
+
+    /// Limits, by resource type, the properties in the partial body of an update. Further changes get further requests.
+    pub const fn max_properties(mut self, limits: &'static [(&'static str, usize)]) -> Self {
+        self.max_properties = limits;
+        self
+    }
+
     /// Sets the hook that runs before each attempt of each request.
     pub const fn before_request(mut self, hook: BeforeRequest) -> Self {
         self.before_request = Some(hook);
@@ -135,13 +166,25 @@ impl Extensions {
 
     /// The argument for the key ID, if `scheme` uses `private_key_jwt`.
     pub(crate) fn key_id_of(&self, scheme: &str) -> Option<Source> {
-        let mut schemes = self.private_key_jwt.iter();
-        schemes.find_map(|(name, source)| (*name == scheme).then_some(*source))
+        entry(self.private_key_jwt, scheme)
     }
 
     pub(crate) fn unused_updates_of(&self, type_name: &str) -> Option<&'static str> {
-        let mut all = self.unused_updates.iter();
-        all.find_map(|(name, operations)| (*name == type_name).then_some(*operations))
+        entry(self.unused_updates, type_name)
+    }
+
+    pub(crate) fn deactivation_of(&self, type_name: &str) -> Option<&'static str> {
+        entry(self.deactivations, type_name)
+    }
+
+    pub(crate) fn max_properties_of(&self, type_name: &str) -> Option<usize> {
+        entry(self.max_properties, type_name)
+    }
+
+    /// The arguments for the identity token of `scheme` and for its file.
+    pub(crate) fn oidc_of(&self, scheme: &str) -> Option<([Source; 2], OidcFlow)> {
+        let found = self.oidc.iter().find(|(name, ..)| *name == scheme);
+        found.map(|(_, token, file, flow)| ([*token, *file], *flow))
     }
 
     /// The attributes of a resource type that take default values.
@@ -158,6 +201,22 @@ impl Extensions {
         let mut layouts = self.layouts.iter().copied();
         layouts.find(|layout| layout.type_name == type_name)
     }
+}
+
+fn entry<T: Copy>(all: &[(&str, T)], key: &str) -> Option<T> {
+    all.iter().find(|one| one.0 == key).map(|one| one.1)
+}
+
+/// How a token request has the identity token of a workload.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OidcFlow {
+    /// In place of the client's secret (RFC 7523, section 2.2).
+    ClientAssertion,
+    /// As the grant (RFC 7523, section 2.1).
+    JwtBearer,
+    /// As the subject of a token exchange (RFC 8693).
+    TokenExchange,
 }
 
 /// An optional string argument of the provider block, for the `before_request` hook.

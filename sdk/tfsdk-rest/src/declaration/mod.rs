@@ -55,7 +55,7 @@ pub use custom::{Custom, OwnDataSource, OwnFunction, OwnResource, custom};
 pub use data_source::{DataSource, Lookup};
 pub use element::{Element, element};
 pub use ephemeral::{Ephemeral, Expires, expires_at, expires_in};
-pub use extensions::{Extensions, HookArgument, hook_argument};
+pub use extensions::{Extensions, HookArgument, OidcFlow, hook_argument};
 pub use form::Form;
 pub use gone::{Gone, SoftDelete, deleted_at, deleted_once_set, gone, gone_with};
 pub use grant::{

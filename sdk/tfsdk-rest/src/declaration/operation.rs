@@ -242,7 +242,7 @@ impl Operation {
 
     /// Reads a map response as a list. Each entry becomes an element with its key in the property
     /// of `among` and its value in the property `value`. If `value` is empty, the entry's value is
-    /// the element.
+    /// the element. If it is the property of `among`, the response is a list of keys.
     pub const fn entries(mut self, value: &'static str) -> Self {
         self.entries = Some(value);
         self

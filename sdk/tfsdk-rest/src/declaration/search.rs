@@ -7,11 +7,12 @@ use super::Operation;
 pub struct Search {
     /// Lists the objects.
     pub list: Operation,
-    /// The arguments to search by, of which one is set instead of the object's identifier.
+    /// The arguments to search by, of which some are set instead of the object's identifier. A map matches by its
+    /// entries; in a query parameter without a style, they are a label selector: `a=b,c=d`.
     pub by: &'static [&'static str],
 }
 
-/// Finds the only element of `list` that matches the configured argument from `by`.
+/// Finds the only element of `list` that matches the configured arguments from `by`.
 pub const fn search(list: Operation, by: &'static [&'static str]) -> Search {
     Search { list, by }
 }

@@ -147,3 +147,23 @@ pub const fn at_least_one_of(others: &'static [&'static str]) -> Validator {
 pub const fn exactly_one_of(others: &'static [&'static str]) -> Validator {
     Validator::ExactlyOneOf(others)
 }
+
+impl super::Attribute {
+    /// Whether a request may not have it together with its sibling `other`.
+    pub(crate) fn excludes(&self, other: &Self) -> bool {
+        let names = |one: &Self, name| {
+            one.validators.iter().any(|rule| matches!(rule, Validator::ConflictsWith(all) | Validator::ExactlyOneOf(all) if all.contains(&name)))
+        };
+        names(self, other.name) || names(other, self.name)
+    }
+
+    pub(crate) fn has_exclusions(&self) -> bool {
+        !self.is_form()
+            && self.validators.iter().any(|rule| {
+                matches!(
+                    rule,
+                    Validator::ConflictsWith(_) | Validator::ExactlyOneOf(_)
+                )
+            })
+    }
+}

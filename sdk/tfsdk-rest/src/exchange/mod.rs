@@ -8,6 +8,7 @@ pub(crate) mod elements;
 pub(crate) mod etag;
 pub(crate) mod further_reads;
 mod in_use;
+pub(crate) mod lookup;
 mod misfits;
 mod not_found;
 pub(crate) mod origin;

@@ -13,6 +13,7 @@ use std::sync::{MutexGuard, PoisonError};
 use std::time::Duration;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::absence::WITH_ID;
 use tfsdk_conventions::fold;
 
 #[derive(Debug, Default)]
@@ -55,6 +56,8 @@ pub(crate) struct Writes {
     pub patience: Option<Duration>,
     /// If `Some`, receives the JSON of the next object that is decoded.
     pub object: Option<Json>,
+    /// Whether the last error response says that something does not exist.
+    pub says_absent: bool,
     /// The words of the last error response, normalised by `fold`.
     rejection: BTreeSet<String>,
 }
@@ -140,6 +143,9 @@ impl Exchange<'_> {
 
     pub(super) fn note_rejection(&self, response: &Response) {
         let message = self.message(response).map(|said| said.as_str().to_owned());
+        let explanation = self.explanation(response).map(|said| fold(said.as_str()));
+        self.writes().says_absent = explanation
+            .is_some_and(|said| WITH_ID.iter().any(|phrase| said.contains(&fold(phrase))));
         let is_separator = |sign: char| !sign.is_alphanumeric() && !matches!(sign, '_' | '-');
         self.writes().rejection = message
             .unwrap_or_default()

@@ -2,7 +2,8 @@
 //! maintainer, such as `{equal: decimal}` for a padded number. All suggestions are in this file.
 //!
 //! A suggestion must be safe in the worst case that fits its observation: it hides no real difference, and destroys or
-//! takes over no object. `tests/it/advice/runtime` has a test of each, and one of a lookalike that gets none.
+//! takes over no object. Only a refused variant and a new id, which leave no other way, get lines that make plans show a
+//! replacement. `tests/it/advice/runtime` has a test of each, and one of a lookalike that gets none.
 
 use super::FOR_MAINTAINER;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
@@ -30,6 +31,12 @@ pub(crate) enum Observation {
     MarkedInList(Place, Option<String>),
     PreconditionRequired,
     NoEtag,
+    /// The operation that deactivates an object, and the property that its body sets to false, if any.
+    DeletedOnlyInactive(String, Option<String>),
+    /// The addresses of all variants.
+    FixedVariant(Vec<String>),
+    /// The status attribute and its value.
+    Lapsed([String; 2]),
 }
 
 /// What the API does with one attribute.
@@ -53,6 +60,8 @@ pub(crate) enum Trait {
     FollowsArgument,
     KeptUnlessEmptied,
     AssignedId,
+    FixedDiscriminator,
+    NewId,
 }
 
 /// A pointer into a response, or a header.
@@ -70,6 +79,8 @@ pub(crate) struct Lookup {
     pub property: String,
     pub attribute: String,
 }
+
+const FIXED_VARIANT: &str = "the API has refused a change of the variant";
 
 impl Trait {
     /// The evidence in words, and the attribute's entry.
@@ -125,6 +136,11 @@ impl Trait {
             Self::KeptUnlessEmptied => (
                 "the API keeps the removed value, and no request had the empty one",
                 one("clear", "send_empty"),
+            ),
+            Self::FixedDiscriminator => (FIXED_VARIANT, one("replace", true)),
+            Self::NewId => (
+                "plans can expect a new ID, although each update then changes or replaces the resources that refer to it",
+                one("volatile", true),
             ),
             Self::AssignedId => (
                 "the API has assigned an ID of its own",
@@ -194,6 +210,34 @@ impl Observation {
                 (
                     "the list marks an object as deleted that the read does not find",
                     field.with_undocumented(entry.set("soft_delete", Value::object(sign)), "read"),
+                )
+            }
+            Self::DeletedOnlyInactive(call, flag) => {
+                let body = flag.as_deref().map(|flag| ("body", one(flag, false)));
+                let then = [
+                    ("when", "before_delete".into()),
+                    ("call", call.as_str().into()),
+                ];
+                let then = Value::object(then.into_iter().chain(body));
+                (
+                    "the API deletes only inactive objects",
+                    entry.set("then", Value::list([then])),
+                )
+            }
+            Self::FixedVariant(all) => {
+                let rows = all
+                    .iter()
+                    .map(|address| (address, one("replace", one("when", "unset"))));
+                (FIXED_VARIANT, entry.set("attributes", Value::object(rows)))
+            }
+            Self::Lapsed([field, status]) => {
+                let sign = [
+                    ("field", field.as_str().into()),
+                    ("values", Value::list([status.as_str()])),
+                ];
+                (
+                    "plans can create such an object again by themselves",
+                    entry.set("soft_delete", Value::object(sign)),
                 )
             }
             Self::PreconditionRequired => {

@@ -1,7 +1,9 @@
 //! The provider block's arguments for authentication and for the `before_request` hook.
 
 use super::{Hidden, optional_text};
-use crate::client::authentication::{Parameter, Secrecy, Shape, hook_parameters, parameters};
+use crate::client::authentication::{
+    Parameter, Secrecy, Shape, hook_parameters, oidc_parameters, parameters,
+};
 use crate::declaration::{Authentication, Extensions, Provider, Source};
 use tfsdk::Type;
 use tfsdk::schema::{Attribute, AttributeKind};
@@ -13,6 +15,9 @@ pub(super) fn attributes(declaration: &Provider, extensions: &Extensions) -> Vec
     let mut all = Vec::new();
     for scheme in declaration.authentication {
         all.extend(parameters(scheme, extensions).into_iter().map(credential));
+        if let Some((sources, _)) = extensions.oidc_of(scheme.name()) {
+            all.extend(oidc_parameters(sources).map(credential));
+        }
         if let Authentication::Granted(grant) = scheme
             && let Some(source) = grant.address
         {

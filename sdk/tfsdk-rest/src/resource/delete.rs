@@ -76,9 +76,16 @@ impl RestResource {
                 self.renew_tag(&exchange, &known, content).await?;
                 self.before_delete(&exchange, &known, content).await?;
                 let send = || self.send_write(Write::new(&exchange, delete, &known, content));
+                let explain = |failure| {
+                    self.with_deactivation_advice(
+                        &exchange,
+                        request.prior,
+                        with_in_use_advice(failure),
+                    )
+                };
                 let mut reply = send().await?;
                 if let Reply::Refused(failure, Refusal::Conflict) = reply {
-                    let refusal = with_in_use_advice(failure);
+                    let refusal = explain(failure);
                     if self
                         .await_blocking_operation(&exchange, &request, refusal)
                         .await?
@@ -96,7 +103,7 @@ impl RestResource {
                     Reply::Refused(failure, _)
                         if Box::pin(self.means_gone(&exchange, &failure, &known)).await => {}
                     reply => {
-                        let accepted = reply.accepted_write().map_err(with_in_use_advice)?;
+                        let accepted = reply.accepted_write().map_err(explain)?;
                         self.check_reported_error(&exchange, &accepted, &known)
                             .await
                             .map_err(with_in_use_advice)?;

@@ -74,6 +74,11 @@ impl RestResource {
             let masks =
                 self.masks_of_parent(exchange, &shown, (read, element), arguments, intent)?;
             let mut parent = masks.strip(&shown);
+            // A key such as `*` is no mask.
+            let at = pointer::of(element.at);
+            if let Some(keys) = entries::bare_key(read).and(shown.pointer(&at)) {
+                parent.insert(&at, keys.clone());
+            }
             let place = (read, element, &accepted);
             let before = is_merge_patch(write).then(|| parent.clone());
             if let Some(gone) =
@@ -152,8 +157,9 @@ impl RestResource {
     ) -> Result<Option<Failure>, Failure> {
         let attributes = self.declaration.attributes;
         let at = pointer::of(element.at);
+        let map = read.entries.filter(|_| entries::bare_key(read).is_none());
         if parent.pointer(&at).is_none_or(Json::is_null) {
-            let map = read.entries.map(|_| Json::object());
+            let map = map.map(|_| Json::object());
             parent.insert(&at, map.unwrap_or(Json::Array(Vec::new())));
         }
         let wanted = find::criteria(attributes, read, arguments)?;
@@ -173,6 +179,21 @@ impl RestResource {
             Intent::Remove => Ok(None),
         };
         match (parent.pointer_mut(&at), read.entries, read.among) {
+            (Some(Json::Array(keys)), Some(place), _) if map.is_none() => {
+                let is_wanted = |key: &Json| {
+                    let element = entries::element(key.clone(), place);
+                    wanted.iter().all(|one| one.is_in(&element))
+                };
+                match (keys.iter().find(|key| is_wanted(key)), intent) {
+                    (current, _) if is_new => {
+                        let added = intended(current)?.unwrap_or_default();
+                        keys.extend(added.pointer(&pointer::of(place)).cloned());
+                    }
+                    (None, _) => return Ok(Some(gone())),
+                    (Some(_), Intent::Remove) => keys.retain(|key| !is_wanted(key)),
+                    (Some(_), Intent::Put(_)) => {}
+                }
+            }
             (Some(Json::Array(elements)), None, _) => {
                 let is_wanted = |one: &Json| wanted.iter().all(|wanted| wanted.is_in(one));
                 let mut indexes = (0..elements.len()).filter(|index| is_wanted(&elements[*index]));
@@ -223,7 +244,7 @@ impl RestResource {
                 return Err(Failure::new(format!(
                     "The response to {call} has no {} at `{}`. Nothing was changed. Report this \
                      to the provider's maintainer.",
-                    read.entries.map_or("list", |_| "map"),
+                    map.map_or("list", |_| "map"),
                     element.at
                 )));
             }

@@ -39,6 +39,7 @@ impl RestResource {
 
     /// Records that this instance has just created or adopted the object.
     pub(super) fn note_created(&self, client: &Client, state: &Value) {
+        client.recent.add_keys(self.referable_values(state));
         self.private.get().unread_since = Some(client.recent.add(self.object_key(state)));
     }
 

@@ -132,7 +132,8 @@ impl RestListResource {
         let mut config = request.config.clone();
         let declared = resource.declaration;
         let from = declared.binding.from_provider;
-        parameters::fill(client, declared.attributes, from, &mut config)?;
+        let is_needed = |name: &str| in_path(declared, self.list).contains(&name);
+        parameters::fill_needed(client, declared.attributes, from, &mut config, is_needed)?;
         let request = ListRequest {
             config: &config,
             ..request

@@ -30,6 +30,7 @@ mod echo;
 mod element;
 mod etag;
 mod evidence;
+mod failed_status;
 mod find;
 mod from_list;
 mod headers;
@@ -51,6 +52,7 @@ mod plan;
 mod presented;
 mod provided;
 mod read;
+mod refusals;
 mod replacement;
 mod settle;
 mod siblings;
@@ -100,6 +102,8 @@ pub struct RestResourceType {
     unused_updates: Option<&'static str>,
     refreshes_from_list: bool,
     keeps_omitted: bool,
+    deactivation: Option<&'static str>,
+    max_properties: Option<usize>,
 }
 
 impl RestResourceType {
@@ -114,6 +118,8 @@ impl RestResourceType {
     ) -> Self {
         Self {
             declaration,
+            deactivation: extensions.deactivation_of(declaration.type_name),
+            max_properties: extensions.max_properties_of(declaration.type_name),
             unused_updates: extensions.unused_updates_of(declaration.type_name),
             refreshes_from_list: (extensions.refreshed_from_list).contains(&declaration.type_name),
             keeps_omitted: extensions.keeping_omitted.contains(&declaration.type_name),
@@ -125,6 +131,8 @@ impl RestResourceType {
             unused_updates: self.unused_updates,
             refreshes_from_list: self.refreshes_from_list,
             keeps_omitted: self.keeps_omitted,
+            deactivation: self.deactivation,
+            max_properties: self.max_properties,
             ..RestResource::new(self.declaration, client)
         }
     }
@@ -162,6 +170,8 @@ pub struct RestResource {
     unused_updates: Option<&'static str>,
     refreshes_from_list: bool,
     keeps_omitted: bool,
+    deactivation: Option<&'static str>,
+    max_properties: Option<usize>,
     private: Private,
     writing: Arc<Mutex<Weak<Writing>>>,
 }
@@ -175,6 +185,8 @@ impl RestResource {
             unused_updates: None,
             refreshes_from_list: false,
             keeps_omitted: false,
+            deactivation: None,
+            max_properties: None,
             private: Private::default(),
             writing: Arc::default(),
         }
@@ -253,6 +265,7 @@ impl Resource for RestResource {
         }
         if is_update && response.requires_replace.is_empty() {
             self.warn_of_unapplied(&record, &request, response);
+            self.warn_of_failed_status(request.prior, &mut response.diagnostics);
             if response.plan != *request.prior {
                 *self.private.get() = record;
                 self.check_planned_update(&request, response);
@@ -313,6 +326,12 @@ impl Resource for RestResource {
                     false => failure,
                 };
                 failure.report(self.cannot("import"), &mut response.diagnostics);
+            }
+            (Ok(()), Some(advice)) if response.state.is_none() && self.resembles_lookup(prior) => {
+                let text = "The API has no object with this ID, and it names no attribute before its colon.";
+                Failure::new(text)
+                    .and(&advice)
+                    .report(self.cannot("import"), &mut response.diagnostics);
             }
             // Terraform adds an error of its own, which cannot name the format.
             (Ok(()), Some(advice)) if response.state.is_none() => response.diagnostics.warning(

@@ -4,7 +4,7 @@ use super::RestResource;
 use super::evidence::Likeness;
 use crate::declaration::Presence;
 use crate::exchange::Exchange;
-use crate::failure::Failure;
+use crate::failure::{Failure, Observation, Trait};
 use crate::value::time::creation_time;
 use crate::value::{at, declared, fill, put};
 use tfsdk::Value;
@@ -87,6 +87,12 @@ impl RestResource {
         if self.fetch(exchange, plan).await?.is_some() {
             return Ok(());
         }
+        let mut changed = other.iter().map(|(name, ..)| *name);
+        let assigned = changed.find(|name| {
+            declared(self.declaration.attributes, name)
+                .is_some_and(|one| one.presence == Presence::Computed)
+        });
+        let observed = assigned.map(|name| Observation::Attribute(name.to_owned(), Trait::NewId));
         let mut moves = Vec::new();
         for (name, planned, answered) in &other {
             put(state, name, answered.clone());
@@ -97,7 +103,8 @@ impl RestResource {
             "The update was accepted and changed the object's ID: {}. The state has the new ID. \
              Apply again to update the resources that refer to it.",
             moves.join(" and ")
-        )))
+        ))
+        .suggest(self.declaration.type_name, observed))
     }
 }
 

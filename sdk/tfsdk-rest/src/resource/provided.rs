@@ -1,7 +1,11 @@
-//! Plans the attributes that default to a provider argument, such as `project`. A new value replaces the object.
+//! Plans the attributes that default to a provider argument, such as `project`, as if they were configured.
 
 use super::RestResource;
+use super::in_list::in_path;
+use crate::client::parameters::is_optional;
 use crate::failure::Failure;
+use crate::value::changed;
+use crate::value::declared;
 use crate::value::put;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
@@ -27,17 +31,30 @@ impl RestResource {
                 continue;
             }
             let prior = of(request.prior);
+            let mut create = self.declaration.binding.create.iter();
+            let is_in_path = create.any(|one| in_path(self.declaration, one).contains(name));
             let value = parameters.value(self.declaration.attributes, name, source)?;
             match (value.is_null(), prior.is_null()) {
-                (true, true) => return Err(parameters.missing(name, source)),
-                (true, false) => continue,
+                (true, true) if !is_optional(source) && (request.prior.is_null() || is_in_path) => {
+                    return Err(parameters.missing(name, source));
+                }
+                (true, _) => continue,
                 (false, _) => {}
             }
             // It is not known yet whether the object must be replaced, so the next plan decides.
             if value.is_unknown() && !prior.is_null() {
                 continue;
             }
-            if !prior.is_null() && prior != value {
+            let attribute = declared(self.declaration.attributes, name);
+            let is_same = attribute.is_some_and(|one| !changed(one, &value, &prior));
+            if is_same && !prior.is_null() && !is_in_path {
+                continue;
+            }
+            let is_fixed = is_in_path || attribute.is_none_or(|one| one.replaces);
+            let was_unset = is_optional(source)
+                && !request.prior.is_null()
+                && attribute.is_some_and(|one| one.returned);
+            if is_fixed && (was_unset || !prior.is_null()) && prior != value {
                 let path = AttributePath::root().attribute(*name);
                 response.requires_replace.push(path);
             }

@@ -1,12 +1,25 @@
-//! Converts the entries of a map to the elements of a list, and back.
+//! Converts the entries of a map, or a list of keys, to the elements of a list, and back.
 
 use super::pointer;
 use crate::declaration::Operation;
 use tfsdk::value::json::Json;
 
+/// The property that each scalar of the list becomes, if `read` returns a list of keys.
+pub(crate) fn bare_key(read: &Operation) -> Option<&'static str> {
+    read.entries
+        .filter(|place| matches!(read.among, [(property, _)] if property == place))
+}
+
 /// Turns the map in the response to `read` into a list, if it is declared to have one.
 pub(crate) fn as_list(response: &mut Json, read: &Operation) {
-    if let (Some(place), [(property, _)]) = (read.entries, read.among)
+    if let Some(place) = bare_key(read)
+        && let Some(Json::Array(keys)) = response.pointer_mut(&pointer::of(read.unwraps))
+    {
+        let mut seen = std::collections::BTreeSet::new();
+        keys.retain(|key| seen.insert(key.to_string()));
+        keys.iter_mut()
+            .for_each(|key| *key = element(std::mem::take(key), place));
+    } else if let (Some(place), [(property, _)]) = (read.entries, read.among)
         && let Some(map) = response.pointer_mut(&pointer::of(read.unwraps))
         && let Json::Object(members) = map
     {

@@ -37,7 +37,7 @@ pub(crate) use equality::{
     View, canonical, enum_members, equal, identifying, is_empty, is_zero, of_elements,
 };
 pub(crate) use pairing::pair;
-pub(crate) use parse::typed;
+pub(crate) use parse::{of_kind, typed};
 pub(crate) use respelling::Resemblance;
 pub(crate) use secrets::holds_secrets;
 pub(crate) use variant::chosen;

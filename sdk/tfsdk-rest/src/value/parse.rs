@@ -14,6 +14,10 @@ pub(crate) fn typed(
     text: &str,
 ) -> Result<Value, Failure> {
     let kind = attribute.map_or(&Kind::String, |attribute| &attribute.kind);
+    of_kind(kind, name, text)
+}
+
+pub(crate) fn of_kind(kind: &Kind, name: &str, text: &str) -> Result<Value, Failure> {
     let wrong = |wanted: &str| {
         let text = one_line(text, 200);
         Failure::new(format!("`{name}` must be {wanted}, but is \"{text}\"."))

@@ -13,9 +13,8 @@ use rustls::sign::Signer;
 use std::time::{SystemTime, UNIX_EPOCH};
 use tfsdk::value::json::Json;
 
-/// The form field before the assertion.
-pub(super) const TYPE: &str =
-    "client_assertion_type=urn%3Aietf%3Aparams%3Aoauth%3Aclient-assertion-type%3Ajwt-bearer";
+/// The `client_assertion_type` of a JWT.
+pub(super) const TYPE: &str = "urn:ietf:params:oauth:client-assertion-type:jwt-bearer";
 
 /// In seconds. Long enough for a slow clock, and within what servers accept.
 const LIFETIME: u64 = 120;

@@ -197,8 +197,11 @@ impl TokenSource {
         };
         let jwt = key.assertion(audience)?;
         self.learned.add(&jwt);
-        let (body, kind) = (&token_request.body, assertion::TYPE);
-        Ok(format!("{body}&{kind}&client_assertion={jwt}"))
+        let fields = [
+            ("client_assertion_type", assertion::TYPE),
+            ("client_assertion", &jwt),
+        ];
+        Ok(format!("{}&{}", token_request.body, grant::form(&fields)))
     }
 
     /// Extracts the token from a response, or the reason for the rejection.

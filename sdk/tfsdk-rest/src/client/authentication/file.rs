@@ -1,6 +1,7 @@
 //! Reads a token from a file.
 
 use std::io::Read;
+use tfsdk_conventions::text::Encoding;
 
 /// The size limit of a token.
 pub(super) const LIMIT: u64 = 64 << 10;
@@ -16,14 +17,17 @@ pub(super) fn read(path: &str) -> Result<String, String> {
         return Err(format!("{path:?} is not a regular file"));
     }
     let file = std::fs::File::open(path).map_err(wrong)?;
-    let mut text = String::new();
+    let mut bytes = Vec::new();
     file.take(LIMIT + 1)
-        .read_to_string(&mut text)
+        .read_to_end(&mut bytes)
         .map_err(wrong)?;
-    if text.len() as u64 > LIMIT {
+    if bytes.len() as u64 > LIMIT {
         return Err(format!("the file {path:?} is too long to be a token"));
     }
-    match text.trim() {
+    // PowerShell writes UTF-16 with a byte order mark.
+    let text = Encoding::of(&bytes).decode(bytes);
+    let text = text.map_err(|_| format!("the file {path:?} cannot be read as text"))?;
+    match text.trim_start_matches('\u{feff}').trim() {
         "" => Err(format!("the file {path:?} is empty")),
         token => Ok(token.to_owned()),
     }

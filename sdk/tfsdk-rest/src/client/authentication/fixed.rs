@@ -54,7 +54,13 @@ pub(super) fn placed(
             credentials.query.push((name.to_owned(), text.to_owned()));
         }
         Placement::Cookie(name) => {
-            if text.contains([';', ',', ' ', '"', '\\']) {
+            // A value may be in double quotes (RFC 6265, section 4.1.1).
+            let quoted = text
+                .strip_prefix('"')
+                .and_then(|rest| rest.strip_suffix('"'));
+            let bare = quoted.unwrap_or(text);
+            credentials.secrets.add(bare);
+            if bare.contains([';', ',', ' ', '"', '\\']) {
                 return Err(invalid_characters(attribute));
             }
             let cookie = secret(attribute, &format!("{name}={text}"))?;

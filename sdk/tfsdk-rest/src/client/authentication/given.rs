@@ -27,6 +27,8 @@ impl Given {
 pub(crate) enum Place {
     Block,
     Environment,
+    /// Of credentials with an empty part, which may be an unset variable: any others come first.
+    LastResort,
 }
 
 /// The value of `parameter`; `None` if it is not set.
@@ -97,6 +99,17 @@ fn split(text: &str) -> Option<Vec<String>> {
         }
     };
     (!words.is_empty()).then_some(words)
+}
+
+/// Whether `parameter` is the empty string, which [`find`] takes for unset.
+pub(super) fn is_empty(
+    parameter: &Parameter,
+    config: &Value,
+    environment: Environment<'_>,
+) -> bool {
+    let (attribute, variable) = parameter.source;
+    config.attribute(attribute).and_then(Value::as_str) == Some("")
+        || environment(variable).as_deref() == Some("")
 }
 
 #[cfg(test)]

@@ -12,12 +12,15 @@ mod given;
 mod grant;
 mod hook;
 mod jwt;
+mod oidc;
 mod parameters;
 mod schemes;
 mod token;
 mod unsent;
 
-pub(crate) use parameters::{Parameter, Secrecy, Shape, hook_parameters, parameters};
+pub(crate) use parameters::{
+    Parameter, Secrecy, Shape, hook_parameters, oidc_parameters, parameters,
+};
 pub(crate) use schemes::{Authenticator, Choice};
 pub(crate) use token::{Token, TokenSource};
 

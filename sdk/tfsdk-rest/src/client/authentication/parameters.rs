@@ -78,6 +78,21 @@ pub(crate) fn hook_parameters(extensions: &Extensions) -> impl Iterator<Item = P
     })
 }
 
+/// The arguments for an identity token and for its file.
+pub(crate) fn oidc_parameters([token, file]: [Source; 2]) -> [Parameter; 2] {
+    [
+        secret(
+            token,
+            "An identity token of the platform that runs Terraform, in place of a stored secret.",
+        ),
+        open(
+            file,
+            "The path of a file that holds the identity token. It is read for each token request.",
+        ),
+    ]
+    .map(optional)
+}
+
 const fn optional(mut parameter: Parameter) -> Parameter {
     parameter.need = Need::Optional;
     parameter

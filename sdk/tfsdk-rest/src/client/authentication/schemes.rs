@@ -1,10 +1,13 @@
 //! Chooses the security schemes that authenticate a request, among the alternatives of its operation.
 
+use super::Secrecy;
 use super::given::{self, Given, Place};
 use super::hook::Hook;
+use super::oidc::Identity;
 use super::parameters::{Need, Parameter, parameters};
 use super::{Credentials, Environment, TokenSource, fixed, unsent};
 use crate::client::servers::Servers;
+use crate::declaration::OidcFlow;
 use crate::declaration::{Authentication, Extensions, Placement, Provider, Signing};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
@@ -30,6 +33,8 @@ struct Scheme {
     place: Place,
     /// The required arguments that are not set.
     missing: Vec<Parameter>,
+    /// The arguments for an identity token, for messages; empty if the scheme takes none.
+    oidc: String,
 }
 
 #[derive(Clone, Debug)]
@@ -172,7 +177,7 @@ impl Authenticator {
         let text = "no request of this provider sends it, so the API would get no credentials";
         let (name, variable) = first.parameters.first()?.source;
         let message = |name| format!("`{name}` is set, but {text}. {advice}.");
-        if first.place == Place::Environment {
+        if first.place != Place::Block {
             warnings.warning("A credential is not used", message(variable));
         }
         (first.place == Place::Block).then(|| Failure::of_attribute(name, message(name)))
@@ -244,9 +249,15 @@ impl Authenticator {
             named.collect::<Vec<_>>().join(", and ")
         });
         let options = options.collect::<Vec<_>>().join("; or set ");
+        let mut begun = self.schemes.iter().filter(|one| !one.origins.is_empty());
+        let oidc = begun
+            .find(|one| !one.oidc.is_empty())
+            .map_or_else(String::new, |one| {
+                format!(" To use an identity token instead, set {}.", one.oidc)
+            });
         Some(Failure::of_attribute(
             blamed,
-            format!("The credentials are incomplete. Set {options}."),
+            format!("The credentials are incomplete. Set {options}.{oidc}"),
         ))
     }
 
@@ -278,6 +289,9 @@ impl Scheme {
         extensions: &Extensions,
         servers: Servers<'_>,
     ) -> Self {
+        let oidc = extensions
+            .oidc_of(declared.name())
+            .map(|([token, file], _)| format!("`{}` or `{}`", token.0, file.0));
         let mut scheme = Self {
             declared,
             parameters: parameters(declared, extensions),
@@ -285,37 +299,78 @@ impl Scheme {
             origins: Vec::new(),
             place: Place::Environment,
             missing: Vec::new(),
+            oidc: oidc.unwrap_or_default(),
         };
-        let mut values: Vec<Option<Given>> = Vec::new();
-        for &parameter in &scheme.parameters {
-            match given::find(&parameter, servers.config, servers.environment) {
-                Ok(given) => {
-                    if let Some(given) = &given {
-                        scheme.origins.push(given.origin.clone());
-                        scheme.place = scheme.place.min(given.place);
-                    } else if parameter.need == Need::Needed {
-                        scheme.missing.push(parameter);
-                    }
-                    values.push(given);
-                }
-                Err(failure) => {
-                    scheme.status = Status::Failed(failure);
-                    scheme.place = Place::Block;
-                    return scheme;
-                }
-            }
-        }
-        if scheme.missing.is_empty() {
-            scheme.status = status(declared, extensions, values, &scheme.origins, servers);
+        if let Err(failure) = scheme.configure(extensions, servers) {
+            (scheme.status, scheme.place) = (Status::Failed(failure), Place::Block);
         }
         scheme
+    }
+
+    fn configure(&mut self, extensions: &Extensions, servers: Servers<'_>) -> Result<(), Failure> {
+        let (config, environment) = (servers.config, servers.environment);
+        let values = self
+            .parameters
+            .iter()
+            .map(|one| given::find(one, config, environment));
+        let mut values = values.collect::<Result<Vec<_>, _>>()?;
+        let unset = self
+            .parameters
+            .iter()
+            .zip(&values)
+            .filter(|(one, given)| one.need == Need::Needed && given.is_none());
+        self.missing = unset.map(|(one, _)| *one).collect();
+        let identity = Identity::find(self.declared.name(), extensions, servers)?;
+        let identity = identity.filter(|one| self.yields_to(one, &mut values));
+        for given in values
+            .iter()
+            .flatten()
+            .chain(identity.iter().map(|one| &one.given))
+        {
+            self.origins.push(given.origin.clone());
+            self.place = self.place.min(given.place);
+        }
+        // RFC 7617 allows an empty username or password, and APIs take a key as the other.
+        let has_empty_part = matches!((self.declared, &self.missing[..]), (Authentication::Basic { .. }, [one]) if given::is_empty(one, config, environment));
+        if has_empty_part {
+            self.place = Place::LastResort;
+        }
+        if self.missing.is_empty() || has_empty_part || identity.is_some() {
+            self.missing.clear();
+            self.status = status(
+                self.declared,
+                extensions,
+                (values, identity),
+                &self.origins,
+                servers,
+            );
+        }
+        Ok(())
+    }
+
+    /// Whether `identity` is used. A client has one proof (RFC 6749, section 2.3), so an assertion takes the secrets out of
+    /// `values`, unless they are complete and take precedence.
+    fn yields_to(&self, identity: &Identity, values: &mut [Option<Given>]) -> bool {
+        if identity.flow != OidcFlow::ClientAssertion {
+            return true;
+        }
+        let all = values.iter_mut().zip(&self.parameters);
+        let secrets = Vec::from_iter(
+            all.filter_map(|(given, one)| (one.secrecy == Secrecy::Secret).then_some(given)),
+        );
+        let mut places = secrets.iter().filter_map(|one| Some(one.as_ref()?.place));
+        if self.missing.is_empty() && places.any(|place| place <= identity.given.place) {
+            return false;
+        }
+        secrets.into_iter().for_each(|one| *one = None);
+        true
     }
 }
 
 fn status(
     declared: &'static Authentication,
     extensions: &Extensions,
-    values: Vec<Option<Given>>,
+    (values, identity): (Vec<Option<Given>>, Option<Identity>),
     origins: &[String],
     servers: Servers<'_>,
 ) -> Status {
@@ -326,12 +381,15 @@ fn status(
     if let Authentication::Granted(grant) = declared {
         let address = servers.token_address(grant, extensions.discovery_of(declared.name()));
         let mut source = TokenSource::new(grant, values, origins, address);
+        if let Some(identity) = identity {
+            source.use_identity(identity);
+        }
         if extensions.key_id_of(declared.name()).is_some() {
             source.use_private_key();
         }
         return Status::Fetched(Arc::new(source));
     }
-    let values: Vec<String> = values.into_iter().flatten().collect();
+    let values: Vec<String> = values.iter().map(|words| words.concat()).collect();
     #[cfg(feature = "digest")]
     if let (true, [username, password]) = (extensions.digest.contains(&declared.name()), &*values) {
         return Status::Fixed(super::digest::credentials(username, password));

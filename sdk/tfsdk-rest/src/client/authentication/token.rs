@@ -4,6 +4,7 @@
 use super::assertion::ClientKey;
 use super::discovery::TokenEndpoint;
 use super::grant::{self, Inputs, TokenResponse};
+use super::oidc::{self, Identity};
 use super::{Credentials, command, file, fixed, jwt};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
@@ -26,6 +27,7 @@ pub(crate) struct TokenSource {
     discovered: OnceCell<TokenEndpoint>,
     /// For `private_key_jwt`.
     pub(super) key: Option<ClientKey>,
+    identity: Option<Identity>,
     /// The audience of the assertions that the server has accepted.
     pub(super) audience: OnceCell<String>,
     secrets: Secrets,
@@ -118,6 +120,7 @@ impl TokenSource {
             discovered: OnceCell::new(),
             audience: OnceCell::new(),
             key: None,
+            identity: None,
             secrets,
             learned,
             http: OnceCell::new(),
@@ -126,10 +129,21 @@ impl TokenSource {
         }
     }
 
+    /// Makes an identity token the grant, or the proof of the client.
+    pub(super) fn use_identity(&mut self, identity: Identity) {
+        if !identity.is_file {
+            self.secrets.add(identity.given.text().trim());
+        }
+        self.identity = Some(identity);
+    }
+
     /// Makes the client's secret a private key, which signs assertions and is never sent.
     pub(super) fn use_private_key(&mut self) {
         let source = self.grant.client.map(|(_, key)| key).or(self.grant.second);
         let (client, text) = self.inputs(None).client.unwrap_or_default();
+        if text.is_empty() && self.identity.is_some() {
+            return;
+        }
         let key_id = self.values.last().and_then(|words| words.first());
         let mut secrets = self.secrets.clone();
         let key = (source.unwrap_or(self.grant.first).0, text);
@@ -271,6 +285,17 @@ impl TokenSource {
             client_in_body: self.grant.client_in_body || endpoint.client_in_body,
             ..*self.grant
         };
+        if let Some(identity) = &self.identity {
+            let token = identity.token()?;
+            self.learned.add(&token);
+            let client = self.inputs(None).client.filter(|(id, _)| !id.is_empty());
+            let request =
+                grant::with_client(grant, oidc::fields(grant, identity.flow, &token), client);
+            let response = self
+                .request_token(&endpoint, &request, settings, context)
+                .await;
+            return response.map_err(|denied| self.denied(&denied));
+        }
         // A refresh token may have expired while the configured credentials are still valid.
         if let Some(refresh) = state.refresh.clone() {
             let token_request = grant::request(grant, self.inputs(Some(&refresh)));
@@ -364,7 +389,10 @@ impl TokenSource {
                  them.",
                 self.grant.scopes
             )),
-            Some(_) => failure.and(&format!(
+            Some(_) if self.identity.is_some() => failure.and(&format!(
+"The request used {}. Check that the identity token has not expired, that the server trusts its issuer, \
+                 subject and audience, and whether the server needs a client ID.", self.origins)),
+Some(_) => failure.and(&format!(
                 "The request used {}. Check that the credentials are correct and still valid.",
                 self.origins
             )),

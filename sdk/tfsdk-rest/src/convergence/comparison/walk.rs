@@ -112,6 +112,7 @@ impl Comparison<'_> {
     /// Compares an object attribute by attribute, and returns it for the state.
     pub(super) fn object(&mut self, attributes: &'static [Attribute], node: &Node<'_>) -> Value {
         let stored = chosen(attributes, node.expected, node.stored);
+        let has_exclusions = attributes.iter().any(Attribute::has_exclusions);
         // A variant that responses cannot show may come back as another one, which is no drift.
         let has_unreturned_variant = attributes.iter().any(|one| {
             let is_set = |expected: &Value| !expected.is_null() && !expected.is_unknown();
@@ -142,10 +143,41 @@ impl Comparison<'_> {
                 || has_unreturned_variant && attribute.is_form();
             let value = match stays_null && child.expected.is_null() {
                 true => Value::Null,
+                false if has_exclusions && self.mirrors_rival(attributes, node, &child) => {
+                    if self.is_learning() {
+                        self.learn_normalisation(&child, &Value::Null);
+                    }
+                    Value::Null
+                }
                 false => self.attribute(&child, node.expected.is_unknown()),
             };
             (attribute.name, value)
         }))
+    }
+
+    /// Whether the unset `child` is the server's other form of a sibling that is set and excludes it. A removed value that
+    /// stays as it was is not, unless the server has derived one of the two before.
+    fn mirrors_rival(
+        &self,
+        siblings: &'static [Attribute],
+        object: &Node<'_>,
+        child: &Node<'_>,
+    ) -> bool {
+        let was_derived = |one: &Node<'_>| {
+            one.keys
+                .as_ref()
+                .is_some_and(|keys| self.memory.filled(&keys.old, one.kind).is_some())
+        };
+        let rivals = siblings.iter().filter(|one| one.excludes(child.attribute));
+        let mut rivals = rivals
+            .map(|one| object.member(one, object.stored))
+            .filter(|one| !one.expected.is_null() && !is_zero(one.stored));
+        child.expected.is_null()
+            && !is_zero(child.stored)
+            && rivals.any(|rival| {
+                was_derived(child)
+                    || self.is_learning() && (child.prior != child.stored || was_derived(&rival))
+            })
     }
 
     /// Compares one attribute, allowing for those that reads do not return. `is_new`: the whole object was unknown.

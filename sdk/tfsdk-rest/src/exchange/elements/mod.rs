@@ -33,6 +33,8 @@ pub(crate) struct Elements<'a> {
     may_have_page_zero: bool,
     /// Whether to send *probes*: extra requests that only check for a page 0, or for a page after the last.
     probes: bool,
+    /// Whether the order of the elements does not matter.
+    pub(super) is_unordered: bool,
 }
 
 #[derive(Debug)]
@@ -87,6 +89,7 @@ impl<'a> Elements<'a> {
             unread: None,
             may_have_page_zero: false,
             probes: true,
+            is_unordered: !operation.among.is_empty(),
         }
     }
 
@@ -100,7 +103,7 @@ impl<'a> Elements<'a> {
         let most = self.operation.pages.map_or(0, |paging| paging.most);
         loop {
             // Order does not matter to a lookup, which may find its object without the probe.
-            let is_due = !self.is_lookup() || self.page.len() == 0;
+            let is_due = !self.is_unordered || self.page.len() == 0;
             if self.probes && is_due && std::mem::take(&mut self.may_have_page_zero) {
                 Box::pin(self.prepend_page_zero()).await?;
             }
@@ -129,6 +132,11 @@ impl<'a> Elements<'a> {
                 return Ok(Found::Gone(gone));
             }
         }
+    }
+
+    /// Whether all elements of a first page were returned that is too short to have a successor.
+    pub(super) fn has_passed_short_page(&self) -> bool {
+        self.page.len() == 0 && self.walk.is_evidently_short()
     }
 
     /// `GET /pets`, for messages.

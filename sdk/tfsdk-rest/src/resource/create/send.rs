@@ -26,11 +26,13 @@ impl RestResource {
         }
         // The parent in the path may be new and not visible yet, so allow time for retries.
         if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
-            exchange.writes().patience = Some(exchange.client.first_pause() * 7);
+            exchange.writes().patience = Some(self.patience_for_new(exchange));
         }
         let write = Write::new(exchange, create, content.plan, content);
+        let mut retries = None;
         let failure = loop {
             match self.send_as(write, Intent::Put(content)).await {
+                Ok(reply) if self.awaits_reference(write, &reply, &mut retries).await => {}
                 Ok(Reply::Refused(_, Refusal::Other)) if exchange.writes().withhold_named() => {}
                 Ok(reply) if self.simplify_body(write, &reply) => {}
                 Ok(Reply::Refused(failure, Refusal::Fault)) => {

@@ -13,16 +13,14 @@ use tfsdk::Value;
 
 impl RestResource {
     /// Sends an update, and again if the rejection names a property that can be dropped or added.
-    pub(in crate::resource) async fn send_update(
-        &self,
-        write: Write<'_>,
-    ) -> Result<Reply, Failure> {
+    pub(super) async fn send_adapting(&self, write: Write<'_>) -> Result<Reply, Failure> {
         let (exchange, update, content) = (write.exchange, write.operation, write.content);
         let attributes = self.declaration.attributes;
         let [mut plan, mut prior] = [content.plan.clone(), content.prior.clone()];
         for object in [&mut plan, &mut prior] {
             drop_masks(attributes, content.config, object);
         }
+        let (original, mut retries) = (write, None);
         loop {
             if exchange.writes().sends_all {
                 for attribute in self.unsent(update, content.changing(&plan, content.prior)) {
@@ -32,6 +30,7 @@ impl RestResource {
             let write = write.changing(&plan, &prior);
             let reply = self.send_write(write).await?;
             match &reply {
+                _ if self.awaits_reference(original, &reply, &mut retries).await => continue,
                 Reply::Accepted(_) => {
                     let sent = self.sent_by(update, write.content);
                     let write = (update, Phase::Update, sent);
@@ -134,7 +133,10 @@ impl RestResource {
 
     /// The arguments with a value that a partial body leaves out.
     fn unsent(&self, update: &'static Operation, content: Content<'_>) -> Vec<&'static Attribute> {
-        if kind(update) != Body::Changed || content.phase == Phase::Create {
+        if kind(update) != Body::Changed
+            || content.phase == Phase::Create
+            || self.max_properties.is_some()
+        {
             return Vec::new();
         }
         let attributes = self.declaration.attributes;

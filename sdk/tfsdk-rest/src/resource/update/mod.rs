@@ -2,6 +2,7 @@
 //! the object back, and stores the state.
 
 mod aliases;
+mod batches;
 mod carried;
 mod dialect;
 mod failed;
@@ -397,8 +398,8 @@ impl RestResource {
                         .await?;
                 }
                 Err(Failure::new(
-                    "The update was accepted, but the API now reports that the object does not \
-                     exist. Plan and apply again to recreate it.",
+                    "The update was accepted, but the API now reports that the object does not exist. Plan and apply again to \
+                     recreate it. If the update has given it a new ID, run `terraform state rm` and import that ID instead.",
                 ))
             }
         }

@@ -47,7 +47,9 @@ impl RestResource {
                 Err(failure
                     .advise("The object no longer exists. Plan and apply again to recreate it."))
             }
-            reply => reply.accepted_write(),
+            reply => reply
+                .accepted_write()
+                .map_err(|failure| self.with_variant_advice(write, failure)),
         }
     }
 

@@ -5,6 +5,7 @@
 mod consistency;
 pub(super) use consistency::Sought;
 mod lingering;
+mod references;
 mod steps;
 
 use super::RestResource;

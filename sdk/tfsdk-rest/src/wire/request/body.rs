@@ -1,6 +1,7 @@
 //! Builds the body of a request: the [`View`] of a [`Decision`] in its template, envelope and encoding.
 
 use super::decision::Decision;
+use super::exclusive::without_rivals;
 use super::json_patch::commands;
 use super::view::{View, kind};
 use super::{Content, Others, echo, encode, form, mask, multipart, stated, version, whole};
@@ -85,7 +86,7 @@ pub(super) fn build(
         let body = commands.to_string().into();
         return Ok(Some((body, operation.media_type.to_owned())));
     }
-    let mut json = unwrapped(operation, &decision, others)?;
+    let mut json = without_rivals(unwrapped(operation, &decision, others)?, &decision);
     version::put(&mut json, operation, attributes, content, "")?;
     keyed::name_members(&mut json, keyed::of_requests(attributes), &known)?;
     let mut body = match stated::frame(operation) {
@@ -174,8 +175,9 @@ pub(crate) fn element_body(
     current: Option<&Json>,
 ) -> Result<Json, Failure> {
     let decision = Decision::of(attributes, content);
-    match current {
+    let json = match current {
         None => encode::object(attributes, decision.root(), View::Whole, &[]),
         Some(current) => echo::of(&decision, current),
-    }
+    };
+    Ok(without_rivals(json?, &decision))
 }

@@ -129,7 +129,7 @@ fn moves(attribute: &Attribute) -> bool {
     is_moved(attribute) || attribute.kind.has(is_moved)
 }
 
-fn remove(object: &mut Json, place: &str) {
+pub(super) fn remove(object: &mut Json, place: &str) {
     let Some((around, last)) = place.rsplit_once('/') else {
         return;
     };

@@ -9,6 +9,7 @@ mod body;
 mod decision;
 mod echo;
 mod encode;
+mod exclusive;
 mod form;
 mod json_patch;
 pub(crate) mod kept;

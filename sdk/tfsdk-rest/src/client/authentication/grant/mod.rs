@@ -57,6 +57,16 @@ pub(super) fn request(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
             client = client.or(Some((inputs.first, inputs.second)));
         }
     }
+    with_client(grant, members, client)
+}
+
+/// Completes the `members` of an OAuth 2 grant with the scopes, the further fields and the client.
+pub(super) fn with_client(
+    grant: &Grant,
+    members: Vec<(&str, &str)>,
+    client: Option<(&str, &str)>,
+) -> TokenRequest {
+    let mut members = members;
     let scopes = grant.scopes.join(" ");
     if !scopes.is_empty() {
         members.push(("scope", &scopes));
@@ -107,7 +117,7 @@ pub(super) fn basic(id: &str, secret: &str) -> String {
     format!("Basic {}", base64::prelude::BASE64_STANDARD.encode(pair))
 }
 
-fn form(members: &[(&str, &str)]) -> String {
+pub(super) fn form(members: &[(&str, &str)]) -> String {
     let members = members
         .iter()
         .map(|(name, value)| format!("{}={}", encode(name), encode(value)));

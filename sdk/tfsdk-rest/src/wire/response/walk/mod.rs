@@ -16,6 +16,8 @@ const MOST_PAGES: u64 = 100_000;
 
 /// A filter may leave some pages empty, but not so many in a row.
 const MOST_EMPTY_PAGES: u64 = 1_000;
+/// No server limits its pages to fewer elements.
+const SMALLEST_LIMIT: u64 = 10;
 
 /// The progress through one paginated list. Keeps digests of the elements, and no page.
 ///
@@ -164,6 +166,20 @@ impl Walk {
         };
         let has_more = self.has_more().unwrap_or(self.length >= usual.max(1));
         self.has_begun() && self.is_positional() && !has_more
+    }
+
+    /// Whether the only page is shorter than any server's limit, and nothing in it points to more.
+    pub(crate) fn is_evidently_short(&self) -> bool {
+        let is_short = self.length
+            < self
+                .requested_length()
+                .unwrap_or(u64::MAX)
+                .min(SMALLEST_LIMIT);
+        self.pages == 1
+            && is_short
+            && self.is_positional()
+            && self.has_more() != Some(true)
+            && self.claims_more().is_none()
     }
 
     /// Records a page, removes repetitions from its `elements`, and finds the next page.

@@ -1,5 +1,8 @@
 //! Imports an object: parses an import ID such as `north/7` by the resource's template (`{stand}/{id}`) into the
-//! attributes that the following read needs.
+//! attributes that the following read needs. An ID such as `name:tea` that finds nothing is a `lookup`.
+
+mod lookup;
+mod terms;
 
 use super::RestResource;
 use super::identity_schema::{copy_to_state, names_in};
@@ -29,13 +32,19 @@ impl RestResource {
             copy_to_state(self.declaration, identity, &mut response.state);
             return self.provided(&mut response.state);
         }
-        let values = self.parse_import_id(request.id)?;
+        if let Some(found) = Box::pin(self.import_by_lookup(&request, &response.state)).await? {
+            response.state = found;
+            return Ok(());
+        }
+        let values =
+            self.parse_import_id(request.id)
+                .map_err(|failure| match self.lookup_advice() {
+                    Some(advice) => failure.and(&advice),
+                    None if request.id.contains(':') => failure.for_maintainer(lookup::NEEDS_LIST),
+                    None => failure,
+                })?;
         if !values.is_empty() {
-            for (name, value) in values {
-                let attributes = self.declaration.attributes;
-                put_into(attributes, &mut response.state, &name, value);
-            }
-            self.provided(&mut response.state)?;
+            self.address(values, &mut response.state)?;
             return self.resolve_name(&request, &mut response.state).await;
         }
         let exchange = self.exchange(self.client()?, request.context, Known::nothing());
@@ -53,6 +62,14 @@ impl RestResource {
         Ok(())
     }
 
+    /// Puts the parts of an import ID into `state`, with those that the provider block supplies.
+    fn address(&self, values: Vec<(String, Value)>, state: &mut Value) -> Result<(), Failure> {
+        for (name, value) in values {
+            put_into(self.declaration.attributes, state, &name, value);
+        }
+        self.provided(state)
+    }
+
     /// Advice for when the first read after an import fails; `None` for any other read.
     pub(super) fn import_advice(&self) -> Option<String> {
         let binding = self.declaration.binding;
@@ -62,26 +79,30 @@ impl RestResource {
         let formats = [&[binding.import_id], binding.other_import_ids].concat();
         Some(format!(
             "Check the import ID: this provider expects the format {}, which may differ from \
-             that of other providers.",
-            placeholders(&formats.join(" or "))
+             that of other providers.{}",
+            placeholders(&formats.join(" or ")),
+            self.lookup_advice()
+                .map_or_else(String::new, |advice| format!(" {advice}"))
         ))
     }
 
     /// `: the import ID is "7"`, or nothing if the objects have none that may be shown.
     pub(super) fn import_hint(&self, exchange: &Exchange<'_>, objects: &[Value]) -> String {
-        let import_id = |object: &Value| {
-            let (mut id, mut rest) = (String::new(), self.declaration.binding.import_id);
-            while let Some((before, name, after)) = next_parameter(rest) {
-                declared(self.declaration.attributes, name).filter(|one| !one.sensitive)?;
-                id = id + before + &argument(look_up(object, name)?)?;
-                rest = after;
-            }
-            (!id.is_empty()).then(|| exchange.shown(&Value::string(id + rest)).to_string())
-        };
+        let import_id = |object| Some(exchange.shown(&self.import_id_of(object)?).to_string());
         match Vec::from_iter(objects.iter().rev().filter_map(import_id).take(5)).join(" or ") {
             ids if ids.is_empty() => ids,
             ids => format!(": the import ID is {ids}"),
         }
+    }
+
+    fn import_id_of(&self, object: &Value) -> Option<Value> {
+        let (mut id, mut rest) = (String::new(), self.declaration.binding.import_id);
+        while let Some((before, name, after)) = next_parameter(rest) {
+            declared(self.declaration.attributes, name).filter(|one| !one.sensitive)?;
+            id = id + before + &argument(look_up(object, name)?)?;
+            rest = after;
+        }
+        (!id.is_empty()).then(|| Value::string(id + rest))
     }
 
     /// Parses an import ID, which may omit the parts that the provider block supplies.
@@ -163,7 +184,12 @@ impl RestResource {
         if from.is_empty() {
             return Ok(());
         }
-        parameters::fill(self.client()?, self.declaration.attributes, from, state)
+        let (attributes, read) = (self.declaration.attributes, &self.declaration.binding.read);
+        let is_needed = |name: &str| {
+            read.as_ref()
+                .is_none_or(|read| self.parameters(read).any(|one| one == name))
+        };
+        parameters::fill_needed(self.client()?, attributes, from, state, is_needed)
     }
 }
 

@@ -1,0 +1,113 @@
+//! The identity token that a platform gives a workload, which stands in for a stored secret at the token endpoint.
+
+use super::given::{self, Given};
+use super::parameters::oidc_parameters;
+use super::{assertion, file};
+use crate::client::servers::Servers;
+use crate::declaration::{Extensions, Grant, OidcFlow};
+use crate::failure::Failure;
+
+/// How the encoded header of a JWT begins.
+const JWT_START: &str = "eyJ";
+
+pub(super) struct Identity {
+    pub flow: OidcFlow,
+    pub given: Given,
+    pub is_file: bool,
+}
+
+impl Identity {
+    /// The token or its file, if `scheme` takes one and it is set. The provider block wins over the environment.
+    pub(super) fn find(
+        scheme: &str,
+        extensions: &Extensions,
+        servers: Servers<'_>,
+    ) -> Result<Option<Self>, Failure> {
+        let Some((sources, flow)) = extensions.oidc_of(scheme) else {
+            return Ok(None);
+        };
+        let [token, file] = oidc_parameters(sources)
+            .map(|one| given::find(&one, servers.config, servers.environment));
+        let [(token_name, _), (file_name, _)] = sources;
+        let (given, is_file) = match (token?, file?) {
+            (Some(token), Some(file)) if token.place == file.place => {
+                let text = format!(
+                    "Both {} and {} are set. Remove one of them.",
+                    token.origin, file.origin
+                );
+                return Err(Failure::of_attribute(file_name, text));
+            }
+            (Some(token), Some(file)) if file.place < token.place => (file, true),
+            (Some(token), _) => (token, false),
+            (None, Some(file)) => (file, true),
+            (None, None) => return Ok(None),
+        };
+        // Errors show a path.
+        if is_file && given.text().trim_start().starts_with(JWT_START) {
+            let text = format!(
+                "The value of {} is a token, not a path. Set `{token_name}` instead.",
+                given.origin
+            );
+            return Err(Failure::of_attribute(file_name, text));
+        }
+        Ok(Some(Self {
+            flow,
+            given,
+            is_file,
+        }))
+    }
+
+    /// The present token. Platforms rotate the file.
+    pub(super) fn token(&self) -> Result<String, Failure> {
+        let token = match self.is_file {
+            true => file::read(self.given.text()),
+            false => Ok(self.given.text().trim().to_owned()),
+        };
+        let is_bare = |token: &str| {
+            !token.is_empty()
+                && token
+                    .bytes()
+                    .all(|one| one.is_ascii_graphic() && one != b'"')
+        };
+        let why = match token {
+            Ok(token) if is_bare(&token) => return Ok(token),
+            Ok(_) => "it has spaces, line breaks, quotes or other characters that no token has"
+                .to_owned(),
+            Err(why) => why,
+        };
+        let text = format!(
+            "The provider could not take an identity token from {}: {why}.",
+            self.given.origin
+        );
+        Err(Failure::new(text).advise(match self.is_file {
+            true => "Set it to the path of a readable file that holds only the token.",
+            false => "Set it to only the token.",
+        }))
+    }
+}
+
+/// The fields of the token request that name the grant and carry `token`.
+pub(super) fn fields<'a>(grant: &Grant, flow: OidcFlow, token: &'a str) -> Vec<(&'a str, &'a str)> {
+    let mut fields = match flow {
+        OidcFlow::ClientAssertion => vec![
+            ("grant_type", "client_credentials"),
+            ("client_assertion_type", assertion::TYPE),
+            ("client_assertion", token),
+        ],
+        OidcFlow::JwtBearer => vec![
+            ("grant_type", "urn:ietf:params:oauth:grant-type:jwt-bearer"),
+            ("assertion", token),
+        ],
+        OidcFlow::TokenExchange => vec![
+            (
+                "grant_type",
+                "urn:ietf:params:oauth:grant-type:token-exchange",
+            ),
+            ("subject_token", token),
+            ("subject_token_type", "urn:ietf:params:oauth:token-type:jwt"),
+        ],
+    };
+    // No parameter may repeat (RFC 6749, section 3.2).
+    fields.retain(|(name, _)| grant.fields.iter().all(|(stated, _)| stated != name));
+    fields
+}

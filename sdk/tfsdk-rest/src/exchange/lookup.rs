@@ -1,0 +1,262 @@
+//! Finds the one object of a list that has given values, for a data source or an import. The list's filters only save
+//! requests: servers ignore them, or match parts of a value.
+
+use super::elements::{Elements, Found};
+use super::{Exchange, check_types};
+use crate::declaration::{Argument, Attribute, Equality, Kind, Operation, SoftDelete};
+use crate::failure::Failure;
+use crate::value::secrets::may_be_secret;
+use crate::value::{View, at, declared, equal, member, put};
+use crate::wire::request::argument;
+use crate::wire::response::{decode, is_excluded};
+use tfsdk::Value;
+use tfsdk_conventions::fold;
+
+/// The most objects that an error names.
+const MAX_NAMED: usize = 5;
+
+pub(crate) struct Query<'a> {
+    pub list: &'static Operation,
+    pub attributes: &'static [Attribute],
+    pub soft_delete: Option<&'static SoftDelete>,
+    /// The values of `sought` and `scope`, and of the list's other parameters.
+    pub arguments: &'a Value,
+    /// The addresses of the values that the object has. A map may have further entries.
+    pub sought: Vec<&'a str>,
+    /// Those that it has if the list shows them, such as the provider's default project.
+    pub scope: Vec<&'a str>,
+    pub asker: Asker<'a>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Asker<'a> {
+    /// With the argument for the id, if it has one.
+    DataSource(Option<&'static str>),
+    /// With the import ID of an object.
+    Import(&'a (dyn Fn(&Value) -> Option<Value> + Sync)),
+}
+
+#[derive(Default)]
+struct Seen {
+    count: usize,
+    matches: Vec<Value>,
+    /// Some objects that do not match, those with a similar value first.
+    others: Vec<Value>,
+}
+
+impl Query<'_> {
+    /// The only match, as the list shows it.
+    pub(crate) async fn find(&self, exchange: &Exchange<'_>) -> Result<Value, Failure> {
+        let mut elements = Elements::new(exchange, self.list, &self.with_selectors(), None)?;
+        let mut seen = self.read(exchange, &mut elements).await?;
+        let (call, conditions) = (elements.call(), self.conditions(exchange));
+        let unread = elements
+            .unread()
+            .map_or_else(String::new, |why| format!(" {why}"));
+        let (asker, input) = self.asker.words();
+        match seen.count {
+            0 => Err(Failure::new(format!(
+                "{call} lists no object whose {conditions}.{unread} Check {input}.{}",
+                self.describe_others(exchange, &seen.others)
+            ))
+            .missing(unread.is_empty())),
+            1 if unread.is_empty() => Ok(seen.matches.remove(0)),
+            // Another match may be on a page that was not read.
+            1 => Err(Failure::new(format!(
+                "{call} lists an object whose {conditions}, but the provider cannot confirm that it is the only \
+                 one.{unread} Narrow the search with {input}."
+            ))),
+            count => Err(Failure::new(format!(
+                "{call} lists {count} objects whose {conditions}, but {asker} requires exactly one. {}",
+                self.describe_matches(exchange, &seen)
+            ))),
+        }
+    }
+
+    async fn read(
+        &self,
+        exchange: &Exchange<'_>,
+        elements: &mut Elements<'_>,
+    ) -> Result<Seen, Failure> {
+        let mut filters = self.list.query.iter().filter_map(|(_, one)| one.source());
+        let is_filtered = filters.any(|name| self.sought.contains(&name));
+        // An import block is one of hundreds, and its plan shows the object that was found.
+        let trusts_short_page = is_filtered && matches!(self.asker, Asker::Import(_));
+        elements.is_unordered |= trusts_short_page;
+        let mut seen = Seen::default();
+        while !(trusts_short_page && seen.count > 0 && elements.has_passed_short_page()) {
+            let element = match elements.next().await? {
+                Found::Element(one)
+                    if is_excluded(self.attributes, self.soft_delete, &one.json) =>
+                {
+                    continue;
+                }
+                Found::Element(one) => decode(self.attributes, &one.json, &one.at),
+                Found::Gone(failure) => return Err(self.asker.not_found(failure)),
+                Found::End => break,
+            };
+            if self.matches(&element.value) {
+                seen.count += 1;
+                if seen.count <= MAX_NAMED {
+                    check_types(exchange, &element)?;
+                    seen.matches.push(element.value);
+                }
+            } else if seen.count == 0 {
+                let place = if self.resembles(&element.value) {
+                    0
+                } else {
+                    seen.others.len()
+                };
+                seen.others.insert(place, element.value);
+                seen.others.truncate(MAX_NAMED);
+            }
+        }
+        Ok(seen)
+    }
+
+    /// The arguments with `a=b,c=d` for a map of labels. Entries that could change a selector's meaning are left out.
+    fn with_selectors(&self) -> Value {
+        let is_plain = |text: &str| {
+            text.chars()
+                .all(|one| one.is_ascii_alphanumeric() || "-_./".contains(one))
+        };
+        let mut arguments = self.arguments.clone();
+        for (_, filter) in self.list.query {
+            if let Argument::Attribute(name) = filter
+                && self.sought.contains(name)
+                && let Value::Map(labels) = at(self.arguments, name)
+            {
+                let terms = labels.iter().filter_map(|(key, value)| {
+                    let value = argument(value).filter(|value| is_plain(key) && is_plain(value))?;
+                    Some(format!("{key}={value}"))
+                });
+                let selector = terms.reduce(|all, one| format!("{all},{one}"));
+                put(
+                    &mut arguments,
+                    name,
+                    selector.map_or(Value::Null, Value::string),
+                );
+            }
+        }
+        arguments
+    }
+
+    fn matches(&self, object: &Value) -> bool {
+        let is_due = |name: &&str| self.sought.contains(name) || !at(object, name).is_null();
+        self.compared().filter(is_due).all(|name| {
+            let found = at(object, name);
+            declared(self.attributes, name).is_some_and(|one| {
+                match (one.kind, at(self.arguments, name)) {
+                    (Kind::Map(kind), Value::Map(entries)) => {
+                        entries.iter().all(|(key, wanted)| {
+                            equal(
+                                kind,
+                                Equality::Exact,
+                                member(found, key),
+                                wanted,
+                                View::Whole,
+                            )
+                        })
+                    }
+                    (kind, wanted) => equal(&kind, one.sameness(), found, wanted, View::Whole),
+                }
+            })
+        })
+    }
+
+    fn resembles(&self, object: &Value) -> bool {
+        self.sought.iter().any(|name| {
+            let texts = at(object, name)
+                .as_str()
+                .zip(at(self.arguments, name).as_str());
+            texts.is_some_and(|(found, wanted)| fold(found).contains(&fold(wanted)))
+        })
+    }
+
+    fn compared(&self) -> impl Iterator<Item = &str> {
+        let scope = self
+            .scope
+            .iter()
+            .filter(|name| !self.sought.contains(name) && !at(self.arguments, name).is_null());
+        self.sought.iter().chain(scope).copied()
+    }
+
+    fn conditions(&self, exchange: &Exchange<'_>) -> String {
+        let condition = |name| match at(self.arguments, name) {
+            entries @ Value::Map(_) => format!("`{name}` has {}", exchange.shown(entries)),
+            value => format!("`{name}` is {}", exchange.shown(value)),
+        };
+        Vec::from_iter(self.compared().map(condition)).join(" and ")
+    }
+
+    /// Shows only the sought entries of a map, and no secret: these objects belong to others.
+    fn describe_others(&self, exchange: &Exchange<'_>, others: &[Value]) -> String {
+        let is_open =
+            |name: &&str| declared(self.attributes, name).is_some_and(|one| !may_be_secret(one));
+        let describe = |object| {
+            let values = self.compared().filter(is_open).map(|name| {
+                let found = at(object, name);
+                let entries = at(self.arguments, name)
+                    .as_map()
+                    .map(|all| Value::map(all.keys().map(|key| (key, member(found, key).clone()))));
+                format!(
+                    "`{name}` = {}",
+                    exchange.shown(entries.as_ref().unwrap_or(found))
+                )
+            });
+            values.reduce(|all, one| format!("{all} and {one}"))
+        };
+        let mut all = Vec::from_iter(others.iter().filter_map(describe));
+        all.dedup();
+        match all.is_empty() {
+            true => String::new(),
+            false => format!(" Some listed objects have {}.", all.join("; ")),
+        }
+    }
+
+    fn describe_matches(&self, exchange: &Exchange<'_>, seen: &Seen) -> String {
+        let id = |object: &Value| match self.asker {
+            Asker::DataSource(key) => {
+                let key =
+                    declared(self.attributes, key.unwrap_or("id")).filter(|one| !one.sensitive)?;
+                Some(at(object, key.name).clone()).filter(|id| !id.is_null())
+            }
+            Asker::Import(import_id) => import_id(object),
+        };
+        let ids = seen.matches.iter().filter_map(id);
+        let ids = Vec::from_iter(ids.map(|id| exchange.shown(&id).to_string()));
+        let more = if seen.count > ids.len() { ", …" } else { "" };
+        match (ids.join(", ").as_str(), self.asker) {
+            ("", _) => format!("Narrow the search with {}.", self.asker.words().1),
+            (ids, Asker::DataSource(Some(key))) => {
+                format!("Set `{key}` instead, to one of {ids}{more}.")
+            }
+            (ids, Asker::DataSource(None)) => {
+                format!("Narrow the search with its arguments. The objects are {ids}{more}.")
+            }
+            (ids, Asker::Import(_)) => {
+                format!("Add `,<attribute>:<value>` to the import ID, or use one of {ids}{more}.")
+            }
+        }
+    }
+}
+
+impl Asker<'_> {
+    /// Its name, and that of the user's input.
+    fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Self::DataSource(_) => ("the data source", "the data source's arguments"),
+            Self::Import(_) => ("an import", "the import ID"),
+        }
+    }
+
+    /// The error for a missing object. A 403 that the mapping lists under `gone` may also be a lack of permission.
+    pub(crate) fn not_found(self, gone: Failure) -> Failure {
+        let is_missing = !gone.is_forbidden();
+        gone.advise(&format!(
+            "The object was not found. Check {}.",
+            self.words().1
+        ))
+        .missing(is_missing)
+    }
+}

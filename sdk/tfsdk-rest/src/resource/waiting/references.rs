@@ -1,0 +1,94 @@
+//! Repeats a write that the API refuses because it does not see an object yet which this run has just created.
+
+use crate::declaration::Presence;
+use crate::exchange::{Exchange, Refusal, Reply, Retries};
+use crate::resource::RestResource;
+use crate::resource::write::Write;
+use crate::value::{at, member};
+use crate::wire::request::{Phase, argument};
+use std::time::Duration;
+use tfsdk::Value;
+use tfsdk_conventions::id;
+
+impl RestResource {
+    /// How long a write is repeated for a new parent or another new object: three pauses, or as the mapping allows.
+    pub(in crate::resource) fn patience_for_new(&self, exchange: &Exchange<'_>) -> Duration {
+        let mapped = self
+            .declaration
+            .binding
+            .consistency
+            .map(|own| own.read_retry);
+        mapped
+            .unwrap_or_default()
+            .max(exchange.client.first_pause() * 7)
+    }
+
+    /// The object's key, ids and names, and what the server has assigned in the shape of a URL, a URN or an address.
+    pub(in crate::resource) fn referable_values(
+        &self,
+        state: &Value,
+    ) -> impl Iterator<Item = String> {
+        let others = self.declaration.attributes.iter().filter(|one| {
+            let is_locator = || {
+                member(state, one.name)
+                    .as_str()
+                    .is_some_and(|text| text.contains([':', '/', '@']))
+            };
+            !one.sensitive
+                && (id::KEYS.contains(&one.name)
+                    || id::is_name(one.name)
+                    || one.presence == Presence::Computed && is_locator())
+        });
+        let names = others.map(|one| one.name).chain(self.identity().pop());
+        names.filter_map(|name| argument(at(state, name)))
+    }
+
+    /// Pauses and returns true if `write` is to be sent again. The first such refusal starts the `retries`.
+    pub(in crate::resource) async fn awaits_reference<'a>(
+        &self,
+        write: Write<'a>,
+        reply: &Reply,
+        retries: &mut Option<Retries<'a>>,
+    ) -> bool {
+        let (exchange, content) = (write.exchange, write.content);
+        let says_absent = match reply {
+            // With `patience`, the request has been repeated already.
+            Reply::Gone(_)
+                if content.phase == Phase::Create && exchange.writes().patience.is_none() =>
+            {
+                true
+            }
+            Reply::Refused(failure, Refusal::Other | Refusal::Conflict)
+                if !failure.is_transient() =>
+            {
+                exchange.writes().says_absent
+            }
+            _ => return false,
+        };
+        let is_missed = |key: &str| {
+            let is_named = |word| exchange.writes().is_named(word);
+            let is_unknown = is_named(key) && (is_named("unknown") || is_named("invalid"));
+            (says_absent || is_unknown)
+                && exchange
+                    .client
+                    .recent
+                    .has_key_within(key, self.lag(exchange))
+        };
+        let changes = Vec::from_iter(self.decision(content).changes());
+        let is_due = retries.is_some() && says_absent
+            || changes
+                .iter()
+                .any(|one| has_scalar(member(content.plan, one.name), &is_missed));
+        let start = || Retries::new(exchange, Some(self.patience_for_new(exchange)));
+        is_due && !exchange.is_doubtful() && retries.get_or_insert_with(start).pause().await
+    }
+}
+
+fn has_scalar(value: &Value, fits: &dyn Fn(&str) -> bool) -> bool {
+    match value.undynamic() {
+        Value::Object(all) | Value::Map(all) => all.values().any(|one| has_scalar(one, fits)),
+        Value::List(all) | Value::Set(all) => all.iter().any(|one| has_scalar(one, fits)),
+        // JSON text, such as a policy, has the value in quotes.
+        scalar => argument(scalar).is_some_and(|text| text.split('"').any(fits)),
+    }
+}
