@@ -202,6 +202,15 @@ connection:
   concurrency: 50
 extensions:
   schemes:
+    client_id:
+      oidc:
+        token:
+          attribute: oidc_token
+          environment: KIOSK_OIDC_TOKEN
+        file:
+          attribute: oidc_token_file
+          environment: KIOSK_OIDC_TOKEN_FILE
+        flow: client_assertion
     supplier_client_id:
       discovery:
         url:

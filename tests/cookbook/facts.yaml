@@ -66,3 +66,14 @@ Parallel requests fail:
   /connection/rate_limit: [5, 1]
 The API key needs a prefix:
   /authentication/0/prefix: "Token "
+Upload a file without keeping it in the state:
+  /resources/hosting_bundle/attributes/archive/write_only: true
+  /resources/hosting_bundle/versions: {"archive": "archive_version"}
+Rotate a key in place:
+  /resources/hosting_site/operations/then/0/call/path: "/sites/{id}/rotate"
+  /resources/hosting_site/attributes/rotation/returned: "never"
+Take the next free address:
+  /resources/hosting_address/attributes/pool_id/replaces: true
+  /resources/hosting_address/attributes/ip/presence: "computed"
+Refer to an object by its name:
+  /resources/hosting_site/attributes/plan_name/wire: "/plan/name"

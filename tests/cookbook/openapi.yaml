@@ -73,6 +73,47 @@ paths:
     delete:
       tags: [sites]
       responses: {"204": {description: Removed.}}
+  /sites/{id}/rotate:
+    parameters: [{$ref: "#/components/parameters/Id"}]
+    post:
+      tags: [sites]
+      responses: {"200": {$ref: "#/components/responses/Site"}}
+  /bundles:
+    post:
+      requestBody: &upload
+        content:
+          multipart/form-data:
+            schema: {type: object, required: [name, archive], properties: {name: {type: string}, archive: {type: string, format: binary}}}
+      responses: &bundle
+        "200":
+          description: The bundle.
+          content: {application/json: {schema: {type: object, properties: {id: {type: string}, name: {type: string}}}}}
+  /bundles/{id}:
+    parameters: [{$ref: "#/components/parameters/Id"}]
+    get: {responses: *bundle}
+    put: {requestBody: *upload, responses: *bundle}
+    delete: {responses: {"204": {description: Deleted.}}}
+  /pools/{id}/available-addresses:
+    parameters: [{$ref: "#/components/parameters/Id"}]
+    get:
+      responses:
+        "200":
+          description: The free addresses.
+          content: {application/json: {schema: {type: array, items: {type: object, properties: {ip: {type: string}}}}}}
+    post:
+      requestBody: {content: {application/json: {schema: {type: array, items: {type: object, properties: {note: {type: string}}}}}}}
+      responses:
+        "201":
+          description: The addresses that were taken.
+          content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Address"}}}}
+  /addresses/{id}:
+    parameters: [{$ref: "#/components/parameters/Id"}]
+    get:
+      responses:
+        "200":
+          description: The address.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Address"}}}
+    delete: {responses: {"204": {description: Released.}}}
   /OpenTunnel:
     post:
       requestBody: {content: {application/json: {schema: {type: object, required: [port], properties: {port: {type: integer}}}}}}
@@ -128,10 +169,15 @@ components:
         licence: {type: string}
         ownerId: {type: string}
         owner: {type: object, readOnly: true, properties: {id: {type: string}}}
+        plan: {type: object, properties: {id: {type: string}, name: {type: string}}}
+        deploy_secret: {type: string, readOnly: true, format: password}
         tier: {type: string, readOnly: true}
         phase: {type: string, readOnly: true}
         problem: {type: string, readOnly: true}
         archived: {type: boolean, readOnly: true}
+    Address:
+      type: object
+      properties: {id: {type: string}, ip: {type: string}, note: {type: string}}
     Settings:
       type: object
       properties:

@@ -6,6 +6,7 @@ mod explain;
 mod guidance;
 mod import;
 mod import_keys;
+mod import_references;
 mod init;
 mod install;
 mod install_history;

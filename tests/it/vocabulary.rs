@@ -13,6 +13,14 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::identifies", "see `convergence::addressing`"),
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
+    (
+        "Extensions::deactivations",
+        "see `advice::runtime::refusals`",
+    ),
+    (
+        "Extensions::max_properties",
+        "see `convergence::constraints`",
+    ),
     ("Extensions::keeping_omitted", "see `convergence::writes`"),
     ("Extensions::unused_updates", "see `convergence::replacing`"),
     (

@@ -155,6 +155,12 @@ pub static EXTENSIONS: Extensions = Extensions::new()
         "supplier_client_id",
         ("private_key_id", "KIOSK_PRIVATE_KEY_ID"),
     )])
+    .oidc(&[(
+        "client_id",
+        ("oidc_token", "KIOSK_OIDC_TOKEN"),
+        ("oidc_token_file", "KIOSK_OIDC_TOKEN_FILE"),
+        OidcFlow::ClientAssertion,
+    )])
     .before_request(crate::hooks::before_request::before_request)
     .arguments(&[
         hook_argument("relay_key", "KIOSK_RELAY_KEY")

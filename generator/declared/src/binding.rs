@@ -32,7 +32,11 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
             slice(then)
         },
         path_parameters: path_parameters(all.flatten()),
-        from_provider: pairs(&resource.from_provider),
+        from_provider: pairs(
+            &resource
+                .attributes
+                .declared_defaults(&resource.from_provider),
+        ),
         import_id: imports.first().copied().unwrap_or_default(),
         other_import_ids: imports.get(1..).unwrap_or_default(),
         identity: match (

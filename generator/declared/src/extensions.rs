@@ -21,6 +21,20 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
     let defaults =
         defaults.map(|(name, types)| (text(name), slice(types.iter().map(|one| text(one)))));
     let unused = model.unused_updates();
+    let oidc = schemes.iter().filter_map(|(name, one)| {
+        let oidc = one.oidc.as_ref()?;
+        let flow = match oidc.flow {
+            model::OidcFlow::JwtBearer => declared::OidcFlow::JwtBearer,
+            model::OidcFlow::TokenExchange => declared::OidcFlow::TokenExchange,
+            _ => declared::OidcFlow::ClientAssertion,
+        };
+        Some((text(name), source(&oidc.token), source(&oidc.file), flow))
+    });
+    let limits = model
+        .resources
+        .iter()
+        .filter_map(|(name, one)| one.max_properties().map(|limit| (text(name), limit)));
+    let deactivations = model.deactivations().into_iter();
     declared::Extensions::new()
         .controls()
         .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
@@ -35,6 +49,11 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .digest(slice(model.extensions.digest().map(text)))
         .discovery(slice(discovery))
         .private_key_jwt(slice(keys))
+        .oidc(slice(oidc))
+        .max_properties(slice(limits))
+        .deactivations(slice(
+            deactivations.map(|(name, call)| (text(name), text(&call))),
+        ))
         .arguments(slice(model.extensions.arguments.iter().map(argument)))
 }
 

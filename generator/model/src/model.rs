@@ -63,7 +63,9 @@ pub use custom::Custom;
 pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
-pub use extensions::{BEFORE_REQUEST, Discovery, Extensions, HookArgument, SchemeExtension};
+pub use extensions::{
+    BEFORE_REQUEST, Discovery, Extensions, HookArgument, Oidc, OidcFlow, SchemeExtension,
+};
 pub use facts::{Fact, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};

@@ -19,6 +19,7 @@ const NO_LIST: &str = "it has no list operation that `gen` can use; if the API h
 type Keys = BTreeMap<String, String>;
 
 /// One object on the server.
+#[derive(Clone)]
 pub struct Found {
     pub address: Address,
     pub name: String,

@@ -8,6 +8,7 @@ mod expression;
 mod names;
 mod object;
 mod output;
+mod references;
 mod route;
 mod secret;
 
@@ -88,7 +89,7 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
     let mut adoption = Adoption::default();
     let mut core = connect(&model, &mut adoption).await?;
     let mut inventory = discover::Inventory::new(selection.limit);
-    let mut output = output::Output::default();
+    let mut objects = Vec::new();
     let mut importer = object::Importer::default();
     for type_name in routes.parents_first(&wanted) {
         let found = match inventory
@@ -114,15 +115,11 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                 .await
             {
                 Ok(None) => {}
-                Ok(Some((configuration, plan_problem))) => {
-                    output.add(
-                        (type_name, &model.resources[type_name]),
-                        one,
-                        &configuration,
-                    )?;
+                Ok(Some((object, plan_problem))) => {
+                    let configuration = &object.configuration;
                     adoption
                         .variables
-                        .extend(configuration.variables.into_iter().map(|one| one.name));
+                        .extend(configuration.variables.iter().map(|one| one.name.clone()));
                     if let Some(plan_problem) = plan_problem {
                         adoption.note(Severity::Review, &address, plan_problem);
                     }
@@ -140,6 +137,7 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                         adoption.note(Severity::Review, &address, format!("`{path}` {note}"));
                     }
                     addresses.push(address);
+                    objects.push(object);
                 }
                 Err(failure) => adoption.note(Severity::Failed, &address, reason(&failure)),
             }
@@ -150,6 +148,15 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
         for name in &model.custom.resources {
             adoption.note(Severity::Skipped, name, "it is hand-written".to_owned());
         }
+    }
+    references::link(&model, &mut objects);
+    let mut output = output::Output::default();
+    for one in &objects {
+        output.add(
+            (&one.type_name, &model.resources[&one.type_name]),
+            &one.found,
+            &one.configuration,
+        )?;
     }
     adoption.files = output.finish(&model);
     Ok(adoption)

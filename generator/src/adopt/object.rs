@@ -13,10 +13,20 @@ use tfsdk_testing::{Core, Failure, Value};
 /// The shape of a path and the values of its parameters.
 type Location = (String, Vec<String>);
 
+/// An object with its configuration.
+pub struct Imported {
+    pub type_name: String,
+    pub found: Found,
+    pub state: Value,
+    pub configuration: Configuration,
+    /// The addresses of the parents that the configuration refers to.
+    pub parents: Vec<String>,
+}
+
 #[derive(Default)]
 pub struct Importer {
-    /// The expression for the id of each object that is imported.
-    ids: BTreeMap<Location, String>,
+    /// The address of each object that is imported, and the attribute with its id.
+    ids: BTreeMap<Location, (String, String)>,
     variables: Names,
 }
 
@@ -29,7 +39,7 @@ impl Importer {
         type_name: &str,
         resource: &Resource,
         found: &Found,
-    ) -> Result<Option<(Configuration, Option<String>)>, Failure> {
+    ) -> Result<Option<(Imported, Option<String>)>, Failure> {
         let address = found.address.to_string();
         let imported = match &found.id {
             Some(id) => core.import(&address, id).await,
@@ -59,8 +69,18 @@ impl Importer {
             }
         }
         core.set_state(&address, None);
+        let paths = route::request(resource).into_iter().flat_map(Prefix::all);
+        let parents =
+            paths.filter_map(|path| Some(self.ids.get(&location(&path, found)?)?.0.clone()));
+        let imported = Imported {
+            type_name: type_name.to_owned(),
+            found: found.clone(),
+            state,
+            configuration,
+            parents: parents.collect(),
+        };
         self.ids.extend(reference(resource, found));
-        Ok(Some((configuration, plan_problem)))
+        Ok(Some((imported, plan_problem)))
     }
 
     /// The attributes that name a parent: a reference if it is imported too, otherwise its id.
@@ -70,7 +90,7 @@ impl Importer {
             let name = *prefix.attributes.last()?;
             let id = Expression::of(&Value::text(found.keys.get(name)?));
             let expression = match self.ids.get(&location(&prefix, found)?) {
-                Some(reference) => Expression::Atom(reference.clone(), id.value()),
+                Some((address, key)) => Expression::Atom(format!("{address}.{key}"), id.value()),
                 None => id,
             };
             Some((name.to_owned(), expression))
@@ -87,8 +107,8 @@ fn location(path: &Prefix<'_>, found: &Found) -> Option<Location> {
     Some((path.shape.clone(), values.collect::<Option<_>>()?))
 }
 
-/// The object's location, and the expression by which its children refer to its id.
-fn reference(resource: &Resource, found: &Found) -> Option<(Location, String)> {
+/// The object's location, its address, and the attribute by which its children refer to it.
+fn reference(resource: &Resource, found: &Found) -> Option<(Location, (String, String))> {
     let path = Prefix::of_object(resource).find(|one| one.identifies(resource))?;
     let id = *path.attributes.last()?;
     // A reference to an id that is unknown in every update's plan would replace the children.
@@ -96,7 +116,7 @@ fn reference(resource: &Resource, found: &Found) -> Option<(Location, String)> {
         resource.attributes.get(id.split('.').next()?)?.plan != PlanRule::ChangesOnUpdate;
     is_stable.then_some((
         location(&path, found)?,
-        format!("{}.{}", found.address, resource.presented_path(id)),
+        (found.address.to_string(), resource.presented_path(id)),
     ))
 }
 

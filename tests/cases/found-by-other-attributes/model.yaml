@@ -850,7 +850,10 @@ data_sources:
         returned: always
         equality: exact
         validators:
-        - exactly_one_of:
+        - at_least_one_of:
+          - code
+          - colour
+        - conflicts_with:
           - code
           - colour
     attributes: garden_tree

@@ -90,6 +90,26 @@ signing:
 - - key
 - - client_id
 - - username
+extensions:
+  schemes:
+    client_id:
+      oidc:
+        token:
+          attribute: oidc_token
+          environment: TOWN_OIDC_TOKEN
+        file:
+          attribute: oidc_token_file
+          environment: TOWN_OIDC_TOKEN_FILE
+        flow: client_assertion
+    parks_client_id:
+      oidc:
+        token:
+          attribute: parks_oidc_token
+          environment: TOWN_PARKS_OIDC_TOKEN
+        file:
+          attribute: parks_oidc_token_file
+          environment: TOWN_PARKS_OIDC_TOKEN_FILE
+        flow: client_assertion
 data_sources:
   town_bench:
     lookup: one

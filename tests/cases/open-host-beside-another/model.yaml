@@ -37,6 +37,17 @@ authentication:
   username_environment: TOWN_USERNAME
   password: password
   password_environment: TOWN_PASSWORD
+extensions:
+  schemes:
+    client_id:
+      oidc:
+        token:
+          attribute: oidc_token
+          environment: TOWN_OIDC_TOKEN
+        file:
+          attribute: oidc_token_file
+          environment: TOWN_OIDC_TOKEN_FILE
+        flow: client_assertion
 data_sources:
   town_bench:
     lookup: one

@@ -72,6 +72,17 @@ authentication:
     attribute: token_url
     environment: TOWN_TOKEN_URL
   default_address: /clients/token
+extensions:
+  schemes:
+    client_id:
+      oidc:
+        token:
+          attribute: oidc_token
+          environment: TOWN_OIDC_TOKEN
+        file:
+          attribute: oidc_token_file
+          environment: TOWN_OIDC_TOKEN_FILE
+        flow: client_assertion
 data_sources:
   town_lamp:
     lookup: one

@@ -4,6 +4,7 @@ mod carriers;
 mod digest;
 mod hook;
 mod oauth;
+mod oidc;
 mod recipes;
 mod schemes;
 #[cfg(unix)]

@@ -14,7 +14,7 @@ fn each_scheme_has_attributes_or_a_warning_that_names_the_fix() {
     let open_id = json!({"type": "openIdConnect", "openIdConnectUrl": "https://login.example"});
     let entry =
         |version: u8, entry: &str| format!("version: {version}\nprovider: {{auth: {{{entry}}}}}");
-    let discovered = "client_id client_secret discovery_url token_url";
+    let discovered = "client_id client_secret discovery_url oidc_token oidc_token_file token_url";
     for (scheme, mapping, attributes, warning) in [
         (sigv4.clone(), "", "", "hooks: [before_request]"),
         (
@@ -112,5 +112,38 @@ fn only_digest_enables_a_feature_of_the_sdk() {
             .provider()
             .manifest;
         assert_eq!(manifest.sdk, dependency);
+    }
+}
+
+#[tokio::test]
+async fn an_empty_part_of_basic_credentials_and_a_quoted_cookie_are_sent() {
+    let basic = json!({"type": "http", "scheme": "basic"});
+    let cookie = json!({"type": "apiKey", "in": "cookie", "name": "sid"});
+    for (scheme, mut block, header, sent) in [
+        (
+            &basic,
+            json!({"username": "key", "password": ""}),
+            "authorization",
+            "Basic a2V5Og==",
+        ),
+        (
+            &basic,
+            json!({"username": "", "password": "key"}),
+            "authorization",
+            "Basic OmtleQ==",
+        ),
+        (
+            &cookie,
+            json!({"api_key": "\"2|a=\""}),
+            "cookie",
+            "sid=\"2|a=\"",
+        ),
+    ] {
+        let server = FakeApi::with_log(one_widget);
+        block["endpoint"] = json!(server.url);
+        create(&mut core(&document(scheme.clone()), "", None).await, block)
+            .await
+            .unwrap();
+        assert_eq!(server.take_requests()[0].header(header), sent);
     }
 }

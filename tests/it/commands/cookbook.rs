@@ -44,3 +44,18 @@ fn every_recipe_has_its_stated_effect() {
     }
     assert!(facts.is_empty(), "facts without a recipe: {facts:?}");
 }
+
+#[test]
+fn the_recipes_for_common_tasks_pass_on_the_mock() {
+    let project = Project::new(DOCUMENT);
+    let (_, tasks) = PAGE.split_once("\n## Common tasks").expect("the section");
+    for (heading, mapping) in tasks.split("\n### ").skip(1).map(recipe) {
+        project.write("mapping.yaml", mapping);
+        let entries: Value = serde_yaml::from_str(mapping).expect(heading);
+        let (name, _) = entries["resources"]
+            .as_object()
+            .and_then(|all| all.iter().next())
+            .expect(heading);
+        super::assert_has(&project.text(&format!("test {name}")), &["1 passed"]);
+    }
+}

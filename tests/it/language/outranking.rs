@@ -134,3 +134,40 @@ async fn a_write_that_returns_nothing_does_not_mean_gone_where_a_read_of_null_do
     let api = serving(&named_document("size", "size"), &mapping, respond).await;
     lifecycle(api, sizes(), ("size", json!("odd")), "a").await;
 }
+
+#[test]
+fn a_named_list_may_be_a_variant_of_a_union() {
+    let mut document = document(
+        "post /widgets size W=id,size\nget /widgets - *W=id,size\ndelete /widgets/{id} - -",
+    );
+    let list = &mut document["paths"]["/widgets"]["get"]["responses"]["200"]["content"]["application/json"]
+        ["schema"];
+    *list = json!({"anyOf": [{"type": "object", "properties": {"page": list}}, list]});
+    for (more, pointer) in [("", ""), (", unwrap: page", "/page")] {
+        let entry = format!(
+            "create: POST /widgets, read: {{list: GET /widgets{more}}}, delete: 'DELETE /widgets/{{id}}'"
+        );
+        let model = regenerated(None, &document, &mapping(4, &entry));
+        let read = model.resources["acme_widget"]
+            .operations
+            .read
+            .as_ref()
+            .unwrap();
+        assert_eq!((&*read.unwraps, &*read.among["id"]), (pointer, "id"));
+    }
+}
+
+#[test]
+fn an_object_that_is_taken_from_another_of_its_kind_has_its_own_id_and_no_list_of_free_ones() {
+    let document = document(
+        "crud /plots span P=id,span\npost /plots/{id}/widgets size P=id,span\nget /plots/{id}/widgets - *span",
+    );
+    let entry = "create: 'POST /plots/{pool}/widgets', read: 'GET /plots/{id}', delete: 'DELETE /plots/{id}'";
+    let widget = &regenerated(None, &document, &mapping(4, entry)).resources["acme_widget"];
+    assert_eq!(
+        widget.attributes["id"].presence,
+        generator::model::Presence::Computed
+    );
+    assert_eq!(widget.operations.create.path_parameters["id"], "pool");
+    assert_eq!(widget.operations.list, None);
+}

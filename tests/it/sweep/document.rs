@@ -140,6 +140,17 @@ fn widget(draw: &Draw, view: View) -> Json {
         members.as_object_mut().unwrap().remove(&name);
     }
     let mut schema = named(members);
+    if draw.has(Feature::Scope) {
+        schema["properties"]["org"] = text();
+        schema["required"] = json!(["name", "org"]);
+    }
+    if draw.has(Feature::Exclusive) {
+        schema["properties"]["remark"] = text();
+        schema["not"] = json!({"required": ["note", "remark"]});
+    }
+    if draw.has(Feature::OneChange) && view == View::Update {
+        schema["maxProperties"] = json!(1);
+    }
     if view == View::Update && !draw.update.is_full() && draw.update != Update::Element {
         schema.as_object_mut().unwrap().remove("required");
     }

@@ -140,6 +140,12 @@ pub enum Feature {
     HolderUnique,
     Block,
     Flat,
+    /// The provider block has the default of `org`, which changes with the note.
+    Scope,
+    /// The update has `maxProperties: 1`.
+    OneChange,
+    /// Responses repeat the note as `remark`, and a request may have only one of the two.
+    Exclusive,
 }
 
 impl Feature {
@@ -160,5 +166,8 @@ impl Feature {
         (Self::HolderUnique, 5),
         (Self::Block, 5),
         (Self::Flat, 4),
+        (Self::Scope, 5),
+        (Self::OneChange, 6),
+        (Self::Exclusive, 4),
     ];
 }

@@ -193,6 +193,10 @@ pub fn mapping(draw: &Draw) -> Json {
         _ => operations(draw),
     };
     widget["attributes"] = attributes(draw);
-    json!({"version": 4, "resources": {"widget": widget},
-        "generate": {"resources": "listed", "data_sources": "none", "list": "none"}})
+    let mut mapping = json!({"version": 4, "resources": {"widget": widget},
+        "generate": {"resources": "listed", "data_sources": "none", "list": "none"}});
+    if draw.has(Feature::Scope) {
+        mapping["provider"] = json!({"parameters": {"org": {"in": ["body"]}}});
+    }
+    mapping
 }

@@ -86,8 +86,11 @@ impl Run<'_> {
     }
 
     /// Each run of Terraform has a provider that remembers nothing.
-    async fn restart(&mut self) -> Result<(), Failure> {
-        let block = json!({"endpoint": self.api.url});
+    async fn restart(&mut self, config: &Json) -> Result<(), Failure> {
+        let mut block = json!({"endpoint": self.api.url});
+        if self.draw.has(Feature::Scope) {
+            block["org"] = config["note"].clone();
+        }
         self.core.configure(block).await.map(drop)
     }
 
@@ -101,7 +104,7 @@ impl Run<'_> {
     }
 
     async fn apply(&mut self, config: &Json, step: Step) -> Result<(), Failure> {
-        self.restart().await?;
+        self.restart(config).await?;
         let plan = self.plan(config).await?;
         self.is_noop = plan.action == Action::NoOp;
         if let Step::Fail(refusal) = step {
@@ -210,6 +213,12 @@ impl Run<'_> {
         let excused = Vec::from_iter(excuses.iter().filter(|_| has_warned).map(|one| one.1));
         judge.configuration(&widget, &self.api.state().widget(), &excused)?;
         self.check_follow_ups(&judge)?;
+        let org = self.api.state().widget()["org"].clone();
+        require(
+            !draw.has(Feature::Scope) || org == config["note"],
+            Kind::ChangeNotStored,
+            || format!("the org is {org}"),
+        )?;
         self.api.state().intrude();
         let plan = self.plan(&config).await?;
         let warnings = self.take_messages()?;
@@ -265,10 +274,13 @@ pub async fn run(draw: &Draw, transitions: &[Transition], is_verbose: bool) -> O
             return outcome;
         }
     };
+    let drawn = draw.clone();
     let mut run = Run {
         draw,
         core,
-        api: FakeApi::start(Server::new(draw), Server::respond),
+        api: FakeApi::start(Server::new(draw), move |server, request| {
+            super::gate::respond(&drawn, server, request)
+        }),
         is_verbose,
         messages: Vec::new(),
         planned_messages: 0,

@@ -33,6 +33,11 @@ impl Draw {
             Feature::EtagField => is_object && !matches!(self.update, Template | Names),
             Feature::Unwrap | Feature::Rotation | Feature::Wait => is_own,
             Feature::Ignore => true,
+            Feature::Scope => is_object && !matches!(self.update, Template | Names),
+            Feature::OneChange => {
+                matches!(self.update, Patch | Changed | MergePatch) && !self.has(Feature::EtagField)
+            }
+            Feature::Exclusive => is_object && !matches!(self.update, Template | Names),
             // A read without documented properties is taken to return all arguments that no other read has.
             Feature::FurtherRead
                 if self

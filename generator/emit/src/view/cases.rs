@@ -99,7 +99,9 @@ fn provider_block(provider: &Provider) -> Values {
         provider_block.insert(name.clone(), "dummy-credential".into());
     }
     // Skip extended schemes: the mock is not a token issuer, and a placeholder is not a private key.
-    let extended = &provider.extensions.schemes;
+    let mut extended = provider.extensions.schemes.clone();
+    extended
+        .retain(|_, one| one.digest || one.discovery.is_some() || one.private_key_jwt.is_some());
     for scheme in all
         .iter()
         .filter(|scheme| !extended.contains_key(scheme.name()))

@@ -9,7 +9,7 @@ pub(super) mod defaults;
 mod generate;
 pub(super) mod hooks;
 pub(super) mod lint;
-mod parameters;
+pub(super) mod parameters;
 mod server;
 pub(super) mod specs;
 
@@ -36,10 +36,11 @@ impl Reader<'_> {
                 "registry" => provider.registry = self.source_address(value, &place),
                 "endpoint" => provider.endpoint = self.endpoint(value, &place),
                 "server" => self.server(value, &place, provider),
-                "parameters" => provider.parameters = self.common_parameters(value, &place),
+                "parameters" => self.common_parameters(value, &place, provider),
                 "auth" => {
                     provider.auth = self.auth(value, &place);
                     provider.hooks.carriers = auth::carriers(value);
+                    provider.hooks.oidc_flows = auth::oidc_flows(value);
                 }
                 "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
                 "arguments" => provider.hooks.arguments = self.hook_arguments(value, &place),

@@ -52,7 +52,7 @@ fn implies(one: &Validator, other: &Validator) -> bool {
         (V::OneOf(a), V::OneOf(b))
         | (V::AtLeastOneOf(a) | V::ExactlyOneOf(a), V::AtLeastOneOf(b))
         | (V::Requires(b), V::Requires(a))
-        | (V::ConflictsWith(b), V::ConflictsWith(a)) => within(a, b),
+        | (V::ConflictsWith(b) | V::ExactlyOneOf(b), V::ConflictsWith(a)) => within(a, b),
         (
             V::OnlyWith {
                 attribute: x,

@@ -169,6 +169,7 @@ pub(crate) fn lower_part(
     custom::add(&mut provider, mapping, sink);
     let locked_model = previous.map(|previous| previous.model);
     default_values::add(&mut provider, &mapping.provider, locked_model, sink);
+    access.add_oidc(&mapping.provider, &mut provider);
     block::report(&provider, &mapping.provider, sink);
     without_delete.report(&provider, sink);
     pages::add(api, &mut provider);
@@ -195,6 +196,8 @@ fn report(
     // After an error, the attributes that a rule targets may be missing.
     if !sink.has_errors() {
         rules.report(provider, sink);
+        path_defaults::report_unused(provider, &mapping.provider, sink);
+        data_source::report_unused_lookups(provider, mapping, sink);
     }
     lint::report_deletes(provider, mapping, sink);
     lint::report(api, provider, mapping.lint, sink);

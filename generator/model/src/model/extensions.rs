@@ -43,6 +43,34 @@ pub struct SchemeExtension {
     /// The client secret is a private key; this is the attribute for its ID.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub private_key_jwt: Option<Source>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub oidc: Option<Oidc>,
+}
+
+/// The attributes for a workload's identity token, and how the token request has it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Oidc {
+    pub token: Source,
+    pub file: Source,
+    pub flow: OidcFlow,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum OidcFlow {
+    #[default]
+    ClientAssertion,
+    JwtBearer,
+    TokenExchange,
+}
+
+impl Oidc {
+    pub fn new([token, file]: [Source; 2], flow: OidcFlow) -> Self {
+        Self { token, file, flow }
+    }
 }
 
 /// OpenID Connect discovery of the token URL.
@@ -67,7 +95,11 @@ impl SchemeExtension {
     /// Its attributes of the provider block, each with its environment variable.
     pub fn sources(&self) -> impl Iterator<Item = (&str, &str)> {
         let discovery = self.discovery.iter().map(|discovery| &discovery.url);
-        discovery.chain(&self.private_key_jwt).map(Source::pair)
+        let oidc = self.oidc.iter().flat_map(|one| [&one.token, &one.file]);
+        discovery
+            .chain(&self.private_key_jwt)
+            .chain(oidc)
+            .map(Source::pair)
     }
 }
 

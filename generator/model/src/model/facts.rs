@@ -49,6 +49,8 @@ facts! {
     FillsParent = "parent.path_parameter",
     RequiredParameter = "parameter.required",
     MappedParameter = "parameter.mapping",
+    /// It defaults to an argument of the provider, and may stay unset without one.
+    OptionalDefault = "provider.optional_parameter",
     /// Requests describe the id, although the server assigns it.
     ServerAssignedId = "identity.server_assigned",
     ServerOwned = "field.server_owned",
@@ -119,6 +121,8 @@ facts! {
     UpdateBelow = "update.subpath",
     /// The update has a full body, and the document shows that the server keeps what that omits.
     KeepsOmitted = "update.keeps_omitted",
+    /// The explanation is the `maxProperties` of the update, in digits.
+    MaxProperties = "update.max_properties",
     /// The operations have the create's noun and need what it yields; their paths follow no REST convention.
     Assembled = "create.evidence",
     ReadByEvidence = "read.evidence",
@@ -286,5 +290,23 @@ impl Attribute {
     pub fn formats(&self) -> impl Iterator<Item = &str> {
         let rules = self.reasons.iter().map(|reason| &reason.rule);
         rules.filter_map(|rule| rule.strip_prefix("format."))
+    }
+}
+
+#[doc(hidden)]
+impl super::Resource {
+    /// The most properties that one request of an update may have.
+    pub fn max_properties(&self) -> Option<usize> {
+        self.reasons
+            .iter()
+            .find(|one| one.is(Fact::MaxProperties))?
+            .because
+            .parse()
+            .ok()
+    }
+
+    pub fn set_max_properties(&mut self, limit: u64) {
+        self.reasons
+            .push(Fact::MaxProperties.because(limit.to_string()));
     }
 }

@@ -50,6 +50,7 @@ pub struct Operation {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub among: BTreeMap<String, String>,
     /// Set if the response is a map: the element property that gets each entry's value; empty for the whole element.
+    /// For a list of keys, it is the property of `among`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub entries: Option<String>,
     /// Where the response has the id, if not in an attribute's property.

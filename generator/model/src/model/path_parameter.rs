@@ -1,6 +1,8 @@
 //! Path parameters, such as `{account_id}`, that the provider block may set for all resources.
 
+use super::{AttributeMap, Fact};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// A path parameter that is set once in the provider block.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -9,4 +11,24 @@ pub struct PathParameter {
     pub environment: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub description: String,
+}
+
+impl AttributeMap {
+    /// `from_provider` as the runtime takes it, with a `?` after the source of an attribute that may stay unset.
+    #[doc(hidden)]
+    pub fn declared_defaults(
+        &self,
+        from_provider: &BTreeMap<String, String>,
+    ) -> BTreeMap<String, String> {
+        let mut all = from_provider.clone();
+        for (name, source) in &mut all {
+            if self
+                .get(name)
+                .is_some_and(|one| one.is(Fact::OptionalDefault))
+            {
+                source.push('?');
+            }
+        }
+        all
+    }
 }

@@ -8,6 +8,6 @@ use serde::{Deserialize, Serialize};
 #[serde(deny_unknown_fields)]
 pub struct Search {
     pub list: Operation,
-    /// The arguments to search by, of which the user sets one.
+    /// The arguments to search by, of which the user sets one or several.
     pub by: Vec<String>,
 }

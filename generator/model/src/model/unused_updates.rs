@@ -1,10 +1,61 @@
-//! Finds skipped operations that might update a resource. The provider names them when a plan replaces the object.
+//! Finds skipped operations that might update or deactivate an object. The provider names them when a plan replaces the
+//! object, or a delete is refused.
 
 use super::{Fact, Provider, Resource, Skipped};
 use crate::naming::fold;
 use std::collections::BTreeMap;
 
+/// In order of preference.
+const DEACTIVATING: [&str; 6] = [
+    "deactivate",
+    "disable",
+    "stop",
+    "suspend",
+    "archive",
+    "unpublish",
+];
+
 impl Provider {
+    /// By resource type, an operation such as `POST /pets/{id}/deactivate`.
+    #[doc(hidden)]
+    pub fn deactivations(&self) -> BTreeMap<&str, String> {
+        let actions = self
+            .actions
+            .values()
+            .map(|one| (one.call.method.as_str(), one.call.path.as_str()));
+        let skipped = self
+            .skipped
+            .iter()
+            .filter_map(|one| one.subject.split_once(' '));
+        let mut by_item = BTreeMap::<_, Vec<_>>::new();
+        for (method, path) in skipped
+            .chain(actions)
+            .filter(|one| matches!(one.0, "POST" | "PUT" | "PATCH"))
+        {
+            if let Some((item, rest)) = path.trim_end_matches('/').rsplit_once('}')
+                && let Some(rank) = DEACTIVATING
+                    .iter()
+                    .position(|verb| rest.rsplit(['/', ':']).next() == Some(verb))
+            {
+                by_item.entry(shape(item)).or_default().push((
+                    rest.matches('/').count(),
+                    rank,
+                    format!("{method} {path}"),
+                ));
+            }
+        }
+        let found = self.resources.iter().filter_map(|(name, resource)| {
+            let delete = resource
+                .operations
+                .delete
+                .as_ref()
+                .filter(|_| resource.element.is_none())?;
+            let (.., call) = by_item.get(&shape(&delete.path))?.iter().min()?;
+            Some((name.as_str(), call.clone()))
+        });
+        found.collect()
+    }
+
     /// By resource type, operations such as `PUT /pets/{id}`, separated by commas.
     pub fn unused_updates(&self) -> BTreeMap<&str, String> {
         let mut writes: BTreeMap<String, Vec<&Skipped>> = BTreeMap::new();

@@ -243,7 +243,7 @@ async fn returned_namesake_that_was_found() {
 }
 
 #[tokio::test]
-async fn an_id_that_an_update_changes_gets_no_line_that_replaces_dependents() {
+async fn new_id_names_its_price_for_dependents() {
     let server = |store: &mut Store, line: &str, body: &Json| match line.starts_with("PUT") {
         true => {
             store.widgets.clear();
@@ -251,8 +251,18 @@ async fn an_id_that_an_update_changes_gets_no_line_that_replaces_dependents() {
         }
         false => store.respond(line, body),
     };
-    let problem = no_line_for((&plain(), ""), server, &with_it([json!("x"), json!("y")])).await;
+    let problem = cures_applies(
+        (&plain(), ""),
+        server,
+        &with_it([json!("x"), json!("y")]),
+        "volatile: true",
+    )
+    .await;
     assert!(problem.contains("The state has the new ID"), "{problem}");
+    assert!(
+        problem.contains("replaces the resources that refer to it"),
+        "{problem}"
+    );
 }
 
 #[tokio::test]

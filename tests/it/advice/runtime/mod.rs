@@ -4,6 +4,7 @@
 mod absence;
 mod differences;
 mod identity;
+mod refusals;
 mod requests;
 mod similarities;
 mod values;

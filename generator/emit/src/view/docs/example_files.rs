@@ -49,7 +49,7 @@ pub fn files(docs: &Documentation<'_>) -> Vec<ExampleView> {
         let resource = &provider.resources[of_type.type_name];
         let mut add = |name, text| files.push(of_type.file("resources", name, text));
         add("resource.tf", usage.resource(of_type.type_name));
-        if let Some(import) = import::examples(of_type.type_name, resource) {
+        if let Some(import) = import::examples(provider, of_type.type_name, resource) {
             add("import.sh", import.commands.join("\n"));
             add("import-by-string-id.tf", import.by_id);
             for identity in import.identities {

@@ -24,7 +24,11 @@ struct MethodView {
 pub fn authentication_guide(provider: &Provider) -> GuideView {
     let methods = provider.authentication.iter();
     let methods = methods.filter(|one| provider.extensions.offers(one.name()));
-    let methods = methods.map(|one| method(provider, one));
+    let methods = methods.flat_map(|one| {
+        [method(provider, one)]
+            .into_iter()
+            .chain(oidc_method(provider, one))
+    });
     let of_hook = Vec::from_iter(provider_block::hook_arguments(provider));
     let signing = (!of_hook.is_empty())
         .then(|| section(&provider.name, "Request signing", &of_hook, of_hook.len()));
@@ -75,6 +79,26 @@ fn method(provider: &Provider, scheme: &Authentication) -> MethodView {
     let (title, needed) = title_and_needed(provider, scheme);
     let arguments = provider_block::authentication(provider, scheme);
     section(&provider.name, title, &arguments, needed)
+}
+
+fn oidc_method(provider: &Provider, scheme: &Authentication) -> Option<MethodView> {
+    let Authentication::Granted(grant) = scheme else {
+        return None;
+    };
+    let mut arguments = provider_block::oidc_arguments(provider, scheme);
+    let file = arguments.pop()?;
+    let id = grant
+        .client
+        .as_ref()
+        .map_or(&grant.first, |client| &client.id);
+    let mut others = provider_block::authentication(provider, scheme).into_iter();
+    arguments.extend(
+        others
+            .find(|one| one.source == id.pair())
+            .into_iter()
+            .chain([file]),
+    );
+    Some(section(&provider.name, "Workload identity", &arguments, 2))
 }
 
 /// The provider arguments that the preferred authentication method needs, for the index page.

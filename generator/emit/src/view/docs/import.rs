@@ -3,6 +3,7 @@
 use super::attribute::Owner;
 use super::prose::plain;
 use super::schema;
+use crate::model::Provider;
 use crate::model::{Attribute, Kind, Resource, import_names};
 use crate::view::examples::hcl::{self, quoted};
 use crate::view::{IdentityView, ImportView};
@@ -15,15 +16,61 @@ struct Part<'a> {
 
 /// `None` if the resource cannot be imported.
 pub fn import(owner: &Owner<'_>, resource: &Resource) -> Option<ImportView> {
-    let mut import = examples(owner.type_name, resource)?;
+    let mut import = examples(owner.docs.provider, owner.type_name, resource)?;
     for (identity, parts) in import.identities.iter_mut().zip(parts(resource)) {
         identity.schema = identity_schema(owner, &parts);
     }
+
     Some(import)
 }
 
+/// A comment and a command for the import by the data source's lookups, or else by a name.
+fn lookup(provider: &Provider, type_name: &str, resource: &Resource) -> Option<[String; 2]> {
+    let read = resource.operations.read.as_ref()?;
+    let source = provider
+        .data_sources
+        .get(type_name)
+        .filter(|one| one.read.path == read.path);
+    let search = source.and_then(|one| one.search.as_ref());
+    let own = resource
+        .operations
+        .list
+        .as_ref()
+        .or((!read.among.is_empty()).then_some(read));
+    let list = own.or(search.map(|one| &one.list))?;
+    let keys = resource
+        .attributes
+        .iter()
+        .filter(|(name, one)| match search {
+            Some(search) => search.by.contains(name),
+            None => {
+                *name == "name"
+                    && one.kind == Kind::String
+                    && one.is_readable()
+                    && !one.sensitive
+                    && !resource.import.contains(name)
+            }
+        });
+    let terms = keys.map(|(name, one)| match one.kind {
+        Kind::Map(_) => format!("{name}.<key>:<value>"),
+        _ => format!("{name}:<{name}>"),
+    });
+    let terms = terms.reduce(|all, one| format!("{all},{one}"))?;
+    let parents = list
+        .path
+        .split(['{', '}'])
+        .skip(1)
+        .step_by(2)
+        .filter_map(|one| list.path_parameters.get(one.trim_end_matches('+')));
+    let id = plain(&(String::from_iter(parents.map(|name| format!("<{name}>/"))) + &terms));
+    Some([
+        "# Or by one or more values that only this object has, also in an import block:".to_owned(),
+        format!("terraform import {type_name}.example \"{id}\""),
+    ])
+}
+
 /// Like [`import`], without the identity's schema.
-pub fn examples(type_name: &str, resource: &Resource) -> Option<ImportView> {
+pub fn examples(provider: &Provider, type_name: &str, resource: &Resource) -> Option<ImportView> {
     let formats = resource.import_formats().into_iter();
     let ids = Vec::from_iter(formats.map(|id| plain(&id.replace('{', "<").replace('}', ">"))));
     Some(ImportView {
@@ -32,6 +79,7 @@ pub fn examples(type_name: &str, resource: &Resource) -> Option<ImportView> {
         commands: ids
             .iter()
             .map(|id| format!("terraform import {type_name}.example \"{id}\""))
+            .chain(lookup(provider, type_name, resource).into_iter().flatten())
             .collect(),
     })
 }

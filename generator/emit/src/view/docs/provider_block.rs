@@ -1,6 +1,7 @@
 //! Describes the authentication and connection arguments of the `provider` block, for registry pages.
 
 use super::prose::{code, line};
+use crate::model::OidcFlow;
 use crate::model::{Authentication, Beside, Connection, Flow, Grant, KeyLocation, Provider};
 
 /// An attribute of the provider block, for its page.
@@ -19,7 +20,11 @@ pub const STRINGS: &str = "List of String";
 /// The attributes of all authentication schemes and of the hook. Schemes may share one.
 pub fn credentials(provider: &Provider) -> impl Iterator<Item = Argument<'_>> {
     let schemes = provider.authentication.iter();
-    let schemes = schemes.flat_map(|scheme| authentication(provider, scheme));
+    let schemes = schemes.flat_map(|scheme| {
+        authentication(provider, scheme)
+            .into_iter()
+            .chain(oidc_arguments(provider, scheme))
+    });
     schemes.chain(hook_arguments(provider))
 }
 
@@ -56,6 +61,29 @@ pub fn authentication<'a>(provider: &'a Provider, scheme: &'a Authentication) ->
         arguments.push(argument(discovery.url.pair(), STRING, text));
     }
     arguments
+}
+
+/// The attributes for an identity token, if the scheme takes one.
+pub fn oidc_arguments<'a>(provider: &'a Provider, scheme: &Authentication) -> Vec<Argument<'a>> {
+    let extension = provider.extensions.schemes.get(scheme.name());
+    let Some(oidc) = extension.and_then(|one| one.oidc.as_ref()) else {
+        return Vec::new();
+    };
+    let how = match oidc.flow {
+        OidcFlow::JwtBearer => "as a JWT grant (RFC 7523)",
+        OidcFlow::TokenExchange => "in a token exchange (RFC 8693)",
+        _ => "as a client assertion (RFC 7523)",
+    };
+    let token = format!(
+        "An identity token of the platform that runs Terraform, in place of a stored secret. It is sent {how}, \
+         which the token endpoint must accept."
+    );
+    let file =
+        "The path of a file that holds the identity token. It is read for each token request.";
+    vec![
+        argument(oidc.token.pair(), SECRET, token),
+        argument(oidc.file.pair(), STRING, file),
+    ]
 }
 
 fn default_url(default: &str) -> String {

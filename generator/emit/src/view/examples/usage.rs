@@ -80,7 +80,8 @@ impl<'a> Usage<'a> {
         }
         let source = &self.provider.data_sources[type_name];
         let mut arguments = source.arguments.clone();
-        let by = source.search.iter().flat_map(|search| &search.by).next();
+        let by = source.search.iter().flat_map(|search| &search.by);
+        let by = by.min_by_key(|name| !tfsdk_conventions::id::is_name(name));
         if let Some(argument) = by.and_then(|name| arguments.get_mut(name)) {
             argument.presence = Presence::Required;
         }

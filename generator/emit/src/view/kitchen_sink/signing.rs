@@ -1,6 +1,7 @@
 //! One of every way to sign in, and all of a connection.
 
 use crate::model::*;
+use crate::model::{Oidc, OidcFlow};
 
 pub fn connection(text: &str) -> Connection {
     let source = |attribute: &str| {
@@ -63,6 +64,10 @@ pub fn extensions(text: &str) -> Extensions {
     let (mut digest, mut oauth) = (SchemeExtension::default(), SchemeExtension::default());
     digest.digest = true;
     oauth.private_key_jwt = Some(source("key_id"));
+    oauth.oidc = Some(Oidc::new(
+        ["oidc_token", "oidc_token_file"].map(source),
+        OidcFlow::TokenExchange,
+    ));
     oauth.discovery = Some(Discovery {
         url: source("discovery_url"),
         default: text.to_owned(),

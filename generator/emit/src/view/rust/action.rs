@@ -41,7 +41,10 @@ fn declaration(type_name: &str, action: &model::Action, arguments: Expression) -
     let called = operation::operation(&action.call);
     let mut chain = call("Action::new", [string(type_name), arguments, called]);
     chain = operation::with_path_parameters(chain, std::iter::once(&action.call));
-    chain = super::path_parameter::with_provider_defaults(chain, &action.from_provider);
+    chain = super::path_parameter::with_provider_defaults(
+        chain,
+        &action.arguments.declared_defaults(&action.from_provider),
+    );
     if !action.waits.is_empty() {
         let waits = action.waits.iter().map(waiting::wait).collect();
         chain = chain.method("waits", [slice(waits)]);

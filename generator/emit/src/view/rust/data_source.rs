@@ -88,7 +88,12 @@ fn declaration(
     let search = data_source.search.as_ref();
     let calls = std::iter::once(&data_source.read).chain(search.map(|search| &search.list));
     let mut chain = operation::with_path_parameters(chain, calls);
-    chain = path_parameter::with_provider_defaults(chain, &data_source.from_provider);
+    chain = path_parameter::with_provider_defaults(
+        chain,
+        &data_source
+            .arguments
+            .declared_defaults(&data_source.from_provider),
+    );
     if let Some(search) = search {
         let by = search.by.iter().map(|name| string(name)).collect();
         let found = call("search", [operation::operation(&search.list), slice(by)]);

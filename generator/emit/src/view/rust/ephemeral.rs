@@ -42,7 +42,10 @@ fn declaration(type_name: &str, one: &model::Ephemeral) -> Expression {
     }
     let calls = [Some(&one.open), one.renew.as_ref(), one.close.as_ref()];
     chain = operation::with_path_parameters(chain, calls.into_iter().flatten());
-    chain = super::path_parameter::with_provider_defaults(chain, &one.from_provider);
+    chain = super::path_parameter::with_provider_defaults(
+        chain,
+        &one.attributes.declared_defaults(&one.from_provider),
+    );
     if let Some(expires) = &one.expires {
         let expires = match expires {
             Expires::At(name) => call("expires_at", [string(name)]),

@@ -64,6 +64,18 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         .iter()
         .map(|(name, operations)| tuple([string(name), string(operations)]));
     all = with_list(all, "unused_updates", unused.collect());
+    let deactivations = provider
+        .deactivations()
+        .into_iter()
+        .map(|(name, call)| tuple([string(name), string(&call)]));
+    all = with_list(all, "deactivations", deactivations.collect());
+    let limits = provider.resources.iter().filter_map(|(name, one)| {
+        Some(tuple([
+            string(name),
+            atom(one.max_properties()?.to_string()),
+        ]))
+    });
+    all = with_list(all, "max_properties", limits.collect());
     let defaults = model.default_values.iter();
     let defaults = defaults.map(|(name, types)| {
         tuple([
@@ -75,6 +87,17 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
     all = with_list(all, "digest", model.digest().map(string).collect());
     all = with_list(all, "discovery", discovery.collect());
     all = with_list(all, "private_key_jwt", keys.collect());
+    let oidc = model.schemes.iter().filter_map(|(name, one)| {
+        let oidc = one.oidc.as_ref()?;
+        let flow = atom(format!("OidcFlow::{:?}", oidc.flow));
+        Some(tuple([
+            string(name),
+            source(&oidc.token),
+            source(&oidc.file),
+            flow,
+        ]))
+    });
+    all = with_list(all, "oidc", oidc.collect());
     if model.before_request {
         let function = format!("crate::hooks::{BEFORE_REQUEST}::{BEFORE_REQUEST}");
         all = all.method("before_request", [atom(function)]);

@@ -81,7 +81,12 @@ fn binding(resource: &model::Resource) -> Expression {
             .chain(operations.then.iter().map(|then| &then.call))
             .chain(&resource.find),
     );
-    chain = path_parameter::with_provider_defaults(chain, &resource.from_provider);
+    chain = path_parameter::with_provider_defaults(
+        chain,
+        &resource
+            .attributes
+            .declared_defaults(&resource.from_provider),
+    );
     if !operations.then.is_empty() {
         let calls = operations.then.iter().map(|then| {
             let builder = match then.when {

@@ -383,6 +383,14 @@ provider:
     variables: {region: {default: eu, env: ACME_REGION}}
   parameters: {shop: {default_env: ACME_SHOP}}
 ---
+# The provider block has a default for a property of request bodies.
+provider:
+  parameters: {colour: {in: [body]}}
+---
+# Every type with a `slug` can be looked up by it.
+defaults:
+  data_sources: {one: {by: [slug]}}
+---
 # Headers, TLS attributes, retries and limits.
 provider:
   headers: {X-Api-Version: "2"}

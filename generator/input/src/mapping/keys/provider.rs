@@ -3,7 +3,7 @@
 use super::Value::{Either, Flag, List, Map, Number, Object, Text, Whole, Words};
 use super::{
     ACTION, Block, COLLECTION, CONSTANTS, DATA_SOURCE, EPHEMERAL, EXTENT, FAMILIES, Key, LEVEL,
-    RESOURCE, RULE, STATUSES, TEXTS, TIMEOUTS, Value,
+    ONE, RESOURCE, RULE, STATUSES, TEXTS, TIMEOUTS, Value,
 };
 
 blocks! {
@@ -35,7 +35,7 @@ blocks! {
         "overlays": TEXTS => "OpenAPI Overlays 1.0, relative to this file, applied to the documents first.";
         "endpoint": Text => "Short for `server.url`.";
         "server": Object(&SERVER) => "The API's base URL. Default: the first server of the document that has a host.";
-        "parameters": Map(&Either(&[Text, Object(&PARAMETER)])) => "Path parameters that the provider block can set for all resources. A string is short for `default_env`.";
+        "parameters": Map(&Either(&[Text, Object(&PARAMETER)])) => "Parameters and properties that the provider block can set for all resources. A string is short for `default_env`.";
         "headers": CONSTANTS => "Headers of every request. `{version}` and `{terraform_version}` are filled in.";
         "auth": Map(&Object(&AUTH)) => "Authentication methods, by attribute name. Default: the document's security schemes.";
         "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block.";
@@ -79,13 +79,14 @@ blocks! {
         "default": Either(&[Text, Number]) => "Its value when none is configured.";
         "env": Text => "Its environment variable.";
     }
-    PARAMETER: "A path parameter that the provider block can set." {
+    PARAMETER: "A parameter or property that the provider block can set." {
         "default_env": Text => "Its environment variable. Default: `PROVIDER_PARAMETER`.";
+        "in": List(&Words(&["path", "query", "body"])) => "Where requests have it. Default: `[path]`.";
     }
     AUTH: "One authentication method." {
         "scheme": Text => "The security scheme that this entry replaces. Without it or `to`, the entry is one more way to get a bearer token.";
-        "flow": Words(&["client_credentials", "password", "refresh_token"]) => "The OAuth 2 flow. Default: the one whose variables `env` names, else all of the scheme; a plain bearer token if the entry is named `token` or `env` is one name.";
-        "env": Either(&[Text, Map(&Text)]) => "The environment variable, or one each for `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `private_key` and `private_key_id`.";
+        "flow": Words(&["client_credentials", "password", "refresh_token", "jwt_bearer", "token_exchange"]) => "The OAuth 2 flow. The last two send `oidc_token` as the grant, and not as a client assertion. Default: the one whose variables `env` names, else all of the scheme; a plain bearer token if the entry is named `token` or `env` is one name.";
+        "env": Either(&[Text, Map(&Text)]) => "The environment variable, or one each for `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `oidc_token`, `oidc_token_file`, `private_key` and `private_key_id`.";
         "scopes": TEXTS => "Scopes to request; `[]` leaves them to the server. Default for `client_credentials` and `password`: those of the operations used, except scopes that only other flows list.";
         "token_url": Text => "The token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl`; for `refresh_token`, the `refreshUrl` or `tokenUrl` of `authorizationCode` or `password`.";
         "fields": CONSTANTS => "More fields of the token request, such as `audience`.";
@@ -132,8 +133,12 @@ blocks! {
         "unwrap": Text => "The property or JSON pointer around the object in every response that has it. Default: `auto`.";
         "undocumented": Flag => "Every response has the `unwrap` envelope although the document omits it.";
         "refresh": Words(&["read", "list"]) => "With `list`, every resource that can is refreshed from its list.";
+        "data_sources": Object(&DEFAULT_LOOKUPS) => "Lookups for every type that has their attributes.";
         "order": Object(&COLLECTIONS) => "What arrays become, unless an attribute has its own `order`.";
         "takes_over": Words(&["sdkv2", "framework"]) => "Accepts the states of a provider that was built with this library. Keep it once it is released.";
+    }
+    DEFAULT_LOOKUPS: "The data sources of all types." {
+        "one": Object(&ONE) => "Adds to the inferred lookups, unless a resource has its own `by`.";
     }
     COLLECTIONS: "What arrays become. `ignore` is a list whose order does not matter." {
         "arrays": COLLECTION => "Arrays without `uniqueItems`. Default: `list`.";

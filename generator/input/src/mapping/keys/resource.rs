@@ -60,7 +60,7 @@ blocks! {
         "of": Text => "The operation that reads the parent.";
         "write": Text => "The operation that writes the parent.";
         "at": Text => "The property path of the elements in the parent.";
-        "key": Text => "The property that identifies an element; for a map, the attribute for its key.";
+        "key": Text => "The property that identifies an element; for a map or a list of strings or integers, the attribute for the key.";
     }
     ETAG ["field"]: "A version inside the object." {
         "field": Text => "The attribute whose last value each update sends back.";
@@ -84,7 +84,7 @@ blocks! {
         "many": Either(&[Value::False, Object(&MANY)]) => "The data source for all objects.";
     }
     ONE: "The data source for one object." {
-        "by": TEXTS => "The attributes to find it by; exactly one is given. Default: its id or `name`.";
+        "by": TEXTS => "The scalars and maps of labels to find it by. Users give its id, or any of these together. Default: its id or `name`.";
     }
     MANY: "The data source for all objects." {
         "filters": TEXTS => "The optional query parameters to keep. Default: all.";

@@ -3,6 +3,7 @@
 use crate::mapping::read::Reader;
 use crate::mapping::read::contradiction::Section;
 use crate::mapping::{Placed, ProviderMapping, keys};
+use crate::model::OidcFlow;
 use crate::model::{Flow, KeyLocation};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
@@ -12,6 +13,12 @@ pub const FLOWS: [(&str, Flow); 3] = [
     ("client_credentials", Flow::ClientCredentials),
     ("password", Flow::Password),
     ("refresh_token", Flow::RefreshToken),
+];
+
+/// Those that add an identity token to client credentials.
+const OIDC_FLOWS: [(&str, OidcFlow); 2] = [
+    ("jwt_bearer", OidcFlow::JwtBearer),
+    ("token_exchange", OidcFlow::TokenExchange),
 ];
 
 /// One entry of `auth`.
@@ -79,6 +86,12 @@ impl ProviderMapping {
     pub fn carrier(&self, key: &str) -> Option<&Carrier> {
         self.hooks.carriers.get(key)
     }
+
+    /// How the entry `key` of `auth` sends an identity token, if its `flow` says so.
+    #[doc(hidden)]
+    pub fn oidc_flow(&self, key: &str) -> Option<OidcFlow> {
+        self.hooks.oidc_flows.get(key).copied()
+    }
 }
 
 /// The valid values of `to` in the entries of `auth`.
@@ -87,6 +100,17 @@ pub(super) fn carriers(auth: &Tree) -> BTreeMap<String, Carrier> {
     let carrier = |entry: &Tree| Carrier::parse(entry.get("to")?.as_str()?);
     entries
         .filter_map(|(name, entry)| Some((name.to_string(), carrier(entry)?)))
+        .collect()
+}
+
+pub(super) fn oidc_flows(auth: &Tree) -> BTreeMap<String, OidcFlow> {
+    let flow = |entry: &Tree| {
+        let word = entry.get("flow")?.as_str()?;
+        Some(OIDC_FLOWS.iter().find(|one| one.0 == word)?.1)
+    };
+    auth.members()
+        .iter()
+        .filter_map(|(name, entry)| Some((name.to_string(), flow(entry)?)))
         .collect()
 }
 
@@ -136,7 +160,12 @@ impl Reader<'_> {
             match key {
                 "scheme" => entry.scheme = self.placed(value, place),
                 "flow" => {
-                    let (words, all) = (FLOWS.map(|one| one.0), FLOWS.map(|one| one.1));
+                    let ([client, password, refresh], [jwt, exchange]) = (
+                        FLOWS,
+                        OIDC_FLOWS.map(|one| (one.0, Flow::ClientCredentials)),
+                    );
+                    let flows = [client, password, refresh, jwt, exchange];
+                    let (words, all) = (flows.map(|one| one.0), flows.map(|one| one.1));
                     entry.flow = self.keyword(value, &place, words, all);
                 }
                 "env" => entry.environment = self.variables(value, &place),

@@ -89,6 +89,9 @@ impl Reader<'_> {
                     let refresh = self.refresh(value, &place).map(|one| one.value);
                     mapping.provider.hooks.default_refresh = refresh;
                 }
+                "data_sources" => {
+                    mapping.provider.hooks.default_lookups = self.default_lookups(value, &place)
+                }
                 "order" => defaults.collections = self.collections(value, &place),
                 "gone" => defaults.gone = self.gone(value, &place),
                 _ => {

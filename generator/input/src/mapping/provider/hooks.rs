@@ -22,6 +22,12 @@ pub struct HooksMapping {
     pub beside: Option<super::beside::BesideMapping>,
     /// The `to` key of each entry of `provider.auth`.
     pub(crate) carriers: BTreeMap<String, super::auth::Carrier>,
+    /// The `flow` of each entry of `provider.auth` that takes an identity token.
+    pub(crate) oidc_flows: BTreeMap<String, crate::model::OidcFlow>,
+    /// The `in` key of each entry of `provider.parameters`.
+    pub(crate) parameter_places: BTreeMap<String, Vec<super::parameters::ParameterPlace>>,
+    /// `defaults.data_sources.one.by`
+    pub(crate) default_lookups: Vec<crate::mapping::Placed<String>>,
     /// `defaults.refresh`
     pub(crate) default_refresh: Option<crate::mapping::Refresh>,
 }

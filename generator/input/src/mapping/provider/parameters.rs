@@ -1,9 +1,38 @@
-//! Parses `provider.parameters` in the mapping: path parameters that the provider block supplies for all resources.
+//! Parses `provider.parameters` in the mapping: values such as `project` that the provider block supplies for all resources.
 
 use crate::mapping::read::Reader;
-use crate::mapping::{ParameterMapping, Placed, keys};
+use crate::mapping::{ParameterMapping, Placed, ProviderMapping, keys};
 use crate::source::{Position, Tree};
-use std::collections::BTreeMap;
+
+/// Where requests have a value for which the provider block has a default.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ParameterPlace {
+    Path,
+    Query,
+    Body,
+}
+
+#[doc(hidden)]
+impl ProviderMapping {
+    /// What `in` says in the entry `key` of `parameters`.
+    pub fn places(&self, key: &str) -> &[ParameterPlace] {
+        self.hooks
+            .parameter_places
+            .get(key)
+            .map_or(&[ParameterPlace::Path], Vec::as_slice)
+    }
+
+    /// The provider's attribute with the default for the parameter or property `name` at `place`.
+    pub fn default_for(&self, name: &str, place: ParameterPlace) -> Option<String> {
+        let keys = self
+            .parameters
+            .keys()
+            .filter(|key| self.places(key).contains(&place));
+        let mut attributes = keys.filter_map(|key| crate::naming::attribute(key).ok());
+        attributes.find(|one| crate::naming::attribute(name).is_ok_and(|name| name == *one))
+    }
+}
 
 impl Reader<'_> {
     /// `parameters: {stand: {default_env: KIOSK_STAND}}`; `{stand: KIOSK_STAND}` says the same.
@@ -11,22 +40,46 @@ impl Reader<'_> {
         &mut self,
         tree: &Tree,
         at: &Position,
-    ) -> BTreeMap<String, Placed<ParameterMapping>> {
-        let entries = self.entries_of(tree, at, "an object with an entry for each parameter");
-        let mut parameters = BTreeMap::new();
-        for (name, value) in entries {
-            let position = at.child(name);
-            let mut value_of = ParameterMapping::default();
-            if let Tree::String(_) = value {
-                value_of.environment = self.environment(value, &position);
+        provider: &mut ProviderMapping,
+    ) {
+        for (name, entry) in self.entries_of(tree, at, "an object with an entry for each parameter")
+        {
+            let (position, mut value) = (at.child(name), ParameterMapping::default());
+            if let Tree::String(_) = entry {
+                value.environment = self.environment(entry, &position);
             } else {
-                for (_, value, place) in self.members(value, &position, &keys::PARAMETER) {
-                    value_of.environment = self.environment(value, &place);
+                for (key, tree, at) in self.members(entry, &position, &keys::PARAMETER) {
+                    match key {
+                        "in" => {
+                            _ = provider
+                                .hooks
+                                .parameter_places
+                                .insert(name.to_string(), self.parameter_places(tree, &at))
+                        }
+                        _ => value.environment = self.environment(tree, &at),
+                    }
                 }
             }
-            let value = value_of;
-            parameters.insert(name.to_string(), Placed { value, position });
+            provider
+                .parameters
+                .insert(name.to_string(), Placed { value, position });
         }
-        parameters
+    }
+
+    fn parameter_places(&mut self, tree: &Tree, at: &Position) -> Vec<ParameterPlace> {
+        use ParameterPlace::{Body, Path, Query};
+        if matches!(tree, Tree::Array(all) if all.is_empty()) {
+            self.reject(at, tree, "a list with `path`, `query` or `body`");
+        }
+        let words = self.strings(tree, at, "`path`, `query` or `body`");
+        let place = |word: Placed<String>| {
+            self.keyword(
+                &Tree::String(word.value.as_str().into()),
+                &word.position,
+                ["path", "query", "body"],
+                [Path, Query, Body],
+            )
+        };
+        words.into_iter().filter_map(place).collect()
     }
 }

@@ -22,6 +22,14 @@ pub enum Lookups {
     By(Vec<Placed<String>>),
 }
 
+impl crate::mapping::Mapping {
+    /// `defaults.data_sources.one.by`
+    #[doc(hidden)]
+    pub fn default_lookups(&self) -> &[Placed<String>] {
+        &self.provider.hooks.default_lookups
+    }
+}
+
 impl Reader<'_> {
     /// An entry of the top-level `data_sources`. The document decides whether its call is a list.
     pub(crate) fn data_source(&mut self, tree: &Tree, at: &Position) -> ResourceMapping {
@@ -65,6 +73,19 @@ impl Reader<'_> {
             }
         }
         sources
+    }
+
+    /// `{one: {by: [slug]}}`
+    pub(crate) fn default_lookups(&mut self, tree: &Tree, at: &Position) -> Vec<Placed<String>> {
+        let mut names = Vec::new();
+        for (_, value, place) in self.members(tree, at, &keys::DEFAULT_LOOKUPS) {
+            match self.lookups(value, &place, &keys::ONE) {
+                Lookups::By(by) => names = by,
+                Lookups::None => self.reject(&place, value, "an object with `by`"),
+                Lookups::Auto => {}
+            }
+        }
+        names
     }
 
     fn lookups(&mut self, tree: &Tree, at: &Position, block: &keys::Block) -> Lookups {

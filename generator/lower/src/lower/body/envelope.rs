@@ -8,7 +8,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::reference::response_property;
 use crate::mapping::OperationMapping;
-use crate::openapi::{Api, Envelope, Operation, Schema};
+use crate::openapi::{Api, Envelope, Operation, Schema, Shape};
 use crate::source::Position;
 use tfsdk_conventions::suggestion::Suggestion;
 
@@ -140,7 +140,11 @@ pub fn report(api: &Api, operation: &Operation, entry: Option<&OperationMapping>
             lacks("wrap", "request", name, known.unwrap_or_default());
         }
     }
-    let is_assumed = api.assumed(&entry.position).is_some() && entry.list.is_some();
+    let is_union = operation
+        .success()
+        .is_some_and(|one| matches!(api.schema(one).shape, Shape::Union(_)));
+    let is_assumed = api.assumed(&entry.position).is_some() && entry.list.is_some()
+        || is_union && list_response::elements(api, operation, Some(entry)).is_some();
     if let Some(name) = entry
         .unwrap
         .as_deref()

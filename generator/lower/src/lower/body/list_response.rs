@@ -1,6 +1,7 @@
 //! The array in the response of a list operation.
 
 use super::envelope;
+use crate::infer::json_pointer;
 use crate::infer::{self, responses};
 use crate::mapping::OperationMapping;
 use crate::openapi::{Api, Operation, Shape};
@@ -35,6 +36,48 @@ fn array(
         return Some((pointer, infer::elements_of_part(api, &array)?.1));
     }
     let response = list.success()?;
+    let is_named = entry.is_some_and(|entry| entry.call.is_some() || entry.list.is_some());
+    located(api, list, response, entry)
+        .or_else(|| is_named.then(|| in_union(api, response, entry))?)
+}
+
+/// The array in a response that is a union, such as of all objects and a page of them: the variant that has the
+/// mapping's `unwrap`, or else the first list.
+fn in_union(
+    api: &Api,
+    response: &Position,
+    entry: Option<&OperationMapping>,
+) -> Option<(String, Position)> {
+    let variants = |place: &Position| match &api.schema(place).shape {
+        Shape::Union(choice) => {
+            let wholes = choice.wholes.iter().map(|one| one.position.clone());
+            wholes
+                .chain(choice.branches.iter().map(|one| one.position.clone()))
+                .collect()
+        }
+        _ => vec![place.clone()],
+    };
+    let stated = entry
+        .and_then(|entry| entry.unwrap.as_deref())
+        .map(json_pointer::normalize);
+    let pointer = stated
+        .or_else(|| Some(infer::payload(api, response)?.0))
+        .unwrap_or_default();
+    let inner = variants(response)
+        .into_iter()
+        .filter_map(|one| json_pointer::schema_at(api, &one, &pointer));
+    let (below, element) = inner
+        .flat_map(|one| variants(&one))
+        .find_map(|one| infer::elements_of_part(api, &one))?;
+    Some((pointer + &below, element))
+}
+
+fn located(
+    api: &Api,
+    list: &Operation,
+    response: &Position,
+    entry: Option<&OperationMapping>,
+) -> Option<(String, Position)> {
     let (pointer, element) = match entry.and_then(|entry| entry.unwrap.as_ref()) {
         Some(_) => {
             let (pointer, inner) = envelope::response(api, response, &"".into(), entry);

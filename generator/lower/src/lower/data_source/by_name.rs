@@ -11,6 +11,7 @@ use crate::mapping::version::Rule;
 use crate::model::{
     AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource, Search,
 };
+use crate::model::{Kind, Validator};
 use crate::naming;
 
 /// Adds the singular data source. If a catalogue already has one that reads by id, lets it take a name instead.
@@ -20,30 +21,40 @@ pub fn add(subject: Subject<'_>, provider: &mut Provider, resource: Option<&Reso
         || proposal.is(Fact::ListedEverywhere)
         || proposal.is(Fact::Association)
         || (subject.entry).is_some_and(|entry| matches!(entry.data_sources.one, Lookups::None));
-    if !mapping.follows(Rule::ChosenDataSources) || is_unwanted {
+    let is_offered =
+        mapping.follows(Rule::ChosenDataSources) || !mapping.default_lookups().is_empty();
+    if !is_offered || is_unwanted {
         return;
     }
-    let Some((mut found, lookup)) = from_list(subject, provider) else {
+    let Some((mut found, by)) = from_list(subject, provider) else {
         return;
     };
     let type_name = subject.type_name(provider);
     match (provider.data_sources.get_mut(&type_name), resource) {
-        (Some(source), None) => search_before_read(source, found, lookup),
+        (Some(source), None) => search_before_read(source, found, by),
         (Some(_), Some(_)) => {}
         (None, _) => {
             if let Some(resource) = resource {
                 found.description.clone_from(&resource.description);
                 found.soft_delete.clone_from(&resource.soft_delete);
             }
-            let wire = found.attributes[lookup.as_str()].wire.clone();
-            found.read.among.insert(wire, lookup);
+            for (index, name) in by.iter().enumerate() {
+                let wire = found.attributes[name.as_str()].wire.clone();
+                found.read.among.insert(wire, name.clone());
+                if let Some(argument) = found.arguments.get_mut(name).filter(|_| by.len() > 1) {
+                    argument.presence = Presence::Optional;
+                    argument
+                        .validators
+                        .extend((index == 0).then(|| Validator::AtLeastOneOf(by[1..].to_vec())));
+                }
+            }
             provider.data_sources.insert(type_name, found);
         }
     }
 }
 
-/// A singular copy of the plural data source, and the name of its lookup attribute.
-fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, String)> {
+/// A singular copy of the plural data source, and the names of its lookup attributes.
+fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, Vec<String>)> {
     let (proposal, noun) = (subject.proposal, &subject.proposal.noun);
     let list = subject.context.operation(proposal.list)?;
     let name = format!("{}_{}", provider.name, plural::plural_name(subject).ok()?);
@@ -54,24 +65,38 @@ fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, S
     }
     let attributes = at_root(&all.attributes, noun)?;
     let is_plain = |name: &str| attributes.get(name).is_some_and(list_resource::is_plain);
-    let lookup = catalogues::unique_name(noun, is_plain)?;
+    let inferred = catalogues::unique_name(noun, is_plain)
+        .filter(|_| subject.context.mapping.follows(Rule::ChosenDataSources));
     let required = all.arguments.iter();
     let required = required.filter(|(_, one)| one.presence == Presence::Required);
     let mut arguments: AttributeMap = required
         .map(|(name, one)| (name.clone(), one.clone()))
         .collect();
+    let stated = search::stated(subject).filter(|name| {
+        let is_scalar = attributes
+            .get(*name)
+            .is_some_and(|one| search::is_comparable(one) && !matches!(one.kind, Kind::Map(_)));
+        is_scalar && inferred.as_ref() != Some(*name) && !arguments.contains_key(*name)
+    });
+    let by = Vec::from_iter(inferred.iter().chain(stated).cloned());
     let is_ambiguous = arguments.iter().any(|(name, argument)| {
-        *name == lookup
+        by.contains(name)
             || attributes
                 .get(name)
                 .is_some_and(|own| own.kind != argument.kind)
     });
-    arguments.insert(
-        lookup.clone(),
-        construct::argument(&attributes[lookup.as_str()]),
+    arguments.extend(by.iter().map(|name| {
+        (
+            name.clone(),
+            construct::argument(&attributes[name.as_str()]),
+        )
+    }));
+    let read = narrowed(&all.read, &arguments).filter(|_| !is_ambiguous && !by.is_empty())?;
+    let because = format!(
+        "`{}` returns the `{}` of all objects",
+        list.call(),
+        by.join("`, `")
     );
-    let read = narrowed(&all.read, &arguments).filter(|_| !is_ambiguous)?;
-    let because = format!("`{}` returns the `{lookup}` of all objects", list.call());
     let one = DataSource {
         description: String::new(),
         lookup: Lookup::One,
@@ -81,7 +106,7 @@ fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, S
         reasons: vec![reason("data_source.search.name", because)],
         ..all.clone()
     };
-    Some((one, lookup))
+    Some((one, by))
 }
 
 /// The attributes of an element, without the names that Terraform reserves at the root.
@@ -111,7 +136,8 @@ fn narrowed(list: &Operation, arguments: &AttributeMap) -> Option<Operation> {
 
 /// Lets `source` find its id by name in the list `found`. The list must return the read's key and name, and need no
 /// other arguments than the read.
-fn search_before_read(source: &mut DataSource, found: DataSource, lookup: String) {
+fn search_before_read(source: &mut DataSource, mut found: DataSource, mut by: Vec<String>) {
+    found.arguments.retain(|name, _| !by.contains(name));
     let own = source.read.path_parameters.values();
     let keys = Vec::from_iter(
         own.filter(|name| !found.arguments.contains_key(name.as_str()))
@@ -121,17 +147,21 @@ fn search_before_read(source: &mut DataSource, found: DataSource, lookup: String
     let is_listed = |name: &String| {
         let both = source.attributes.get(name).zip(found.attributes.get(name));
         both.is_some_and(|(own, listed)| {
-            list_resource::is_plain(own) && own.wire == listed.wire && own.kind == listed.kind
+            search::is_comparable(own) && own.wire == listed.wire && own.kind == listed.kind
         })
     };
-    let mut needed = found.arguments.keys().filter(|name| **name != lookup);
+    by.retain(|name| is_listed(name) && !source.arguments.contains_key(name));
+    let mut needed = found.arguments.keys();
     if source.lookup == Lookup::One
         && is_listed(key)
-        && is_listed(&lookup)
-        && !source.arguments.contains_key(&lookup)
+        && list_resource::is_plain(&source.attributes[key.as_str()])
+        && !by.is_empty()
         && needed.all(|name| source.arguments.contains_key(name))
     {
-        let by = vec![lookup];
+        found.read.query.retain(|_, one| {
+            one.attribute()
+                .is_none_or(|name| by.contains(name) || found.arguments.contains_key(name))
+        });
         search::add_arguments(source, key, &by);
         source.reasons.extend(found.reasons);
         source.search = Some(Search {

@@ -7,6 +7,8 @@ mod plural;
 mod search;
 mod singular;
 
+pub use search::report_unused_lookups;
+
 use crate::check::placeholder_path::selected;
 use crate::diagnostic::Sink;
 use crate::infer::reason;

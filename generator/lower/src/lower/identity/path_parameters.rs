@@ -107,9 +107,10 @@ impl Paths<'_> {
                     .entry(name.clone())
                     .or_insert_with(|| new_attribute(self.create, parameter, false));
             }
-            address::find_mut(attributes, &name)
-                .into_iter()
-                .for_each(require);
+            if let Some(attribute) = address::find_mut(attributes, &name) {
+                require(attribute);
+                path_example::fit_example(api, self.create, parameter, attribute);
+            }
         }
         for parameter in create_only_parents
             .into_iter()
@@ -176,6 +177,9 @@ impl Paths<'_> {
             return Vec::new();
         }
         let mut known = infer::parameters(&read.path);
+        if self.is_created_below_its_kind() {
+            return infer::parameters(&create.path).split_off(known.len() - 1);
+        }
         let is_item = infer::without_format(&create.path).ends_with('}');
         if self.is_conventional() && self.subject.proposal.form == Form::Item && !is_item {
             // The id does not exist yet, so a parameter of its name is a parent's.
@@ -190,6 +194,24 @@ impl Paths<'_> {
         let shared = infer::shared_parameters(&create.path, &read.path);
         let own = infer::parameters(&create.path).into_iter().skip(shared);
         own.filter(|parameter| !known.contains(parameter)).collect()
+    }
+
+    /// Whether the mapping creates the object below another of its collection: `POST /plots/{parent_id}/free-plots`.
+    fn is_created_below_its_kind(&self) -> bool {
+        let (item, create) = (&self.item.path, &self.create.path);
+        let entry = self.subject.step(|entry| &entry.create);
+        let is_below = entry.is_some()
+            && infer::key(item).ends_with("{}")
+            && infer::key(create).starts_with(&format!("{}/", infer::key(item)));
+        let ids = infer::parameters(item)
+            .into_iter()
+            .zip(infer::parameters(create))
+            .next_back();
+        ids.filter(|_| is_below).is_some_and(|(id, other)| {
+            let stated = stated_path::bound(entry, self.create).remove(&other);
+            let parent = stated.or(Some(other).filter(|name| name.starts_with("parent")));
+            parent.is_some_and(|name| name != self.stated(&id).unwrap_or(id))
+        })
     }
 
     fn other_operations(&self) -> impl Iterator<Item = &Operation> {

@@ -44,6 +44,7 @@ pub fn decide(
         &resource.attributes,
     );
     update::send_changes_below(subject.proposal, &mut resource.operations);
+    update::limit_properties(&bodies.shapes, resource);
     version_field::settle(subject.entry, &bodies.shapes, resource, sink);
     update::send_required(
         &bodies.shapes,

@@ -72,6 +72,26 @@ pub fn send_changes_below(proposal: &infer::Proposal, operations: &mut Operation
     }
 }
 
+/// Records a `maxProperties` that the changes of one update may exceed. Such a body cannot be the whole object.
+pub fn limit_properties(shapes: &Shapes, resource: &mut model::Resource) {
+    // If the create has the limit too, it is that of the object.
+    let of_object = shapes
+        .create
+        .as_ref()
+        .and_then(|create| create.max_properties);
+    if let (Some(call), Some(schema)) = (&mut resource.operations.update, &shapes.update)
+        && let Some(limit) = schema
+            .max_properties
+            .filter(|limit| *limit < of_object.unwrap_or(schema.properties().len() as u64))
+        && matches!(call.body, Body::ByMethod | Body::Changed)
+    {
+        if call.sends_full_object() {
+            call.body = Body::Changed;
+        }
+        resource.set_max_properties(limit);
+    }
+}
+
 /// Records that a full update erases no secret by omitting it. It requires nothing, not even a property without which no
 /// object can be created, so it cannot replace the object.
 pub fn note_kept_secrets(

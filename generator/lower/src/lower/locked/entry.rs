@@ -8,6 +8,7 @@ use super::without_prefix;
 use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
 use crate::lower::reference::{lookup, operation_index};
+use crate::mapping::ParameterPlace;
 use crate::mapping::{Collections, ResourceMapping, ServerDefaults};
 use crate::model::{self, Fact, Provider, Reason, Resource};
 use crate::openapi::Method;
@@ -150,8 +151,23 @@ impl Digests {
             digests.add("defaults.unwrap", &format!("{envelope:?}"));
         }
         let shared = mapping.parameters.iter().map(|one| &one.value);
-        digests.add_all("shared parameters", shared);
-        digests.add_all("provider.parameters", mapping.provider.parameters.keys());
+        let provided = |place| {
+            mapping
+                .provider
+                .parameters
+                .keys()
+                .filter(move |key| mapping.provider.places(key).contains(&place))
+        };
+        digests.add_all(
+            "shared parameters",
+            shared.chain(provided(ParameterPlace::Query)),
+        );
+        let places = [
+            ParameterPlace::Path,
+            ParameterPlace::Query,
+            ParameterPlace::Body,
+        ];
+        digests.add_all("provider.parameters", places.into_iter().flat_map(provided));
         digests.add_all("extensions", mapping.extensions.iter());
         digests
     }
@@ -211,6 +227,14 @@ impl Digests {
                 format!("{name} {}", one.rename.as_deref().unwrap_or_default())
             }));
         digests.add_all("attributes", entries.iter());
+        digests.add_all(
+            "defaults.data_sources",
+            context
+                .mapping
+                .default_lookups()
+                .iter()
+                .map(|one| &one.value),
+        );
         let rules = context.mapping.rules.iter().filter(|rule| {
             let settings = &rule.settings;
             settings.ignore || settings.hide || settings.rename.is_some()

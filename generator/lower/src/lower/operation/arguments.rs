@@ -7,6 +7,7 @@ use crate::diagnostic::Sink;
 use crate::lower::attribute::{extensions, undescribed};
 use crate::lower::context::Subject;
 use crate::lower::reference::lookup::unmatched;
+use crate::mapping::ParameterPlace;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
     Argument, Attribute, AttributeMap, Fact, Operation, Operations, PlanRule, Presence, Reason,
@@ -156,6 +157,12 @@ impl<'a> Parameters<'a> {
         let of_entry = self.entry.map(|entry| &entry.parameters);
         let lists = of_entry.into_iter().chain([&self.mapping.parameters]);
         lists.flatten().any(|entry| is_named(entry, parameter))
+            || parameter.location == Location::Query
+                && self
+                    .mapping
+                    .provider
+                    .default_for(&parameter.name, ParameterPlace::Query)
+                    .is_some()
     }
 
     /// Whether the provider sends it with every call.

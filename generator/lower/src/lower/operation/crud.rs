@@ -161,7 +161,8 @@ pub fn reading<'a>(
     let own_list = entry.and_then(|entry| entry.list.as_ref());
     let step_entry = own_read
         .filter(|read| read.unwrap.is_some() || api.assumed(&read.position).is_some())
-        .or(own_list);
+        .or(own_list)
+        .or(own_read);
     let named = at(proposal.delete).or(at(proposal.update)).ok_or(UNREAD)?;
     let listed = list_response::elements(api, list, step_entry).ok_or(UNREAD)?;
     Ok(Reading {

@@ -1,19 +1,21 @@
-//! Applies the mapping's `provider.parameters`: a path parameter such as `{project}` gets a default in the provider
+//! Applies the mapping's `provider.parameters`: a parameter or property such as `project` gets a default in the provider
 //! block, so its attribute becomes optional in every type.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::description;
+use crate::mapping::ParameterPlace;
 use crate::mapping::ProviderMapping;
 use crate::model::{
     Attribute, AttributeMap, Operation, PathParameter, PlanRule, Presence, Provider, Resource,
 };
+use crate::model::{Fact, Kind, Sent};
 use crate::openapi::Api;
 
 use crate::{infer, naming};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The provider attributes, by name. An entry that no path has is an error.
+/// The provider attributes, by name. An entry for paths alone that no path has is an error.
 pub fn lower(
     api: &Api,
     mapping: &ProviderMapping,
@@ -38,14 +40,17 @@ pub fn lower(
             let known = known.find(|known| known.name == parent);
             Some(known.map_or(String::new(), |known| known.description.clone()))
         });
-        let Some(description) = described else {
+        let is_elsewhere = mapping.places(key) != [ParameterPlace::Path];
+        let Some(description) = described.or(is_elsewhere.then(String::new)) else {
             let known: BTreeSet<String> = api
                 .operations
                 .iter()
                 .flat_map(|operation| parents(&operation.path))
                 .filter_map(|parent| naming::attribute(&parent).ok())
                 .collect();
-            let message = format!("no path has a parameter `{{{key}}}` before its last segment");
+            let message = format!(
+                "no path has a parameter `{{{key}}}` before its last segment; `in` names the query or the body"
+            );
             let known = known.into_iter().collect();
             unmatched(sink, &stated.position, message, &name, known);
             continue;
@@ -78,18 +83,34 @@ fn is_called(parameter: &str, name: &str) -> bool {
     naming::attribute(parameter).is_ok_and(|own| own == name)
 }
 
-/// The attributes for parents in the path of `call` that have a provider default, each with the provider's attribute.
-fn defaulted(mapping: &ProviderMapping, call: &Operation) -> Vec<(String, String)> {
-    let names = mapping.parameters.keys();
-    let names: Vec<String> = names
-        .filter_map(|key| naming::attribute(key).ok())
-        .collect();
-    let parents = parents(&call.path).into_iter();
-    let found = parents.filter_map(|parent| {
-        let source = names.iter().find(|name| is_called(&parent, name))?;
-        Some((call.path_parameters.get(&parent)?.clone(), source.clone()))
+/// The attributes in the request of `call` that have a provider default, each with the provider's attribute and its place.
+fn defaulted(
+    mapping: &ProviderMapping,
+    call: &Operation,
+    attributes: &AttributeMap,
+) -> Vec<(String, String, ParameterPlace)> {
+    let parents = parents(&call.path);
+    let in_path = call
+        .path_parameters
+        .iter()
+        .filter(|(parameter, _)| parents.contains(parameter));
+    let in_path = in_path.map(|(parameter, name)| (parameter, name, ParameterPlace::Path));
+    let in_query = call
+        .query
+        .iter()
+        .filter_map(|(parameter, one)| Some((parameter, one.attribute()?, ParameterPlace::Query)));
+    let sent = attributes.iter().filter(|(_, one)| {
+        matches!(one.sent, Sent::Always | Sent::OnCreate)
+            && call.method != crate::model::Method::Get
     });
-    found.collect()
+    let in_body = sent.flat_map(|(name, one)| {
+        [&one.wire, name].map(|called| (called, name, ParameterPlace::Body))
+    });
+    let all = in_path.chain(in_query).chain(in_body);
+    all.filter_map(|(called, name, place)| {
+        Some((name.clone(), mapping.default_for(called, place)?, place))
+    })
+    .collect()
 }
 
 /// Makes those attributes optional. Returns them, each with the provider's attribute.
@@ -100,19 +121,43 @@ fn make_optional(
     presence: Presence,
 ) -> BTreeMap<String, String> {
     let mut opened = BTreeMap::new();
-    for (name, source) in defaulted(mapping, call) {
-        let known = attributes.get_mut(&name);
-        let Some(attribute) = known.filter(|known| known.presence == Presence::Required) else {
-            continue;
-        };
-        attribute.presence = presence;
-        if presence == Presence::OptionalComputed {
-            attribute.plan = PlanRule::KeepsPriorValue;
+    for (name, source, place) in defaulted(mapping, call, attributes) {
+        let known = attributes
+            .get_mut(&name)
+            .filter(|one| takes_default(one, place));
+        if let Some(attribute) = known.filter(|_| !opened.contains_key(&name)) {
+            open(attribute, &source, presence);
+            opened.insert(name, source);
         }
-        describe(attribute, &source);
-        opened.insert(name, source);
     }
     opened
+}
+
+fn takes_default(attribute: &Attribute, place: ParameterPlace) -> bool {
+    if place == ParameterPlace::Path {
+        return attribute.presence == Presence::Required;
+    }
+    // The provider's argument is not sensitive.
+    matches!(
+        attribute.kind,
+        Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
+    ) && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+        && !attribute.write_only
+        && !attribute.sensitive
+}
+
+fn open(attribute: &mut Attribute, source: &str, presence: Presence) {
+    if attribute.presence != Presence::Required {
+        (attribute.default, attribute.reset) = (None, None);
+        attribute
+            .reasons
+            .push(Fact::OptionalDefault.because("requests need not have it"));
+    }
+    attribute.presence = presence;
+    if presence == Presence::OptionalComputed {
+        attribute.plan = PlanRule::KeepsPriorValue;
+    }
+    describe(attribute, source);
 }
 
 fn describe(attribute: &mut Attribute, source: &str) {
@@ -138,6 +183,25 @@ pub fn resource(mapping: &ProviderMapping, resource: &mut Resource) {
         let attributes = &mut resource.attributes;
         let presence = Presence::OptionalComputed;
         resource.from_provider = make_optional(mapping, create, attributes, presence);
+        // Only the later requests may have it in their query.
+        for call in resource
+            .operations
+            .read
+            .iter()
+            .chain(&resource.operations.delete)
+        {
+            for (name, source, place) in defaulted(mapping, call, attributes) {
+                let is_new =
+                    place == ParameterPlace::Query && !resource.from_provider.contains_key(&name);
+                if let Some(attribute) = attributes
+                    .get_mut(&name)
+                    .filter(|one| is_new && takes_default(one, place))
+                {
+                    open(attribute, &source, presence);
+                    resource.from_provider.insert(name, source);
+                }
+            }
+        }
     }
 }
 
@@ -146,9 +210,23 @@ pub fn others(provider: &mut Provider, mapping: &ProviderMapping) {
     if mapping.parameters.is_empty() {
         return;
     }
-    for source in provider.data_sources.values_mut() {
+    for (type_name, source) in &mut provider.data_sources {
         let arguments = &mut source.arguments;
         source.from_provider = make_optional(mapping, &source.read, arguments, Presence::Optional);
+        // A search is in the scope in which the resource creates its objects.
+        let resource = provider
+            .resources
+            .get(type_name)
+            .filter(|_| source.search.is_some());
+        for (name, default) in resource.into_iter().flat_map(scope) {
+            if let Some(argument) = arguments
+                .get_mut(name)
+                .filter(|_| !source.from_provider.contains_key(name))
+            {
+                open(argument, default, Presence::Optional);
+                source.from_provider.insert(name.clone(), default.clone());
+            }
+        }
     }
     for action in provider.actions.values_mut() {
         let arguments = &mut action.arguments;
@@ -157,5 +235,44 @@ pub fn others(provider: &mut Provider, mapping: &ProviderMapping) {
     for one in provider.ephemeral.values_mut() {
         let presence = Presence::OptionalComputed;
         one.from_provider = make_optional(mapping, &one.open, &mut one.attributes, presence);
+    }
+}
+
+/// The part of `from_provider` that is in the query or the body.
+pub fn scope(resource: &Resource) -> impl Iterator<Item = (&String, &String)> {
+    let in_path = &resource.operations.create.path_parameters;
+    resource
+        .from_provider
+        .iter()
+        .filter(|(name, _)| !in_path.values().any(|one| one == *name))
+}
+
+/// Reports the entries with `in` that no type uses.
+pub fn report_unused(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
+    let used = (provider.resources.values().map(|one| &one.from_provider))
+        .chain(provider.data_sources.values().map(|one| &one.from_provider))
+        .chain(provider.actions.values().map(|one| &one.from_provider))
+        .chain(provider.ephemeral.values().map(|one| &one.from_provider));
+    let used = BTreeSet::from_iter(used.flat_map(BTreeMap::values));
+    for (key, stated) in &mapping.parameters {
+        if mapping.places(key) != [ParameterPlace::Path]
+            && !used.iter().any(|name| is_called(key, name))
+        {
+            let all = provider
+                .resources
+                .values()
+                .flat_map(|one| one.attributes.keys().cloned());
+            let known = BTreeSet::from_iter(all.filter(|name| name != key));
+            let message = format!(
+                "no request has a string or number `{key}` where `in` says, or it is a secret"
+            );
+            unmatched(
+                sink,
+                &stated.position,
+                message,
+                key,
+                known.into_iter().collect(),
+            );
+        }
     }
 }

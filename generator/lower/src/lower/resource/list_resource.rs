@@ -7,6 +7,7 @@ use crate::lower::body::list_response;
 use crate::lower::context::Context;
 use crate::lower::operation::{pagination, parameter, request};
 use crate::lower::overrides::renaming;
+use crate::lower::provider::path_defaults;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::stated_path;
 use crate::mapping::version::Version;
@@ -92,7 +93,11 @@ pub fn bind(
     } = binder;
     let own_list = entry.and_then(|entry| entry.list.as_ref());
     let (pointer, element) = list_response::elements(api, list, own_list)?;
-    let bound = parents(api, &list.path, resource)?;
+    let mut steps = entry
+        .into_iter()
+        .flat_map(|entry| entry.create.iter().chain(&entry.list));
+    let is_mapped = steps.any(|step| step.call.is_some());
+    let bound = parents(api, (&list.path, is_mapped), resource)?;
     let mut call = request::lower(api, servers, list, &bound, own_list);
     call.unwraps = pointer;
     set_search_body(list, own_list, &mut call);
@@ -115,13 +120,15 @@ pub fn bind(
         let name = renaming::renamed(entry, &name);
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
-        let constant = parameter::constant(api, wanted).filter(|_| wanted.required);
+        let is_scope = wanted.location == Location::Query
+            && path_defaults::scope(resource).any(|(own, _)| own == name);
+        let constant = parameter::constant(api, wanted).filter(|_| wanted.required && !is_scope);
         let argument = match constant {
             Some(text) => Argument::Constant(text),
             None if keys.contains_key(&wanted.name) => {
                 Argument::Attribute(keys[&wanted.name].clone())
             }
-            None if filters && !wanted.required => Argument::Attribute(name.to_owned()),
+            None if filters && !wanted.required || is_scope => Argument::Attribute(name.to_owned()),
             None if wanted.required => return None,
             None => continue,
         };
@@ -129,10 +136,9 @@ pub fn bind(
         filled.entry(wanted.name.clone()).or_insert(argument);
     }
     call.path_parameters.extend(keys.clone());
-    let identity = resource
-        .import
-        .iter()
-        .filter(|name| !bound.values().chain(keys.values()).any(|one| one == *name));
+    let scope = path_defaults::scope(resource).map(|(name, _)| name);
+    let given = Vec::from_iter(bound.values().chain(keys.values()).chain(scope));
+    let identity = resource.import.iter().filter(|name| !given.contains(name));
     let is_listed = |name: &String| {
         let (mut attributes, mut holder) = (&resource.attributes, element.clone());
         let mut names = name.split('.');
@@ -187,8 +193,24 @@ pub fn set_search_body(
 }
 
 /// Binds the list's path parameters to the attributes at the same positions in the resource's own path.
-fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> {
-    let read = resource_path(resource)?;
+fn parents(
+    api: &Api,
+    (path, is_mapped): (&str, bool),
+    resource: &Resource,
+) -> Option<BTreeMap<String, String>> {
+    let (item, create) = (resource_path(resource)?, &resource.operations.create);
+    // In `/orgs/{org}/teams` beside `/teams/{id}`, the parameter is not the id that the server assigns. Inferred lists stay
+    // as released.
+    let is_assigned = resource
+        .import
+        .last()
+        .and_then(|id| resource.attributes.get(id))
+        .is_some_and(|id| id.presence == model::Presence::Computed);
+    let is_below_other = is_mapped
+        && is_assigned
+        && create.path == path
+        && create.path_parameters.len() >= item.path_parameters.len();
+    let read = if is_below_other { create } else { item };
     let parameters = stated_path::counterparts(api, path, &read.path).into_iter();
     let bound = parameters.map(|(parameter, own)| {
         let name = read.path_parameters.get(&own?)?.clone();

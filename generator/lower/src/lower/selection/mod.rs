@@ -78,8 +78,27 @@ pub fn select(
             }
         }
     }
+    drop_misread_lists(api, mapping, &mut proposals);
     proposals.sort_by(|a, b| a.name.cmp(&b.name));
     proposals
+}
+
+/// Inference takes a response that is a list or a page for one object. The mapping outranks that by naming it as a list.
+fn drop_misread_lists(api: &Api, mapping: &Mapping, proposals: &mut Vec<Proposal>) {
+    let is_mapped = |one: &Proposal| mapping.resources.contains_key(&one.name);
+    let is_union = |index: &usize| {
+        api.operations[*index]
+            .success()
+            .is_some_and(|one| matches!(api.schema(one).shape, openapi::Shape::Union(_)))
+    };
+    let lists = Vec::from_iter(
+        proposals
+            .iter()
+            .filter(|one| is_mapped(one))
+            .filter_map(|one| one.list)
+            .filter(is_union),
+    );
+    proposals.retain(|one| is_mapped(one) || !one.read.is_some_and(|read| lists.contains(&read)));
 }
 
 /// Applies one entry of `ignore`: a tag, a path or a name.

@@ -311,7 +311,12 @@ impl<'a> Leads<'a> {
 
 /// The arguments of which one selects the object, if that is not simply its id.
 fn lookup_keys(source: &DataSource) -> Vec<&String> {
-    let is_alternative = |validator: &Validator| matches!(validator, Validator::ExactlyOneOf(_));
+    let is_alternative = |validator: &Validator| {
+        matches!(
+            validator,
+            Validator::ExactlyOneOf(_) | Validator::AtLeastOneOf(_)
+        )
+    };
     let id = source
         .arguments
         .iter()

@@ -433,7 +433,7 @@ impl Entry<'_> {
         let attributes = attributes.chain(further.map(|(name, _)| name));
         let prefix = format!("{}_", self.key);
         let host = self.names.attribute("");
-        let known: Vec<String> = attributes
+        let mut known: Vec<String> = attributes
             .map(|name| name.strip_prefix(&host).unwrap_or(name))
             .map(|name| match name {
                 // These names keep their first word, even if the entry is called `client` or `token`.
@@ -443,6 +443,9 @@ impl Entry<'_> {
             })
             .chain([self.key.to_owned()])
             .collect();
+        if known.iter().any(|name| name == "token_url") {
+            known.extend(super::oidc::ROLES.map(str::to_owned));
+        }
         for (name, variable) in several {
             if !known.contains(name) {
                 let message = format!("`{}` has no credential named `{name}`", self.key);

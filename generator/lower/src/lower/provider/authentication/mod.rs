@@ -6,6 +6,7 @@ mod everywhere;
 mod keys;
 mod mapped;
 mod mechanism;
+mod oidc;
 mod requirements;
 mod scheme;
 mod scopes;

@@ -14,8 +14,8 @@ use std::rc::Rc;
 const VALUE: &str = "value";
 
 /// The schema of an element and, for a map, the property that holds an entry's value (empty if the value is the
-/// element).
-type Elements = (Rc<Schema>, Option<&'static str>);
+/// element). For a list of keys, that is the key.
+type Elements = (Rc<Schema>, Option<String>);
 
 /// Finds the collection that the mapping's `element` names in the schema `parent` of `call`, or reports that it is
 /// missing.
@@ -26,26 +26,41 @@ pub fn find(
     sink: &mut Sink,
 ) -> Option<Elements> {
     let name = &element.at.value;
-    let found = elements(api, parent, name);
+    let found = elements(api, parent, name, &element.key.value);
     if found.is_none() {
         let message = format!(
-            "the response of `{}` has no map or list of objects named `{name}`",
+            "the response of `{}` has no map, or list of objects, strings or integers, named `{name}`",
             call.call()
         );
         let flat = infer::flat(api, parent);
         let names = flat.properties().iter().map(|one| one.name.clone());
-        let known = names.filter(|name| elements(api, parent, name).is_some());
+        let known = names.filter(|name| elements(api, parent, name, &element.key.value).is_some());
         unmatched(sink, &element.at.position, message, name, known.collect());
     }
     found
 }
 
-fn elements(api: &Api, parent: &Position, at: &str) -> Option<Elements> {
+fn elements(api: &Api, parent: &Position, at: &str, key: &str) -> Option<Elements> {
     let collection = json_pointer::schema_at(api, parent, &json_pointer::normalize(at))?;
+    let around = |name: &str, place: &Position| {
+        let value = Property {
+            name: name.to_owned(),
+            required: true,
+            schema: place.clone(),
+        };
+        (
+            Rc::new(Schema::around(value, &collection)),
+            Some(name.to_owned()),
+        )
+    };
     match &infer::flat(api, &collection).shape {
-        Shape::Array(Some(element)) => {
-            let element = infer::flat(api, element);
-            matches!(element.shape, Shape::Object(_)).then_some((element, None))
+        Shape::Array(Some(place)) => {
+            let element = infer::flat(api, place);
+            match element.shape {
+                Shape::Object(_) => Some((element, None)),
+                Shape::String | Shape::Integer | Shape::Scalar(_) => Some(around(key, place)),
+                _ => None,
+            }
         }
         Shape::Object(object) => {
             let Additional::Schema(place) = &object.additional else {
@@ -53,14 +68,9 @@ fn elements(api: &Api, parent: &Position, at: &str) -> Option<Elements> {
             };
             let value = infer::flat(api, place);
             if !value.properties().is_empty() {
-                return Some((value, Some("")));
+                return Some((value, Some(String::new())));
             }
-            let value = Property {
-                name: VALUE.to_owned(),
-                required: true,
-                schema: place.clone(),
-            };
-            Some((Rc::new(Schema::around(value, &collection)), Some(VALUE)))
+            Some(around(VALUE, place))
         }
         _ => None,
     }
@@ -143,4 +153,10 @@ pub fn key(
         "the mapping makes it the key of the elements",
     ));
     Ok(name.clone())
+}
+
+/// Whether the collection is a list of strings or integers.
+pub fn has_bare_keys(api: &Api, (element, entries): (&Schema, &Option<String>)) -> bool {
+    entries.as_ref().is_some_and(|one| !one.is_empty())
+        && matches!(api.schema(&element.position).shape, Shape::Array(_))
 }

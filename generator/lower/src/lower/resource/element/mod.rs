@@ -103,7 +103,7 @@ struct Parent<'a> {
     /// The element in the read response.
     element: Rc<Schema>,
     /// For a map, the property that has an entry's value.
-    entries: Option<&'static str>,
+    entries: Option<String>,
     shapes: Shapes,
 }
 
@@ -128,9 +128,14 @@ impl<'a> Parent<'a> {
         let pointer = json_pointer::normalize(&element.at.value);
         let returned = collection::find(api, (read, &response), element, sink);
         let taken = collection::find(api, (write, &sent), element, sink);
-        let (Some((returned, entries)), Some((taken, _))) = (returned, taken) else {
+        let (Some((returned, entries)), Some((taken, sent_entries))) = (returned, taken) else {
             return Err("its parent object has no such list or map".to_owned());
         };
+        if collection::has_bare_keys(api, (&returned, &entries))
+            != collection::has_bare_keys(api, (&taken, &sent_entries))
+        {
+            return Err("its parent has a list of objects in one of request and response, and of keys in the other".to_owned());
+        }
         let shapes = Shapes {
             create: Some(taken.clone()),
             update: Some(taken),
@@ -161,7 +166,8 @@ impl<'a> Parent<'a> {
     ) -> Result<Resource, String> {
         let Context { api, servers, .. } = subject.context;
         let Self { read, write, .. } = *self;
-        if self.entries.is_some() {
+        if self.entries.is_some() && !collection::has_bare_keys(api, (&self.element, &self.entries))
+        {
             collection::add_key(&mut attributes, element, &subject.proposal.noun)?;
         }
         let key = collection::key(&mut attributes, element, &self.element, sink)?;
@@ -180,7 +186,7 @@ impl<'a> Parent<'a> {
             [read, write].map(|call| request::lower(api, servers, call, &identity.bound, None));
         reading.unwraps = format!("{}{}", self.location.parent, self.location.at);
         reading.among = BTreeMap::from([(element.key.value.clone(), key)]);
-        reading.entries = self.entries.map(str::to_owned);
+        reading.entries.clone_from(&self.entries);
         writing.wraps.clone_from(&self.wrap);
         let operations = Operations {
             create: writing.clone(),

@@ -1,0 +1,166 @@
+//! Refusals that no corrected value mends, and objects that have lapsed.
+
+use super::*;
+
+fn deleting_inactive(message: &'static str) -> impl Server {
+    move |store: &mut Store, line: &str, body: &Json| match line {
+        "POST /widgets/w1/deactivate" => {
+            store.respond("PATCH /widgets/w1", &json!({"enabled": false}))
+        }
+        "DELETE /widgets/w1" if store.widgets["w1"]["enabled"] == true => {
+            (400, json!({"message": message}))
+        }
+        _ => store.respond(line, body),
+    }
+}
+
+async fn destroy_enabled(api: &mut Api) -> String {
+    api.apply(&json!({"name": "a", "enabled": true})).await;
+    api.core
+        .destroy(WIDGET)
+        .await
+        .map_or_else(|why| why.to_string(), |_| String::new())
+}
+
+#[tokio::test]
+async fn deleted_only_inactive_by_a_flag_or_an_operation() {
+    let mut document = document("patch", json!({"enabled": of_type("boolean")}));
+    let server = deleting_inactive("an active widget cannot be deleted");
+    let problem = cures(
+        (&document, ""),
+        server.clone(),
+        destroy_enabled,
+        "enabled: false",
+    )
+    .await;
+    assert!(problem.contains("Apply `enabled = false`"), "{problem}");
+    let item = document["paths"]["/widgets/{id}"].clone();
+    document["paths"]["/widgets/{id}/deactivate"] =
+        json!({"parameters": item["parameters"], "post": item["delete"]});
+    cures((&document, ""), server, destroy_enabled, "/deactivate").await;
+}
+
+#[tokio::test]
+async fn deleted_only_inactive_lookalike_in_use() {
+    let document = document("patch", json!({"enabled": of_type("boolean")}));
+    no_line(
+        (&document, ""),
+        deleting_inactive("it is used by an active rack"),
+        destroy_enabled,
+    )
+    .await;
+}
+
+fn shapes() -> Json {
+    let variant = |kind, size: &str| json!({"type": "object", "required": ["kind"], "properties": {"kind": {"type": "string", "enum": [kind]}, size: of_type("integer")}});
+    with(
+        "put",
+        json!({"oneOf": [variant("round", "radius"), variant("square", "side")], "discriminator": {"propertyName": "kind"}}),
+    )
+}
+
+fn refusing_updates(message: &'static str) -> impl Server {
+    move |store: &mut Store, line: &str, body: &Json| match line.starts_with("PUT") {
+        true => (400, json!({"message": message})),
+        false => store.respond(line, body),
+    }
+}
+
+fn switch() -> [Json; 2] {
+    with_it([
+        json!({"round": {"radius": 1}}),
+        json!({"square": {"side": 2}}),
+    ])
+}
+
+#[tokio::test]
+async fn fixed_variant() {
+    let problem = cures_applies(
+        (&shapes(), ""),
+        refusing_updates("the kind differs"),
+        &switch(),
+        "when: unset",
+    )
+    .await;
+    assert!(
+        problem.contains("-replace") && !problem.contains("Correct"),
+        "{problem}"
+    );
+}
+
+#[tokio::test]
+async fn fixed_variant_lookalike_with_a_wrong_value() {
+    no_line_for(
+        (&shapes(), ""),
+        refusing_updates("side is too small"),
+        &switch(),
+    )
+    .await;
+}
+
+const FLAT: &str = "attributes: {it: {variants: flat}}";
+
+fn flat_switch() -> [Json; 2] {
+    with_it([
+        json!({"kind": "round", "radius": 1}),
+        json!({"kind": "square", "side": 2}),
+    ])
+}
+
+#[tokio::test]
+async fn fixed_discriminator() {
+    cures_applies(
+        (&shapes(), FLAT),
+        refusing_updates("the kind differs"),
+        &flat_switch(),
+        "replace: true",
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn fixed_discriminator_lookalike_with_a_wrong_value() {
+    no_line_for(
+        (&shapes(), FLAT),
+        refusing_updates("side is too small"),
+        &flat_switch(),
+    )
+    .await;
+}
+
+fn with_statuses() -> Json {
+    let status =
+        json!({"type": "string", "readOnly": true, "enum": ["open", "expired", "declined"]});
+    document("put", json!({"status": status, "last_run_status": status}))
+}
+
+async fn plan_with_status(api: &mut Api, status: &str) -> String {
+    api.apply(&named("a")).await;
+    api.set("last_run_status", json!(status));
+    api.converges(&named("a")).await;
+    api.set("status", json!(status));
+    unless_planned(api, &named("a"), Action::Create).await
+}
+
+#[tokio::test]
+async fn lapsed() {
+    let problem = cures(
+        (&with_statuses(), ""),
+        Store::respond,
+        async |api| plan_with_status(api, "expired").await,
+        "soft_delete",
+    )
+    .await;
+    assert!(
+        problem.contains("`status` is \"expired\"") && problem.contains("-replace"),
+        "{problem}"
+    );
+}
+
+#[tokio::test]
+async fn lapsed_lookalike_that_somebody_declined() {
+    no_line((&with_statuses(), ""), Store::respond, async |api| {
+        plan_with_status(api, "declined").await
+    })
+    .await;
+}

@@ -1,0 +1,88 @@
+//! Random steps for an `element` of a list of strings or integers. It has no fields, so no draw of keys fits it.
+
+use super::draw::Dice;
+use crate::convergence::api::{api, document};
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+async fn check(seed: u64) {
+    let dice = &mut Dice(seed);
+    let (method, ty) = (
+        dice.pick(&["put", "patch"]),
+        dice.pick(&["string", "integer"]),
+    );
+    let key = |number: u64| match ty {
+        "string" => json!(["ann", "Ann", "a/b", "*", "********"][number as usize]),
+        _ => json!(number),
+    };
+    let name = dice.pick(&["login", "value"]);
+    let element = json!({"of": "GET /widgets/{id}", "write": format!("{} /widgets/{{id}}", method.to_uppercase()), "at": "users", "key": name});
+    let mapping = json!({"resources": {"user": {"element": element}}}).to_string();
+    let document = document(
+        method,
+        json!({"users": {"type": "array", "items": {"type": ty}}}),
+    );
+    let mut api = api(&document, &mapping, |store, line, body| {
+        store.respond(line, body)
+    })
+    .await;
+    api.store()
+        .respond("POST /widgets", &json!({"name": "theirs", "hint": 1}));
+    let mut expected: Vec<Json> = Vec::new();
+    for _ in 0..12 {
+        let number = dice.below(5);
+        let (address, key) = (format!("acme_user.n{number}"), key(number));
+        let config = json!({"widget_id": "w1", name: key});
+        match (
+            api.core.state(&address).is_some(),
+            expected.contains(&key),
+            dice.chance(30),
+        ) {
+            (_, is_listed, true) => {
+                // Another client removes the key, or adds it, also a second time.
+                match is_listed && dice.chance(50) {
+                    true => expected.retain(|one| *one != key),
+                    false => expected.push(key),
+                }
+                api.set("users", json!(expected));
+            }
+            (_, false, _) => {
+                api.core
+                    .apply(&address, config)
+                    .await
+                    .unwrap()
+                    .expect(Action::Create);
+                expected.push(key);
+            }
+            (false, true, _) => {
+                let error = api.core.apply(&address, config.clone()).await.unwrap_err();
+                assert!(error.to_string().contains("Import it"), "{seed}: {error}");
+                api.core
+                    .import(&address, &format!("w1/{key}").replace('"', ""))
+                    .await
+                    .unwrap();
+                api.core
+                    .plan(&address, config)
+                    .await
+                    .unwrap()
+                    .expect_empty();
+            }
+            (true, true, _) => {
+                api.core.destroy(&address).await.unwrap();
+                expected.retain(|one| *one != key);
+            }
+        }
+        assert_eq!(
+            api.first(),
+            json!({"id": "w1", "name": "theirs", "hint": 1, "users": expected}),
+            "SEED={seed}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn only_the_resources_own_key_comes_and_goes() {
+    for index in 0..super::number("DRAWS", 300).div_ceil(20) {
+        check(super::number("SEED", 0).wrapping_add(index)).await;
+    }
+}
