@@ -35,7 +35,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
         "rejects a plan, and changes no request of an accepted one",
     ),
     (
-        "resource.data_sources resource.list resource.refresh defaults.refresh call.list call.where \
+        "resource.data_sources defaults.data_sources resource.list resource.refresh defaults.refresh call.list call.where \
          call.pagination further_read.into",
         "chooses how objects are read; `convergence::sequences` draws `refresh`",
     ),

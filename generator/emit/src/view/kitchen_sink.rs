@@ -283,7 +283,10 @@ pub fn provider(text: &str) -> Provider {
                 body: Body::Full,
                 ..call(Method::Patch)
             }),
-            delete: Some(call(Method::Delete)),
+            delete: Some(Operation {
+                path: "/pets/{petId}".to_owned(),
+                ..call(Method::Delete)
+            }),
             list: Some(call(Method::Get)),
             then: [
                 When::Create,
@@ -326,7 +329,7 @@ pub fn provider(text: &str) -> Provider {
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))
         .collect(),
-        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Reason {
+        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::MaxProperties.because("1"), Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],
@@ -460,11 +463,18 @@ pub fn provider(text: &str) -> Provider {
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
         mapping_version: None,
-        skipped: vec![Skipped {
-            subject: format!("PUT {text}/boolean"),
-            reason: text.to_owned(),
-            deliberate: false,
-        }],
+        skipped: Vec::from(
+            [
+                format!("PUT {text}/boolean"),
+                "PUT /pets/{petId}/boolean".to_owned(),
+                "POST /pets/{petId}/stop".to_owned(),
+            ]
+            .map(|subject| Skipped {
+                subject,
+                reason: text.to_owned(),
+                deliberate: false,
+            }),
+        ),
     };
     provider.share(Known::default());
     provider

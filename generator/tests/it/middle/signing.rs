@@ -150,7 +150,7 @@ fn what_matches_nothing_is_an_error() {
         ("{a: {skopes: [x]}}", "did you mean `scopes`?"),
         (
             "{a: {flow: browser}}",
-            "`client_credentials`, `password` or `refresh_token`",
+            "`client_credentials`, `password`, `refresh_token`, `jwt_bearer` or `token_exchange`",
         ),
         ("{a: {from: [sky]}}", "`command` or `file`"),
         ("[x]", "an entry for each authentication method"),

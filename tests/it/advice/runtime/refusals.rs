@@ -74,7 +74,7 @@ fn switch() -> [Json; 2] {
 }
 
 #[tokio::test]
-async fn fixed_variant() {
+async fn fixed_variant_is_replaced() {
     let problem = cures_applies(
         (&shapes(), ""),
         refusing_updates("the kind differs"),
@@ -108,7 +108,7 @@ fn flat_switch() -> [Json; 2] {
 }
 
 #[tokio::test]
-async fn fixed_discriminator() {
+async fn fixed_discriminator_is_replaced() {
     cures_applies(
         (&shapes(), FLAT),
         refusing_updates("the kind differs"),
@@ -143,7 +143,7 @@ async fn plan_with_status(api: &mut Api, status: &str) -> String {
 }
 
 #[tokio::test]
-async fn lapsed() {
+async fn lapsed_is_created_again() {
     let problem = cures(
         (&with_statuses(), ""),
         Store::respond,
@@ -163,4 +163,18 @@ async fn lapsed_lookalike_that_somebody_declined() {
         plan_with_status(api, "declined").await
     })
     .await;
+}
+
+#[tokio::test]
+async fn new_id_lookalike_of_an_object_that_was_deleted_meanwhile() {
+    let server = |store: &mut Store, line: &str, body: &Json| match line.starts_with("PUT") {
+        true => {
+            store.widgets.clear();
+            (204, Json::Null)
+        }
+        false => store.respond(line, body),
+    };
+    let configs = with_it([json!("x"), json!("y")]);
+    let problem = no_line_for((&with("put", of_type("string")), ""), server, &configs).await;
+    assert!(problem.contains("terraform state rm"), "{problem}");
 }
