@@ -7,7 +7,7 @@ use crate::options::Options;
 use crate::outcome::Recorded;
 use crate::outcome::Step;
 use crate::plan::{Adjustments, Changes, Learned, TestPlan};
-use crate::server::{Journal, Server, Store};
+use crate::server::{Journal, Object, Server, Store};
 use gen_declared as declared;
 use gen_lower::report::Analysis;
 use gen_model::model::{Authentication, Provider};
@@ -313,12 +313,11 @@ impl<'a> Context<'a> {
         self.abandoned.borrow_mut().insert(index);
     }
 
-    /// The type and the marker of each object that could not be deleted and still exists.
-    fn stuck(&self) -> Vec<(String, String)> {
+    /// The objects that could not be deleted and still exist.
+    fn stuck(&self) -> Vec<Object> {
         let abandoned = self.abandoned.borrow();
         let objects = abandoned.iter().map(|index| self.server.object(*index));
-        let stuck = objects.filter(|one| one.is_alive());
-        stuck.map(|one| (one.type_name, one.marker)).collect()
+        objects.filter(Object::is_alive).collect()
     }
 
     /// Whether few enough objects of the type are stuck on the server to risk another.
@@ -329,13 +328,16 @@ impl<'a> Context<'a> {
     pub fn stuck_count(&self, type_name: &str) -> usize {
         self.stuck()
             .iter()
-            .filter(|(name, _)| name == type_name)
+            .filter(|one| one.type_name == type_name)
             .count()
     }
 
     /// The arguments of the type whose values may have made an object undeletable.
     pub fn withheld_arguments(&self, type_name: &str) -> BTreeSet<String> {
-        self.changes.borrow().suspects(type_name, &self.stuck())
+        // No value is to blame for an object that no operation deletes.
+        let stuck = self.stuck().into_iter().filter(|one| one.delete.is_some());
+        let stuck = Vec::from_iter(stuck.map(|one| (one.type_name, one.marker)));
+        self.changes.borrow().suspects(type_name, &stuck)
     }
 
     /// The provider's configuration. Credentials come from the environment. Further hosts of the document are replaced

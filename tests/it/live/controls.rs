@@ -268,3 +268,21 @@ fn a_finding_of_three_types_becomes_one_rule_that_names_them() {
         "{mapping}"
     );
 }
+
+#[test]
+fn an_object_that_the_search_has_deleted_is_no_leftover() {
+    let shop = case("namespace-in-body", |call| {
+        match call.method {
+            "PUT" => drop(call.objects.insert(call.path.to_owned(), call.body.clone())),
+            "DELETE" => return (204, call.objects.remove(call.path).unwrap_or_default()),
+            _ => {}
+        }
+        call.objects
+            .get(call.path)
+            .map_or((404, json!("not found")), |one| (200, one.clone()))
+    });
+    shop.project
+        .write("mapping.yaml", "version: 4\nresources: {note: /notes}");
+    assert_eq!(shop.project.json("--fix", 0)["leftovers"], json!([]));
+    shop.assert_untouched();
+}

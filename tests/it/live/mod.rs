@@ -13,6 +13,7 @@ mod references;
 mod refresh;
 mod report;
 mod safety;
+mod samples;
 mod search;
 pub(crate) mod shop;
 mod trials;

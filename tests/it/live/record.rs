@@ -137,3 +137,14 @@ fn fix_writes_no_replacement_for_an_update_that_was_proven_or_is_accepted() {
     ));
     assert!(replaces(VALUES, 0));
 }
+
+#[test]
+fn a_named_run_creates_the_recorded_types_that_it_refers_to() {
+    let shop = vans("shelf_id: {type: integer, nullable: true}", &[], |call| {
+        call.usual()
+    });
+    shop.project.json("van shelf --record", 0);
+    let report = shop.project.json("van", 0);
+    assert_eq!(report["passed"], 1, "{report}");
+    shop.assert_untouched();
+}

@@ -2,7 +2,7 @@
 
 use super::printed;
 use super::updates::{sent, shop, vans};
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 #[test]
 fn one_rule_serves_all_types_and_a_shared_cause_is_reported_once() {
@@ -220,4 +220,19 @@ fn an_error_that_quotes_another_value_is_not_about_the_name() {
     });
     shop.project.json("van --fix", 1);
     assert!(shop.writes().len() <= 8);
+}
+
+#[test]
+fn types_that_fail_alike_show_their_evidence_once() {
+    let shop = shop("motto: {type: string}", false, |call| {
+        match (&call.body["motto"], call.body.get("description")) {
+            (Json::String(text), _) => (400, json!({"motto": [format!("{text} is unknown")]})),
+            (_, Some(text)) if text.is_null() || text == "" => (400, json!("no")),
+            _ => call.usual(),
+        }
+    });
+    let text = printed(&shop.project.output("van shelf -y", 1));
+    for part in [" is unknown", "request:", "see shop_shelf"] {
+        assert_eq!(text.matches(part).count(), 1, "{part}: {text}");
+    }
 }

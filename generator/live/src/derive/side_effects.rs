@@ -19,7 +19,11 @@ pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
                 &mut changed_now,
             );
             changed.extend(changed_now.into_iter().filter(|other| {
-                !body::is_related(other, path) && !argument.companions.contains(other)
+                !body::is_related(other, path)
+                    && !argument
+                        .companions
+                        .iter()
+                        .any(|one| body::is_within(other, one))
             }));
         }
     }

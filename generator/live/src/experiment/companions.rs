@@ -3,7 +3,7 @@
 use super::Experiment;
 use crate::body;
 use crate::plan::{Companions, arguments};
-use crate::table::{Write, blame::named_arguments};
+use crate::table::{Write, blame::named_arguments, trace::Trace};
 use gen_model::model::Presence;
 use serde_json::Value as Json;
 
@@ -23,8 +23,18 @@ impl Experiment<'_> {
         for companions in self.suggested_companions(path, error) {
             self.note_companions(path, companions);
             let write = self.update(&self.variant(), path, value).await;
-            if write.rejection().is_none() {
-                return Some(write);
+            match self.tracer(path, value).in_update(&write) {
+                None => {}
+                // A flag such as `reset_url` only makes the server disregard the value.
+                Some(Trace::Ignored) => drop(
+                    self.update(
+                        &self.variant(),
+                        path,
+                        &body::get(self.table.first_config(), path).clone(),
+                    )
+                    .await,
+                ),
+                Some(_) => return Some(write),
             }
         }
         self.note_companions(path, Companions::default());

@@ -271,7 +271,24 @@ impl Experiment<'_> {
         if !may_create || self.configure(&mut instance).await.is_none() {
             return Err(None);
         }
-        for (path, value) in extra {
+        let mut extra = extra.to_vec();
+        // An object comes before its members.
+        extra.sort_by_key(|(path, _)| path.len());
+        for (path, value) in &extra {
+            // Other companions would spoil the control, which is a create with this value alone.
+            for outer in self
+                .test_plan
+                .unset_objects_around(path)
+                .into_iter()
+                .filter(|one| body::get(&instance.config, one).is_null())
+                .collect::<Vec<_>>()
+            {
+                let object = self
+                    .fixture
+                    .test_values(&instance.marker, outer)
+                    .and_then(|mut one| one.values.pop());
+                body::set(&mut instance.config, outer, object.unwrap_or_default());
+            }
             body::set(&mut instance.config, path, value.clone());
             self.fixture.note_change(&instance, path, value);
         }

@@ -30,6 +30,9 @@ impl Lifecycle<'_> {
         }
         let address = self.subject.address.clone();
         let state = self.fixture.terraform.state(&address);
+        // The first read of a new object may have looked like that of a deleted one.
+        self.current
+            .take_if(|_| self.table.deletion.iter().any(|one| one.after.status < 300));
         let before = Some(self.read().await).filter(|one| !one.is_null());
         // The raw read is better evidence than the provider's warning that the object can still be read.
         let (result, warning) = match self.fixture.terraform.destroy(&address).await {

@@ -260,7 +260,9 @@ impl Lifecycle<'_> {
             (Cause::InvalidConfiguration, ..) if let Some(reason) = self.conflict(&sample.path) => {
                 return Some(Cell::NotTried(reason));
             }
-            (Cause::InvalidConfiguration, ..) => !self.test_plan.is_overridden(&sample.path),
+            (Cause::InvalidConfiguration, source, _) => {
+                source != Source::Valid || !self.test_plan.is_overridden(&sample.path)
+            }
             // No new object has shown that the name is optional.
             (_, _, Step::Remove) if self.test_plan.name.as_ref() == Some(&sample.path) => {
                 return Some(Cell::not_applicable(KEEPS_NAME));

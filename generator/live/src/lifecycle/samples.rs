@@ -90,7 +90,7 @@ impl Lifecycle<'_> {
             rows.push(path.to_owned());
         }
         for row in rows {
-            match is_shown {
+            match is_shown && (row == path || self.is_read(&row) || !self.is_read(path)) {
                 true => self.record(step, &row, Cell::Proven),
                 false => drop(self.unseen.insert((step, row))),
             }
@@ -210,7 +210,8 @@ impl Lifecycle<'_> {
             .map(|one| one.value.clone())
             .filter(|one| probe.values.contains(one) && one != configured && *one != stored);
         let value = probe.new_value(configured, shown, marker).or(asked)?;
-        let mut sample = self.sample(path, value, probe.is_given || probe.is_text());
+        let is_valid = probe.is_given && probe.values.contains(&value) || probe.is_text();
+        let mut sample = self.sample(path, value, is_valid);
         let is_own = |one: &Json| body::mentions(one, marker) || one.is_boolean();
         let made_up = probe.values.iter().map(|one| match is_own(one) {
             true => (probe.with_server_elements(one, shown), sample.source),

@@ -40,6 +40,15 @@ impl Outcome {
             (Cell::Proven, _) if *key == (Step::Plan, String::new()) && self.plans_change() => {
                 !other.plans_change()
             }
+            // The value was only part of another, which may have been chance.
+            (Cell::Proven, Some(Cell::NotTried(_) | Cell::Limited(_)))
+                if other.unreturned.contains(&key.1)
+                    && !other.is_proven(Step::Import, &key.1)
+                    && !other.has_failed(Step::Import, &key.1)
+                    && self.is_finished =>
+            {
+                false
+            }
             // A removal or import that only leaves the server's value is no loss if another check of the argument is
             // repaired.
             (Cell::Proven, Some(new)) if is_limit(key.0, new) => {

@@ -212,6 +212,9 @@ impl TestPlan {
         gen_emit::view::has_reference_shape(attribute)
             || has_type && validators::has_form(attribute, gen_model::model::Form::Uuid)
             || noun.is_some_and(|one| self.nouns.get(one) == Some(&true))
+            || attribute.presence != Presence::Required
+                && self.nouns.get(path) == Some(&true)
+                && values::is_object_number(path, attribute)
     }
 
     pub fn is_overridden(&self, path: &str) -> bool {

@@ -82,13 +82,7 @@ impl<'a> Planner<'a> {
         for (path, rule) in rules {
             self.apply(&mut plan, path, rule);
         }
-        let given = plan.overrides["create"]
-            .as_object()
-            .into_iter()
-            .flat_map(|all| all.keys());
-        let supplied = Vec::from_iter(given.chain(&plan.provided));
-        plan.references
-            .retain(|path, _| !supplied.iter().any(|one| body::is_within(one, path)));
+        self.drop_supplied(&mut plan);
         plan.references
             .extend(references::in_overrides(self.model, &plan.overrides));
         plan.name = names::attribute(resource, &plan.references);
@@ -96,6 +90,30 @@ impl<'a> Planner<'a> {
         plan.references
             .retain(|path, _| !plan.untried.contains_key(path));
         Some(plan)
+    }
+
+    /// Drops the references to which the user gives a value. If that is only the create's, a new object proves the update.
+    fn drop_supplied(&self, plan: &mut TestPlan) {
+        let given = plan.overrides["create"]
+            .as_object()
+            .into_iter()
+            .flat_map(|all| all.keys());
+        let supplied = Vec::from_iter(given.chain(&plan.provided));
+        let mut references = std::mem::take(&mut plan.references);
+        references.retain(|path, reference| {
+            if !supplied.iter().any(|one| body::is_within(one, path)) {
+                return true;
+            }
+            reference.is_needed = false;
+            reference.is_certain
+                && !reference.is_parent
+                && !plan.overrides["create"][path].is_null()
+                && plan.overrides["update"].get(path).is_none()
+                && plan.is_updated(path)
+                && !plan.is_key(path)
+                && self.why_untried(plan, path, reference).is_none()
+        });
+        plan.references = references;
     }
 
     /// The arguments that the provider's environment variables supply.
@@ -224,6 +242,9 @@ impl<'a> Planner<'a> {
             };
             if let Err(why) = result {
                 order[own].references.remove(&path);
+                if order[own].overrides["create"].get(&path).is_some() {
+                    continue;
+                }
                 order[own].untried.insert(
                     path,
                     format!("not tried: it needs `{}`: {why}", reference.type_name),

@@ -1,9 +1,9 @@
 //! Chooses the arguments that the live test changes, and their values: from the `--overrides` file, or generated where
 //! that cannot affect other objects. Generated strings contain the object's unique *marker*.
 
-use super::risk::{OTHER_OBJECTS, is_safe};
+use super::risk::{OTHER_OBJECTS, is_harmless, is_safe};
 use super::validators::{choices, has_form};
-use super::values::{command_in, in_days};
+use super::values::{command_in, in_days, may_address};
 use super::{Sampler, TestPlan, arguments, is_in_create_path};
 use crate::body::{self, normalised};
 use gen_model::model::Validator;
@@ -51,6 +51,8 @@ pub struct Probe {
     pub is_given: bool,
     /// Whether a create can set it.
     pub in_create: bool,
+    /// Whether a value near the current one may serve as the second.
+    may_vary: bool,
 }
 
 impl Probe {
@@ -87,7 +89,10 @@ impl Probe {
         let new = others
             .clone()
             .find(|value| is_new(value) && (self.is_given || !is_chosen));
-        let value = new.or(others.next().filter(|_| self.is_given))?;
+        let Some(value) = new.or(others.next().filter(|_| self.is_given)) else {
+            let current = configured.as_str().or(stored.and_then(Json::as_str));
+            return neighbour(current.filter(|_| self.may_vary)?).map(Json::from);
+        };
         Some(self.with_server_elements(value, stored.filter(|_| configured.is_null())))
     }
 
@@ -218,7 +223,9 @@ impl Sampler<'_> {
             }
             class => class,
         };
-        let given = ["update", "create"].map(|step| self.test_plan.overrides[step].get(path));
+        let mut given = ["update", "create"].map(|step| self.test_plan.overrides[step].get(path));
+        given[1] = given[1].or(Some(body::get(&self.test_plan.overrides["create"], path))
+            .filter(|one| one.is_string()));
         let mut values: Vec<_> = given
             .into_iter()
             .flatten()
@@ -256,6 +263,10 @@ impl Sampler<'_> {
             class,
             is_given,
             in_create: attribute.sent != Sent::OnUpdate,
+            may_vary: matches!(class, Class::Word | Class::Formatted)
+                && is_harmless(path)
+                && !may_address(path, attribute)
+                && !self.test_plan.is_singleton(),
         })
     }
 
@@ -264,9 +275,10 @@ impl Sampler<'_> {
         let owner = path
             .strip_suffix("_name")
             .and_then(|start| start.rsplit(['_', '.']).next());
-        owner.is_some_and(|word| {
-            !self.test_plan.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
-        })
+        path == "name"
+            || owner.is_some_and(|word| {
+                !self.test_plan.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
+            })
     }
 }
 
@@ -283,6 +295,12 @@ pub fn unsorted(marker: &str) -> Json {
 fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class) -> Vec<Json> {
     let sample = || sampler.sample(path.rsplit('.').next().unwrap_or(path), attribute);
     let (marker, options) = (sampler.marker, choices(attribute).unwrap_or_default());
+    let two_samples = || {
+        ["a", "b"].into_iter().filter_map(|end| {
+            let marker = &format!("{marker}{end}");
+            Sampler { marker, ..*sampler }.sample(path.rsplit('.').next()?, attribute)
+        })
+    };
     match (class, &attribute.kind) {
         (Class::Text, _) => ["second", "outside"]
             .iter()
@@ -323,20 +341,11 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         }
         (Class::Time, _) => [8, 9].map(|days| in_days(days).into()).into(),
         // The sampler keeps only an example that names nothing.
-        (Class::Word, _) => ["a", "b"]
-            .iter()
-            .filter_map(|end| {
-                let other = Sampler {
-                    marker: &format!("{marker}{end}"),
-                    ..*sampler
-                };
-                other
-                    .sample(path.rsplit('.').next()?, attribute)
-                    .filter(|value| {
-                        body::mentions(value, marker)
-                            || is_example(attribute, value)
-                            || has_strict_format(path, attribute)
-                    })
+        (Class::Word, _) => two_samples()
+            .filter(|value| {
+                body::mentions(value, marker)
+                    || is_example(attribute, value)
+                    || has_strict_format(path, attribute)
             })
             .collect(),
         (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => KEYS
@@ -355,13 +364,8 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         {
             vec![unsorted(marker), json!([format!("{marker}c")])]
         }
-        // A create has sent a made-up secret anyway.
-        (_, Kind::String)
-            if attribute.sensitive
-                && (attribute.presence == Presence::Required || path.ends_with("password")) =>
-        {
-            [sample(), sample()].into_iter().flatten().collect()
-        }
+
+        (_, Kind::String) if attribute.sensitive => two_samples().collect(),
         (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
         (_, Kind::List(element) | Kind::Set(element))
             if **element == Kind::Integer && options.is_empty() =>
@@ -376,11 +380,24 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => KEYS
             .map(|(key, end)| json!({key: format!("{marker}{end}")}).to_string().into())
             .into(),
-        _ => sample()
+        _ => two_samples()
             .filter(|one| !has_empty_element(one))
-            .into_iter()
             .collect(),
     }
+}
+
+/// A string that differs in its last digit from an amount, a range or a colour: `30d`, `1-4094`, `#ffffff`.
+fn neighbour(text: &str) -> Option<String> {
+    let digits = text.trim_start_matches('#');
+    let is_colour = digits.len() == 6 && digits.chars().all(|c| c.is_ascii_hexdigit());
+    let is_amount = text.starts_with(|c: char| c.is_ascii_digit())
+        && text.chars().filter(|c| !c.is_ascii_digit()).count() <= 2
+        && !text.contains([':', '/']);
+    // A plain number may be an id.
+    ((is_colour || is_amount) && text.parse::<u64>().is_err()).then_some(())?;
+    let at = text.rfind(|c: char| is_colour || c.is_ascii_digit())?;
+    let other = if &text[at..=at] == "1" { '2' } else { '1' };
+    Some(format!("{}{other}{}", &text[..at], &text[at + 1..]))
 }
 
 /// Whether its values may have no room for the marker, although they name neither an object nor a host.
@@ -389,7 +406,7 @@ fn has_strict_format(path: &str, attribute: &Attribute) -> bool {
         .validators
         .iter()
         .any(|one| matches!(one, Validator::Pattern(_)));
-    has_pattern && !super::values::may_address(path, attribute)
+    has_pattern && !may_address(path, attribute)
 }
 
 fn is_example(attribute: &Attribute, value: &Json) -> bool {

@@ -3,29 +3,24 @@
 use super::TestPlan;
 use super::validators::choices;
 use crate::body::{self, normalised};
-use gen_model::model::{Attribute, Kind, Presence, Sent, Validator};
+use gen_model::model::{Attribute, Fact, Kind, Presence, Sent, Validator};
 use serde_json::Value as Json;
 
 /// Setting these may affect other objects, reach other hosts, or prevent the deletion.
-const RISKY: [&str; 25] = [
+const RISKY: [&str; 20] = [
     "archiv",
-    "default",
     "delet",
     "destroy",
     "force",
     "frozen",
-    "global",
     "host",
     "immutable",
     "lock",
-    "master",
     "mirror",
     "notif",
     "overwrite",
-    "primary",
     "protect",
     "prun",
-    "public",
     "purge",
     "readonly",
     "remove",
@@ -34,6 +29,8 @@ const RISKY: [&str; 25] = [
     "server",
     "sync",
 ];
+/// As a flag or a choice, these give an object a role among the others. In `default_ttl` they only qualify a setting.
+const RANKS: [&str; 5] = ["default", "global", "master", "primary", "public"];
 
 /// A server may create the object that such an argument names, and nothing would delete it.
 pub const OTHER_OBJECTS: [&str; 14] = [
@@ -53,12 +50,24 @@ pub const OTHER_OBJECTS: [&str; 14] = [
     "user",
 ];
 
+fn has_word(text: &str, words: &[&str]) -> bool {
+    words.iter().any(|word| normalised(text).contains(word))
+}
+
 fn is_risky(path: &str) -> bool {
-    let (name, last) = (normalised(path), path.rsplit(['.', '_']).next());
     // A public test object shows nothing but made-up values, unlike a public address or key.
-    RISKY
-        .iter()
-        .any(|word| name.contains(word) && (*word, last) != ("public", Some("public")))
+    let path = path.strip_suffix("public").unwrap_or(path);
+    has_word(path, &RISKY) || has_word(path, &RANKS)
+}
+
+/// Whether the argument may be a flag, which some APIs write as a number or a word.
+fn may_be_flag(path: &str, attribute: &Attribute) -> bool {
+    let last = path.rsplit(['.', '_']).next().unwrap_or(path);
+    let is_switch =
+        |one: &String| ["1", "true", "yes", "on", "enabled"].contains(&&*one.to_lowercase());
+    attribute.kind == Kind::Boolean
+        || RANKS.contains(&last)
+        || choices(attribute).is_some_and(|all| all.iter().any(is_switch))
 }
 
 /// Whether only values that the server knows are valid.
@@ -73,6 +82,21 @@ impl TestPlan {
         let is_risky_choice = takes_known_values(path) && value.as_str().is_some_and(is_risky);
         !is_risky_choice && !self.marks_deletion(path, value)
     }
+
+    /// The objects around the argument that require other members, and that the first configuration lacks.
+    pub fn unset_objects_around<'p>(&self, path: &'p str) -> Vec<&'p str> {
+        let is_unset = |outer: &&str| {
+            let mut chain = body::parents(outer)
+                .chain([*outer])
+                .filter_map(|one| self.attribute(one));
+            self.attribute(outer)
+                .is_some_and(|one| required_members(one).next().is_some())
+                && chain.any(|one| one.presence != Presence::Required && !one.is(Fact::Needed))
+                && !self.name.iter().any(|name| body::is_within(name, outer))
+                && !body::get(&self.overrides["create"], outer).is_object()
+        };
+        body::parents(path).filter(is_unset).collect()
+    }
 }
 
 /// Whether any made-up value may be sent for an attribute of which only this name is known.
@@ -84,22 +108,40 @@ pub fn is_harmless(name: &str) -> bool {
         && !OTHER_OBJECTS.contains(&last.trim_end_matches('s'))
 }
 
-pub fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
-    // A member alone would make its object incomplete, unless the first configuration has that.
-    let mut around = body::parents(path);
-    let is_in_simple_object = around.all(|outer| {
-        let object = test_plan
-            .attribute(outer)
-            .filter(|one| !one.is_form() && !one.validators.iter().any(Validator::is_relation));
-        let is_named_here = (test_plan.name.as_ref()).is_some_and(|name| name.starts_with(outer));
-        let is_configured =
-            is_named_here || body::get(&test_plan.overrides["create"], outer).is_object();
-        let members = object.and_then(|one| one.kind.object());
-        members.is_some_and(|all| {
-            is_configured || all.values().all(|one| one.presence != Presence::Required)
-        })
-    });
+fn required_members(attribute: &Attribute) -> impl Iterator<Item = (&String, &Attribute)> {
+    let members = attribute
+        .kind
+        .object()
+        .into_iter()
+        .flat_map(|all| all.iter());
+    members.filter(|(_, one)| one.presence == Presence::Required)
+}
 
+/// An optional object is tried as a whole with its required members, and then with each of the others.
+pub fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
+    let is_variant =
+        |one: &Attribute| one.is_form() || one.validators.iter().any(Validator::is_relation);
+    let is_complete = match test_plan.unset_objects_around(path)[..] {
+        [] => true,
+        [outer] => {
+            attribute.presence != Presence::Required
+                && test_plan
+                    .attribute(outer)
+                    .is_some_and(|one| is_safe(test_plan, outer, one))
+        }
+        _ => false,
+    };
+    let is_whole =
+        || test_plan.unset_objects_around(&format!("{path}.")) == [path] && !attribute.is_form();
+    is_complete
+        && !body::parents(path)
+            .filter_map(|outer| test_plan.attribute(outer))
+            .any(is_variant)
+        && (!matches!(attribute.kind, Kind::Object(_)) || is_whole())
+        && takes_any_value(test_plan, path, attribute)
+}
+
+fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
     let is_given = !body::get(&test_plan.overrides["create"], path).is_null()
         || path.contains('.') && !body::get(&test_plan.overrides["update"], path).is_null();
     let selects_others = test_plan.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
@@ -108,18 +150,38 @@ pub fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool 
     // The create has sent a made-up value for a required string anyway.
     let is_made_up = attribute.presence == Presence::Required
         && attribute.kind == Kind::String
-        && !path.ends_with("id");
-    let is_known = choices(attribute).is_some() || is_made_up;
-    is_in_simple_object
+        && test_plan.unset_objects_around(path).is_empty();
+    let is_known = choices(attribute).is_some() || is_made_up || is_label(path, attribute);
+    let has_plain_members = !matches!(attribute.kind, Kind::Object(_))
+        || required_members(attribute).all(|(name, one)| {
+            let path = format!("{path}.{name}");
+            (is_harmless(name) || choices(one).is_some())
+                && !test_plan.is_reference(&path)
+                && takes_any_value(test_plan, &path, one)
+        });
+    has_plain_members
         && !is_given
         && !selects_others
-        && !matches!(attribute.kind, Kind::Object(_))
         && !attribute.write_only
         && attribute.deprecated.is_empty()
         && attribute.sent != Sent::Never
         && !attribute.validators.iter().any(Validator::is_relation)
-        && !is_risky(path)
+        && !has_word(path, &RISKY)
+        && !(is_risky(path) && may_be_flag(path, attribute))
         && (!takes_known_values(path) || is_known)
         && !path.starts_with("timeouts")
         && path != test_plan.resource.protected_by
+}
+
+/// Whether an id such as `part_id` is a text that the user chooses: it has a length, and no format.
+fn is_label(path: &str, attribute: &Attribute) -> bool {
+    let mut validators = attribute
+        .validators
+        .iter()
+        .filter(|one| !matches!(one, Validator::LengthAtLeast(_)));
+    path.ends_with("_id")
+        && matches!(
+            [validators.next(), validators.next()],
+            [Some(Validator::LengthAtMost(_)), None]
+        )
 }

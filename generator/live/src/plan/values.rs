@@ -5,7 +5,7 @@ mod meaning;
 mod overrides;
 mod samples;
 
-pub use meaning::{is_command, is_setting, may_address};
+pub use meaning::{is_command, is_object_number, is_setting, may_address};
 pub(super) use overrides::for_resource;
 
 use super::names;
@@ -184,7 +184,9 @@ impl Sampler<'_> {
     /// For an object without a name or a text, puts the marker into any optional argument that accepts it.
     fn add_marker(&self, config: &mut Json, given: &Json) {
         let is_settable = |path: &String| {
-            let in_create = |one: &Attribute| matches!(one.sent, Sent::Always | Sent::OnCreate);
+            let in_create = |one: &Attribute| {
+                matches!(one.sent, Sent::Always | Sent::OnCreate) && !one.sensitive
+            };
             self.test_plan.attribute(path).is_some_and(in_create)
                 && !overrides::decides(given, path)
         };

@@ -8,6 +8,7 @@ use crate::derive::Fix;
 use crate::lifecycle::Scope;
 use crate::outcome::{Cause, Cell, Key, Step, attribute_of};
 use crate::searches::uses;
+use crate::table::{Removal, trace::Tracer};
 
 /// The limit for one resource. Each trial takes a short lifecycle.
 const MOST_TRIALS: usize = 30;
@@ -23,6 +24,13 @@ impl Repair<'_, '_> {
             .filter(|_| trials < MOST_TRIALS && !self.is_stopped())
         {
             seen.push(line.fix.clone());
+            if key.0 == Step::Remove && self.has_failed_raw(&line.fix) == Some(true) {
+                self.discard(
+                    &line,
+                    "a request like that has not removed the value".to_owned(),
+                );
+                continue;
+            }
             let earlier = self.best.clone();
             let Some(has_helped) = self.try_candidate(&key, &line).await else {
                 continue;
@@ -38,6 +46,29 @@ impl Repair<'_, '_> {
         }
         self.recheck_all(checked).await;
         is_restructured
+    }
+
+    /// Whether the experiment has sent what a `clear` line would, without an effect. That saves a lifecycle.
+    fn has_failed_raw(&self, fix: &Fix) -> Option<bool> {
+        let removal = match &fix.entries[..] {
+            [(_, how)] if how == "send_null" => Removal::Null,
+            [(_, how)] if how == "send_empty" => Removal::Empty,
+            _ => return None,
+        };
+        let path = fix.attribute_path()?;
+        let argument = self.table.arguments.get(path)?;
+        let trace = argument.trace(&Tracer::new(
+            &self.test_plan()?,
+            path,
+            &argument.value,
+            &self.table.token,
+        ))?;
+        Some(
+            !argument
+                .removals
+                .get(&removal)?
+                .restores(trace.keys()?, None),
+        )
     }
 
     /// Repeats all cells, and goes back to `earlier` if a proven one is lost. Returns whether the new lines stay.

@@ -131,7 +131,11 @@ impl Repair<'_, '_> {
                         .is_some()
                 })
             };
-            let mut others = unused.iter().filter(takes_it).map(|one| one.call());
+            let mut others = unused
+                .iter()
+                .filter(takes_it)
+                .filter(|one| !creates_another(one))
+                .map(|one| one.call());
             let write = (self.updates.get(path).cloned().flatten())
                 .or_else(|| others.find(|call| !self.has_tried_update(call)));
 
@@ -153,4 +157,9 @@ impl Repair<'_, '_> {
 fn update_of(fix: &Fix) -> Option<&str> {
     let (_, call) = fix.entries.iter().find(|(keys, _)| *keys == ["update"])?;
     call.as_str()
+}
+
+fn creates_another(operation: &Operation) -> bool {
+    let mut statuses = operation.responses.iter().map(|one| one.status.as_str());
+    operation.method == Method::Post && statuses.find(|one| one.starts_with('2')) == Some("201")
 }

@@ -1,6 +1,6 @@
 //! Groups the findings that several resources of a live test share, so that the report shows each once.
 
-use super::{Check, Report, ResourceReport};
+use super::{Check, Problem, Report, ResourceReport};
 use crate::outcome::Cause;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,6 +12,15 @@ enum Finding<'r> {
     Blocked(&'r str),
     /// An argument, and why it is not verified.
     Unverified(&'r str, &'r str),
+}
+
+impl<'r> Finding<'r> {
+    fn of(problem: &'r Problem) -> Self {
+        match &problem.attribute {
+            Some(path) => Self::Failed(path, problem.cause),
+            None => Self::Blocked(&problem.detail),
+        }
+    }
 }
 
 /// The findings of two or more resources, each with their names.
@@ -27,6 +36,15 @@ impl<'r> Causes<'r> {
         }
         all.retain(|_, names| names.len() > 1);
         Self(all)
+    }
+
+    /// The first resource with the same failure, under which the report has the evidence; `None` for that one itself.
+    pub fn shown_under(&self, type_name: &str, problem: &'r Problem) -> Option<&'r str> {
+        self.0
+            .get(&Finding::of(problem))?
+            .first()
+            .copied()
+            .filter(|first| *first != type_name)
     }
 
     pub fn has_unverified(&self, path: &str, reason: &str) -> bool {
@@ -60,10 +78,7 @@ impl<'r> Causes<'r> {
 }
 
 fn findings(resource: &ResourceReport) -> impl Iterator<Item = Finding<'_>> {
-    let failed = resource.problems().map(|(_, one)| match &one.attribute {
-        Some(path) => Finding::Failed(path, one.cause),
-        None => Finding::Blocked(&one.detail),
-    });
+    let failed = resource.problems().map(|(_, one)| Finding::of(one));
     let open = resource.unverified.iter().filter(|(path, _)| {
         let mut checks = resource
             .arguments

@@ -105,6 +105,15 @@ impl Record {
         self.resources.get(type_name).is_some_and(is_closed)
     }
 
+    /// Whether a run has created and destroyed objects of the type.
+    pub fn has_destroyed(&self, type_name: &str) -> bool {
+        let steps = self
+            .resources
+            .get(type_name)
+            .and_then(|rows| rows.get(OBJECT));
+        steps.is_some_and(|all| all.get(&Step::Destroy.to_string()) == Some(&Grade::Proven))
+    }
+
     pub(crate) fn baselines(&self) -> BTreeMap<String, Recorded> {
         let proven = |(path, grades): (&String, &BTreeMap<String, Grade>)| {
             let is_proven = |step: &Step| grades.get(&step.to_string()) == Some(&Grade::Proven);

@@ -60,7 +60,7 @@ impl Writer<'_> {
                     report
                         .unverified
                         .entry(path.to_owned())
-                        .or_insert(self.masked_line(reason)),
+                        .or_insert(self.without_markers(reason)),
                 ),
                 None => drop(report.waived.insert(key.0, self.masked_line(reason))),
             }
@@ -299,6 +299,15 @@ impl Writer<'_> {
         }
         let values = Vec::from_iter(names.iter().map(|name| format!("{name}: VALUE"))).join(", ");
         format!("resources: {{{}: {{{key}: {{{values}}}}}}}", self.type_name)
+    }
+
+    /// The line with `{unique}` for each marker, so that types which fail alike have the same reason.
+    fn without_markers(&self, text: &str) -> String {
+        let line = self.masked_line(text);
+        let parts = line.split(&self.context.server.token).enumerate();
+        let parts = parts
+            .map(|(at, part)| part.trim_start_matches(|c: char| at > 0 && c.is_ascii_lowercase()));
+        Vec::from_iter(parts).join("{unique}")
     }
 
     fn masked_line(&self, text: &str) -> String {

@@ -171,7 +171,7 @@ fn details(
         .filter(|_| resource.verdict == Status::Skipped);
     let mut lines = Vec::from_iter(skipped.map(|why| format!("skipped: {why}")));
     lines.extend(arguments(resource, verbose));
-    lines.extend(faults(resource, verbose));
+    lines.extend(faults(type_name, resource, causes, verbose));
     lines.extend(resource.notes.iter().map(|note| format!("note: {note}")));
     if !resource.unreturned.is_empty() {
         let names = Vec::from_iter(resource.unreturned.iter().map(|name| format!("`{name}`")));
@@ -194,7 +194,12 @@ fn details(
 }
 
 /// One entry for each fault. Failures have the same one if they share the argument, the remedy or the message.
-fn faults(resource: &ResourceReport, verbose: bool) -> Vec<String> {
+fn faults(
+    type_name: &str,
+    resource: &ResourceReport,
+    causes: &Causes,
+    verbose: bool,
+) -> Vec<String> {
     let remedy =
         |one: &'_ Problem| Vec::from_iter(one.suggestion.iter().map(|entry| entry.line.clone()));
     let mut faults = Vec::<(Vec<String>, &Problem)>::new();
@@ -224,6 +229,15 @@ fn faults(resource: &ResourceReport, verbose: bool) -> Vec<String> {
             problem.cause,
             problem.detail
         ));
+        if let Some(first) = causes
+            .shown_under(type_name, problem)
+            .filter(|_| !verbose && problem.suggestion.is_empty())
+        {
+            lines.push(format!(
+                "  see {first}; `--verbose` shows the evidence of each"
+            ));
+            continue;
+        }
         let mut own = problem.lines(verbose);
         own.retain(|line| shown.insert(line.clone()) || verbose);
         own.extend(problem.traffic.iter().filter(|_| verbose).cloned());

@@ -176,6 +176,10 @@ impl Server {
         else {
             return;
         };
+        // A search has found and deleted it at its own URL, and has sent it no update.
+        if object.is_searched && !object.is_alive() && object.history.accepted.is_none() {
+            return;
+        }
         let created = super::history::strings(&creation.sent);
         for pair in created
             .union(&object.history.strings)

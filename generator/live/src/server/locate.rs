@@ -406,9 +406,15 @@ fn own_elements<'a>(object: &Object, page: &'a Json) -> Vec<&'a Json> {
     };
     let best = arrays.iter().map(|array| likeness(array)).max();
     let is_objects = |array: &[Json]| array.iter().all(Json::is_object);
+    // Scalars may be the ids of the objects, unless those have their own.
+    let has_ids = arrays.iter().any(|array| {
+        best > Some(0)
+            && Some(likeness(array)) == best
+            && array.iter().all(|one| one.get("id").is_some())
+    });
     let own = arrays
         .into_iter()
-        .filter(|array| !is_objects(array) || Some(likeness(array)) == best);
+        .filter(|array| !is_objects(array) && !has_ids || Some(likeness(array)) == best);
     own.flatten().collect()
 }
 

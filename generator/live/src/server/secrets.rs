@@ -1,8 +1,9 @@
 //! Keeps secrets out of the live test's report, journal and log, and out of the mapping. It collects secret values from
 //! all requests and responses, and masks them by value and by property name.
 
-use super::form;
+use super::{form, keys::is_id};
 use crate::body::normalised;
+use crate::plan::is_argument;
 use gen_lower::lower::is_unmarked_secret;
 use gen_model::model::AttributeMap;
 use serde_json::Value as Json;
@@ -41,8 +42,18 @@ impl Secrets {
     pub fn add_attributes(&mut self, attributes: &AttributeMap) {
         for (name, attribute) in attributes {
             if attribute.sensitive || attribute.write_only || is_unmarked_secret(name, attribute) {
-                let wire = attribute.wire.rsplit('/').next().unwrap_or_default();
-                let sent = attribute.request_path().pop().unwrap_or_default();
+                // For the reference at `owner.id`, the name `id` would hide every id.
+                let is_own = |key: &str| key != "*" && !(is_id(key) && is_argument(attribute));
+                let wire = attribute
+                    .wire
+                    .rsplit('/')
+                    .find(|key| is_own(key))
+                    .unwrap_or(name);
+                let sent = attribute
+                    .request_path()
+                    .into_iter()
+                    .rfind(|key| is_own(key))
+                    .unwrap_or(name.clone());
                 self.names
                     .extend([name.as_str(), wire, &sent].map(normalised));
             } else if let Some(members) = attribute.kind.object() {

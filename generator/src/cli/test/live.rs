@@ -184,7 +184,7 @@ async fn execute(
         Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
         None => (Searches::after_failures(&analysis), analysis),
     };
-    let options = options(arguments, url, &analysis, searches)?;
+    let mut options = options(arguments, url, &analysis, searches)?;
     let result = if live_arguments.cleanup {
         live::clean_up(
             &options,
@@ -209,6 +209,7 @@ async fn execute(
                 "correct or remove that entry; `gen model` lists the resources and their arguments",
             )
         })?;
+        record.add_fixtures(&mut options.overrides, &analysis.model);
         let selection = record.narrow(options.select(&analysis, live_arguments.fix));
         confirm(arguments, &options, &analysis, &selection)?;
         match &record.record {

@@ -152,3 +152,20 @@ fn the_ids_of_related_objects_beside_a_list_are_not_taken() {
     assert!(shop.writes().contains(&"PATCH /shelves/101".to_owned()));
     shop.assert_untouched();
 }
+
+#[test]
+fn the_names_of_columns_beside_a_list_are_not_its_elements() {
+    let shop = Shop::start(|call| match (call.usual(), call.path) {
+        ((200, all), "/shelves") => (200, json!({"shelves": all, "columns": ["id", "name"]})),
+        (other, _) => other,
+    });
+    shop.project.write(
+        "overrides.yaml",
+        "resources: {shop_shelf: {create: {name: sample}}}",
+    );
+    assert_eq!(
+        first_create(&shop, "shelf --overrides overrides.yaml")["name"],
+        "sample"
+    );
+    shop.assert_untouched();
+}

@@ -304,7 +304,12 @@ pub fn key_attribute<'r>(
     // The optional `parent_id` of the target is a reference itself.
     let namesake = target.attributes.iter().find(|(own, one)| {
         let is_always_set = matches!(one.presence, Presence::Required | Presence::Computed);
-        is_key && *own == name && (is_always_set || target.import.contains(own))
+        // A plain `policy` holds what the `policy` of a policy does, which may be its text.
+        let is_content = one.presence == Presence::Required
+            && one.kind == argument.kind
+            && !is_id(name, argument)
+            && !is_in_path(argument);
+        *own == name && (is_content || is_key && (is_always_set || target.import.contains(own)))
     });
     namesake
         .map(|(own, _)| own.as_str())

@@ -152,3 +152,10 @@ fn is_name_like(sample: &str) -> bool {
         && !is_media_type
         && !["true", "false", "yes", "no", "on", "off", "none", "auto"].contains(&sample)
 }
+
+/// Whether it is an integer that stands for another object, as `organization` does.
+pub fn is_object_number(name: &str, attribute: &Attribute) -> bool {
+    attribute.kind == gen_model::model::Kind::Integer
+        && choices(attribute).is_none()
+        && number_may_refer(name, attribute)
+}

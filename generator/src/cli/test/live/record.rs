@@ -4,6 +4,8 @@ use super::{Arguments, files, problem};
 use crate::files::Problem;
 use crate::source;
 use gen_live::{Comparison, Record, Report, Selection};
+use gen_model::model::Provider;
+use serde_json::{Value as Json, json};
 use std::path::{Path, PathBuf};
 
 const FILE: &str = "live.record.yaml";
@@ -31,6 +33,17 @@ impl<'a> RecordFile<'a> {
             path,
             record,
         })
+    }
+
+    /// Adds the recorded types to `fixtures` in the overrides, so that a run of some proves as much as a whole one.
+    pub fn add_fixtures(&self, overrides: &mut Json, model: &Provider) {
+        let is_known = |name: &&String| self.record.iter().any(|one| one.has_destroyed(name));
+        for name in model.resources.keys().filter(is_known) {
+            match &mut overrides["fixtures"] {
+                Json::Array(all) => all.push(name.as_str().into()),
+                none => *none = json!([name]),
+            }
+        }
     }
 
     /// With `--remaining`, leaves out the resources that have passed.
