@@ -148,3 +148,21 @@ fn a_named_run_creates_the_recorded_types_that_it_refers_to() {
     assert_eq!(report["passed"], 1, "{report}");
     shop.assert_untouched();
 }
+
+#[test]
+fn the_repair_of_an_accepted_failure_of_an_object_is_not_worse() {
+    let cabin = "cabin: {type: object, nullable: true, required: [size], properties: {size: {type: integer, minimum: 1}}}";
+    let shop = vans(cabin, &[], |call| match call.body.get("cabin") {
+        Some(cabin) if cabin["size"].is_null() && !call.objects.contains_key("/repaired") => {
+            (400, json!("no"))
+        }
+        _ => call.usual(),
+    });
+    let rules = "rules: [{match: '*:cabin', accept: {remove: a bug}}]";
+    assert_ne!(
+        shop.project.overridden("van --record", rules, 0)["accepted"],
+        0
+    );
+    shop.store().insert("/repaired".to_owned(), json!({}));
+    assert_eq!(shop.project.overridden("van", rules, 0)["accepted"], 0);
+}

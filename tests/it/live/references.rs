@@ -244,3 +244,32 @@ fn a_sensitive_reference_is_removed_and_its_drift_is_tested() {
     );
     assert_passes(&shop, "fixtures: [shelf]", "shelf_id");
 }
+
+#[test]
+fn the_type_and_the_id_of_a_generic_reference_change_together() {
+    let properties = "load_type: {type: string}, load_id: {type: integer}";
+    let rules = "rules: [{match: '*:load_type', values: [shelves, boxes]}, {match: '*:load_id', reference: shelf}]";
+    let update = "\nresources: {shop_van: {update: {load_id: '{shop_box.id}'}}}";
+    for (overrides, verdict) in [
+        (rules.to_owned(), "incomplete"),
+        (rules.to_owned() + update, "passed"),
+    ] {
+        let shop = vans(properties, &["load_type", "load_id"], |call| {
+            let (status, van) = call.usual();
+            if let Some(kind) = van["load_type"].as_str() {
+                let end = format!("/{kind}/{}", van["load_id"]);
+                assert!(
+                    call.objects.keys().any(|path| path.ends_with(&end)),
+                    "{van}"
+                );
+            }
+            (status, van)
+        });
+        let report = shop.project.overridden("van", &overrides, 0);
+        assert_eq!(
+            report["resources"]["shop_van"]["verdict"], verdict,
+            "{report}"
+        );
+        shop.assert_untouched();
+    }
+}

@@ -133,3 +133,15 @@ fn a_text_that_is_named_like_a_type_gets_that_text_of_its_object() {
     );
     assert_eq!(sent(&shop, "shelf"), ["plan"]);
 }
+
+#[test]
+fn the_default_of_a_member_of_an_optional_object_is_found() {
+    let cabin = "cabin: {type: object, nullable: true, required: [size], properties: {size: {type: integer, minimum: 1}, seats: {type: integer}}}";
+    let shop = vans(cabin, &[], |call| {
+        if call.body["cabin"].is_object() && call.body["cabin"]["seats"].is_null() {
+            call.body["cabin"]["seats"] = 7.into();
+        }
+        call.usual()
+    });
+    assert_passed(&shop.project.json("van --fix", 0));
+}

@@ -236,3 +236,33 @@ fn types_that_fail_alike_show_their_evidence_once() {
         assert_eq!(text.matches(part).count(), 1, "{part}: {text}");
     }
 }
+
+#[test]
+fn a_rule_gives_json_as_plain_values() {
+    let shop = vans(
+        "fields: {type: object, additionalProperties: {}}",
+        &["fields"],
+        |call| call.usual(),
+    );
+    shop.project.overridden(
+        "van",
+        "rules: [{match: '*:fields', values: [{owner: ann}, {owner: bob}]}]",
+        0,
+    );
+    assert_eq!(
+        sent(&shop, "fields"),
+        [json!({"owner": "ann"}), json!({"owner": "bob"})]
+    );
+}
+
+#[test]
+fn a_placeholder_for_an_unknown_type_is_reported_and_not_sent() {
+    let shop = vans("", &[], |call| call.usual());
+    let report = shop.project.overridden(
+        "van",
+        "rules: [{match: 'van:description', values: ['{shop_shelv.id}']}]",
+        1,
+    );
+    assert!(report.to_string().contains("names no resource"), "{report}");
+    assert!(shop.writes().is_empty());
+}

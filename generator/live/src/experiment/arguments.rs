@@ -105,6 +105,7 @@ impl Experiment<'_> {
         {
             return Some(());
         }
+        self.set_objects_around(path).await;
         let configured = body::get(&self.subject.instance.config, path).clone();
         self.context
             .server
@@ -149,6 +150,18 @@ impl Experiment<'_> {
         }
         self.table.arguments.insert(path.to_owned(), argument);
         Some(())
+    }
+
+    /// Sets the object without this member first, which shows the member's default.
+    async fn set_objects_around(&mut self, path: &str) {
+        for outer in self.test_plan.unset_objects_around(path) {
+            if body::get(&self.subject.instance.config, outer).is_null()
+                && self.test_plan.is_updated(outer)
+                && let Some(object) = self.sample(outer)
+            {
+                self.update(&self.variant(), outer, &object).await;
+            }
+        }
     }
 
     /// Sends an unsorted list to see whether the server sorts, and returns it with the read after it. The document's

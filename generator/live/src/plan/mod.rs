@@ -262,6 +262,9 @@ impl TestPlan {
             None if let Some((step, name)) = self.unknown_override() => Some(format!(
                 "`{name}` under `{step}` in the `--overrides` file is not one of its attributes"
             )),
+            None if let Some(name) = self.unknown_placeholder() => Some(format!(
+                "`{name}` in the `--overrides` file names no resource; `gen model` lists them"
+            )),
             None if !resource.hooks.is_empty() => Some(
                 "its hooks need the compiled crate: run \
                 `cargo test` there"
@@ -293,6 +296,17 @@ impl TestPlan {
                 given.find(|(name, value)| !value.is_null() && self.attribute(name).is_none())?;
             Some((step, name))
         })
+    }
+
+    fn unknown_placeholder(&self) -> Option<String> {
+        let (text, prefix) = (
+            self.overrides.to_string(),
+            self.type_name.split_inclusive('_').next()?,
+        );
+        let all =
+            values::placeholders(&text).filter(|one| one.starts_with(prefix) && one.contains('.'));
+        all.map(|one| format!("{{{one}}}"))
+            .find(|one| !self.references.contains_key(one))
     }
 
     /// A path parameter of the create without a value. An example would address somebody else's object.

@@ -3,7 +3,7 @@
 use super::is_stated;
 use super::{Reference, Rule, Rules, TestPlan, arguments, names, references, referring, values};
 use crate::body;
-use gen_model::model::{Attribute, Fact, Presence, Provider, Resource};
+use gen_model::model::{Attribute, Fact, Kind, Presence, Provider, Resource};
 use serde_json::Value as Json;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -140,7 +140,13 @@ impl<'a> Planner<'a> {
                 .all(|own| plan.attribute(own).is_some_and(is_required));
         let has_own =
             |given: &Json| given.get(&path).is_some() || !body::get(given, &path).is_null();
-        if has_own(&plan.overrides["create"]) || has_own(&plan.overrides["update"]) {
+        let has_own_update = has_own(&plan.overrides["update"]);
+        if has_own_update {
+            rule.values.truncate(1);
+        }
+        if has_own(&plan.overrides["create"])
+            || has_own_update && (!in_create || rule.skip.is_some())
+        {
             rule.take_source(Rule::default());
             rule.always = false;
         }
@@ -161,9 +167,21 @@ impl<'a> Planner<'a> {
             Some((target, key)) => {
                 let reference =
                     Reference::stated(self.model, &plan.resource, &path, (&target, key))?;
-                plan.references.insert(path.clone(), reference);
+                match has_own_update
+                    && !matches!(
+                        attribute.kind,
+                        Kind::Object(_) | Kind::List(_) | Kind::Set(_)
+                    ) {
+                    true => rule
+                        .values
+                        .push(format!("{{{target}.{}}}", reference.attribute).into()),
+                    false => drop(plan.references.insert(path.clone(), reference)),
+                }
             }
-            None => {}
+            None => rule
+                .values
+                .iter_mut()
+                .for_each(|one| encode_json(&attribute.kind, one)),
         }
         let steps = &["create", "update"][usize::from(!in_create)..];
         for (step, value) in steps.iter().zip(&rule.values) {
@@ -292,6 +310,19 @@ impl<'a> Planner<'a> {
         }
         order.push(plan);
         Ok(())
+    }
+}
+
+/// Writes a rule's plain value as the JSON text that the argument, or each entry of a map, takes.
+fn encode_json(kind: &Kind, value: &mut Json) {
+    match (kind, value) {
+        (Kind::Map(element), Json::Object(all)) => {
+            all.values_mut().for_each(|one| encode_json(element, one))
+        }
+        // With a placeholder, JSON text may not be valid yet.
+        (Kind::Json, Json::String(text)) if text.contains('{') || text.parse::<Json>().is_ok() => {}
+        (Kind::Json, value) => *value = value.to_string().into(),
+        _ => {}
     }
 }
 

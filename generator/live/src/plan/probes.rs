@@ -257,6 +257,21 @@ impl Sampler<'_> {
                 self.test_plan.may_choose(path, one) && command_in(path, attribute, one).is_none()
             }));
         }
+        // Another type needs another id.
+        if let Some([kind, id]) = self.test_plan.generic_reference(path)
+            && kind == path
+        {
+            let has_two = !self.test_plan.is_reference(&id)
+                && ["create", "update"]
+                    .iter()
+                    .all(|step| !self.test_plan.overrides[step][&id].is_null());
+            let given = given
+                .into_iter()
+                .rev()
+                .flatten()
+                .take(1 + usize::from(has_two));
+            values = given.map(|value| self.expand(value)).collect();
+        }
         (!values.is_empty()).then(|| Probe {
             path: path.to_owned(),
             values,

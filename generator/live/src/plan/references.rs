@@ -2,7 +2,7 @@
 //! live test can create those objects first.
 
 use super::values::placeholders;
-use super::{arguments, own_parameter};
+use super::{TestPlan, arguments, own_parameter};
 use crate::body;
 use gen_emit::view::{Evidence, Parents, References, id_member, key_attribute};
 use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Resource};
@@ -186,8 +186,8 @@ fn is_association(resource: &Resource, own: &str) -> bool {
     is_nested && !stem.is_empty() && !has_body
 }
 
-/// References in placeholders such as `{acme_project.id}`. The key is the attribute if the placeholder is its whole
-/// value under `create`, and else the placeholder.
+/// References in placeholders such as `{acme_project.id}`. The key is the attribute if the placeholder is its only
+/// value, and else the placeholder.
 pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Reference> {
     let reference = |text: &str| {
         let (type_name, attribute) = text.split_once('.')?;
@@ -200,6 +200,7 @@ pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Refe
         .as_object()
         .into_iter()
         .flatten()
+        .filter(|(name, _)| overrides["update"][name].is_null())
         .filter_map(|(name, value)| {
             let text = value
                 .as_str()
@@ -214,4 +215,20 @@ pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Refe
     let embedded =
         placeholders(&text).filter_map(|one| Some((format!("{{{one}}}"), reference(one)?)));
     whole.chain(embedded).collect()
+}
+
+impl TestPlan {
+    /// The arguments `owner_type` and `owner_id` if `path` is one of them, and the user gives the id. Either alone could
+    /// point at somebody else's object.
+    pub fn generic_reference(&self, path: &str) -> Option<[String; 2]> {
+        let noun = path.strip_suffix("_type").or(path.strip_suffix("_id"))?;
+        let (kind, id) = (format!("{noun}_type"), format!("{noun}_id"));
+        let is_given = self.is_overridden(&id) && !self.is_skipped(&id)
+            || self
+                .rules
+                .get(&id)
+                .is_some_and(|one| one.reference.is_some());
+        let is_argument = |path| self.attribute(path).is_some_and(super::is_argument);
+        (is_given && is_argument(&kind) && is_argument(&id)).then_some([kind, id])
+    }
 }

@@ -237,7 +237,9 @@ impl Comparison {
             let grades = sides.map(|rows| rows.get(path)?.get(check).copied());
             let [recorded, now] = grades.map(|one| one.unwrap_or(Grade::Untried));
             let list = match grades {
-                [Some(Grade::NotApplicable), None] | [None, Some(Grade::NotApplicable)] => continue,
+                // A row for an object or a computed attribute exists only while it fails.
+                [Some(Grade::NotApplicable | Grade::Accepted), None]
+                | [None, Some(Grade::NotApplicable)] => continue,
                 _ if now < recorded => &mut self.worse,
                 _ if now > recorded.max(Grade::Untried) => &mut self.better,
                 _ => continue,
