@@ -43,7 +43,14 @@ else
   pg_dump -Fc -f "$ROOT/migrated.$$" "$POSTGRES_URL"
   mv "$ROOT/migrated.$$" "$ROOT/migrated.dump"
 fi
+# One custom field of every type lets the live test prove `custom_fields`. `bulk_create` queues no job.
 "$ROOT/bin/nautobot-server" shell --command "from nautobot.users.models import Token, User
+from django.contrib.contenttypes.models import ContentType
+from nautobot.extras.models import CustomField
+from nautobot.extras.utils import FeatureQuery
+field, link = CustomField.objects.get_or_create(key='note', label='Note')[0], CustomField.content_types.through
+for kind in ContentType.objects.filter(FeatureQuery('custom_fields').get_query()):
+    link.objects.bulk_create([link(customfield=field, contenttype=kind)], ignore_conflicts=True)
 Token.objects.get_or_create(user=User.objects.get_or_create(username='admin', is_superuser=True, is_staff=True)[0], key='$TOKEN')" >&2
 spawn server "$ROOT/bin/nautobot-server" runserver "127.0.0.1:$PORT" --noreload --insecure
 wait_http "$URL/api/extras/statuses/" -H "Authorization: Token $TOKEN"
