@@ -2,7 +2,7 @@
 
 use super::printed;
 use super::updates::{sent, shop, vans};
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 #[test]
 fn one_rule_serves_all_types_and_a_shared_cause_is_reported_once() {
@@ -220,4 +220,49 @@ fn an_error_that_quotes_another_value_is_not_about_the_name() {
     });
     shop.project.json("van --fix", 1);
     assert!(shop.writes().len() <= 8);
+}
+
+#[test]
+fn types_that_fail_alike_show_their_evidence_once() {
+    let shop = shop("motto: {type: string}", false, |call| {
+        match (&call.body["motto"], call.body.get("description")) {
+            (Json::String(text), _) => (400, json!({"motto": [format!("{text} is unknown")]})),
+            (_, Some(text)) if text.is_null() || text == "" => (400, json!("no")),
+            _ => call.usual(),
+        }
+    });
+    let text = printed(&shop.project.output("van shelf -y", 1));
+    for part in [" is unknown", "request:", "see shop_shelf"] {
+        assert_eq!(text.matches(part).count(), 1, "{part}: {text}");
+    }
+}
+
+#[test]
+fn a_rule_gives_json_as_plain_values() {
+    let shop = vans(
+        "fields: {type: object, additionalProperties: {}}",
+        &["fields"],
+        |call| call.usual(),
+    );
+    shop.project.overridden(
+        "van",
+        "rules: [{match: '*:fields', values: [{owner: ann}, {owner: bob}]}]",
+        0,
+    );
+    assert_eq!(
+        sent(&shop, "fields"),
+        [json!({"owner": "ann"}), json!({"owner": "bob"})]
+    );
+}
+
+#[test]
+fn a_placeholder_for_an_unknown_type_is_reported_and_not_sent() {
+    let shop = vans("", &[], |call| call.usual());
+    let report = shop.project.overridden(
+        "van",
+        "rules: [{match: 'van:description', values: ['{shop_shelv.id}']}]",
+        1,
+    );
+    assert!(report.to_string().contains("names no resource"), "{report}");
+    assert!(shop.writes().is_empty());
 }

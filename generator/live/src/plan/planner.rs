@@ -3,7 +3,7 @@
 use super::is_stated;
 use super::{Reference, Rule, Rules, TestPlan, arguments, names, references, referring, values};
 use crate::body;
-use gen_model::model::{Attribute, Fact, Presence, Provider, Resource};
+use gen_model::model::{Attribute, Fact, Kind, Presence, Provider, Resource};
 use serde_json::Value as Json;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -82,13 +82,7 @@ impl<'a> Planner<'a> {
         for (path, rule) in rules {
             self.apply(&mut plan, path, rule);
         }
-        let given = plan.overrides["create"]
-            .as_object()
-            .into_iter()
-            .flat_map(|all| all.keys());
-        let supplied = Vec::from_iter(given.chain(&plan.provided));
-        plan.references
-            .retain(|path, _| !supplied.iter().any(|one| body::is_within(one, path)));
+        self.drop_supplied(&mut plan);
         plan.references
             .extend(references::in_overrides(self.model, &plan.overrides));
         plan.name = names::attribute(resource, &plan.references);
@@ -96,6 +90,30 @@ impl<'a> Planner<'a> {
         plan.references
             .retain(|path, _| !plan.untried.contains_key(path));
         Some(plan)
+    }
+
+    /// Drops the references to which the user gives a value. If that is only the create's, a new object proves the update.
+    fn drop_supplied(&self, plan: &mut TestPlan) {
+        let given = plan.overrides["create"]
+            .as_object()
+            .into_iter()
+            .flat_map(|all| all.keys());
+        let supplied = Vec::from_iter(given.chain(&plan.provided));
+        let mut references = std::mem::take(&mut plan.references);
+        references.retain(|path, reference| {
+            if !supplied.iter().any(|one| body::is_within(one, path)) {
+                return true;
+            }
+            reference.is_needed = false;
+            reference.is_certain
+                && !reference.is_parent
+                && !plan.overrides["create"][path].is_null()
+                && plan.overrides["update"].get(path).is_none()
+                && plan.is_updated(path)
+                && !plan.is_key(path)
+                && self.why_untried(plan, path, reference).is_none()
+        });
+        plan.references = references;
     }
 
     /// The arguments that the provider's environment variables supply.
@@ -122,7 +140,13 @@ impl<'a> Planner<'a> {
                 .all(|own| plan.attribute(own).is_some_and(is_required));
         let has_own =
             |given: &Json| given.get(&path).is_some() || !body::get(given, &path).is_null();
-        if has_own(&plan.overrides["create"]) || has_own(&plan.overrides["update"]) {
+        let has_own_update = has_own(&plan.overrides["update"]);
+        if has_own_update {
+            rule.values.truncate(1);
+        }
+        if has_own(&plan.overrides["create"])
+            || has_own_update && (!in_create || rule.skip.is_some())
+        {
             rule.take_source(Rule::default());
             rule.always = false;
         }
@@ -143,9 +167,21 @@ impl<'a> Planner<'a> {
             Some((target, key)) => {
                 let reference =
                     Reference::stated(self.model, &plan.resource, &path, (&target, key))?;
-                plan.references.insert(path.clone(), reference);
+                match has_own_update
+                    && !matches!(
+                        attribute.kind,
+                        Kind::Object(_) | Kind::List(_) | Kind::Set(_)
+                    ) {
+                    true => rule
+                        .values
+                        .push(format!("{{{target}.{}}}", reference.attribute).into()),
+                    false => drop(plan.references.insert(path.clone(), reference)),
+                }
             }
-            None => {}
+            None => rule
+                .values
+                .iter_mut()
+                .for_each(|one| encode_json(&attribute.kind, one)),
         }
         let steps = &["create", "update"][usize::from(!in_create)..];
         for (step, value) in steps.iter().zip(&rule.values) {
@@ -224,6 +260,9 @@ impl<'a> Planner<'a> {
             };
             if let Err(why) = result {
                 order[own].references.remove(&path);
+                if order[own].overrides["create"].get(&path).is_some() {
+                    continue;
+                }
                 order[own].untried.insert(
                     path,
                     format!("not tried: it needs `{}`: {why}", reference.type_name),
@@ -271,6 +310,19 @@ impl<'a> Planner<'a> {
         }
         order.push(plan);
         Ok(())
+    }
+}
+
+/// Writes a rule's plain value as the JSON text that the argument, or each entry of a map, takes.
+fn encode_json(kind: &Kind, value: &mut Json) {
+    match (kind, value) {
+        (Kind::Map(element), Json::Object(all)) => {
+            all.values_mut().for_each(|one| encode_json(element, one))
+        }
+        // With a placeholder, JSON text may not be valid yet.
+        (Kind::Json, Json::String(text)) if text.contains('{') || text.parse::<Json>().is_ok() => {}
+        (Kind::Json, value) => *value = value.to_string().into(),
+        _ => {}
     }
 }
 
