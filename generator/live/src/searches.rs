@@ -190,7 +190,9 @@ impl Searches {
             indexes.map(|index| &all[index]).chain(nearby).chain(put),
             BTreeSet::new(),
         );
-        let calls = operations.map(openapi::Operation::call);
+        // The provider suggests this one if the delete is refused.
+        let deactivation = analysis.model.deactivations().remove(type_name);
+        let calls = operations.map(openapi::Operation::call).chain(deactivation);
         calls.filter(|call| seen.insert(call.clone())).collect()
     }
 

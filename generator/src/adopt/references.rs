@@ -153,8 +153,11 @@ impl<'a> Linker<'a> {
         let target = self.targets.entry((&own.type_name, address.to_owned()));
         let (key, evidence) =
             (*target.or_insert_with(|| self.finder.find(&own.type_name, address)))?;
-        // Some object of any type has the number 1.
-        if evidence == Evidence::Name && literal.trim_matches('"').parse::<u32>().is_ok() {
+        // Some object of any type has the number 1, but a `parent` is of the own type.
+        if evidence == Evidence::Name
+            && key.0 != own.type_name
+            && literal.trim_matches('"').parse::<u32>().is_ok()
+        {
             return None;
         }
         let index = self

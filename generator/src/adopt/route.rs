@@ -68,7 +68,17 @@ pub fn scope(resource: &Resource) -> Vec<&str> {
     };
     let mut scope = Prefix::all(request).pop().unwrap_or_default().attributes;
     let parents = request.path_parameters.values().map(String::as_str);
-    for name in parents.chain(unlisted_keys(resource)) {
+    let provided = resource.import.iter().filter(|name| {
+        resource.from_provider.contains_key(*name)
+            && request
+                .query
+                .values()
+                .any(|one| one.attribute() == Some(name))
+    });
+    for name in parents
+        .chain(provided.map(String::as_str))
+        .chain(unlisted_keys(resource))
+    {
         if !scope.contains(&name) {
             scope.push(name);
         }

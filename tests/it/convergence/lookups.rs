@@ -255,3 +255,22 @@ fn the_default_lookups_pass_the_lock_and_must_exist() {
         "{messages:?}"
     );
 }
+
+#[tokio::test]
+async fn a_second_match_on_a_later_short_page_is_found() {
+    let server = fake_api::FakeApi::start((), |(), request| {
+        match (request.path(), request.query("page").as_deref()) {
+            ("/widgets", None | Some("1")) => (
+                200,
+                json!([{"id": "1", "name": "a"}, {"id": "2", "name": "ab"}]),
+            ),
+            ("/widgets", Some("2")) => (200, json!([{"id": "3", "name": "a"}])),
+            ("/widgets", _) => (200, json!([])),
+            _ => (404, json!({"message": "not found"})),
+        }
+        .into()
+    });
+    let mut core = super::attach(&filtered_by(&["name", "page"]), "", &server.url).await;
+    let error = core.import(WIDGET, "name:a").await.unwrap_err();
+    assert!(error.to_string().contains("lists 2 objects"), "{error}");
+}

@@ -155,3 +155,24 @@ fn only_in_asks_for_it_also_under_the_lock() {
         assert_eq!(locked.attributes["org_id"], fresh.attributes["org_id"]);
     }
 }
+
+#[tokio::test]
+async fn a_scope_in_the_query_locates_the_object_in_lists_imports_and_plans() {
+    for query in ["?orgId", "?orgId!"] {
+        let (mut api, config) = (
+            serve(&document("name!", "name", query)).await,
+            json!({"name": "a"}),
+        );
+        default_to(&mut api, Some("north")).await;
+        api.converges(&config).await;
+        let listed = api
+            .core
+            .list("acme_widget", json!({}), tfsdk_testing::Objects::Omitted, 9)
+            .await;
+        assert_eq!(listed.unwrap().len(), 1);
+        default_to(&mut api, Some("south")).await;
+        api.plan(&config).await.expect(Action::Replace);
+        api.import("org_id:north,id:w1").await;
+        assert_eq!(api.lines().pop().unwrap(), "GET /widgets/w1?orgId=north");
+    }
+}

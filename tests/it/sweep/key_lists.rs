@@ -86,3 +86,31 @@ async fn only_the_resources_own_key_comes_and_goes() {
         check(super::number("SEED", 0).wrapping_add(index)).await;
     }
 }
+
+#[tokio::test]
+async fn a_patch_that_refuses_the_other_properties_gets_only_the_list() {
+    let mapping = "resources: {user: {element: {of: 'GET /widgets/{id}', write: 'PATCH /widgets/{id}', at: users, key: login}}}";
+    let document = document(
+        "patch",
+        json!({"users": {"type": "array", "items": {"type": "string"}}}),
+    );
+    let mut api = api(&document, mapping, |store, line, body| {
+        match body.get("id") {
+            Some(_) => (400, json!({"message": "unknown field id"})),
+            None => store.respond(line, body),
+        }
+    })
+    .await;
+    api.store().respond(
+        "POST /widgets",
+        &json!({"name": "theirs", "users": ["bob"]}),
+    );
+    api.core
+        .apply("acme_user.a", json!({"widget_id": "w1", "login": "ann"}))
+        .await
+        .unwrap();
+    assert_eq!(
+        api.first(),
+        json!({"id": "w1", "name": "theirs", "users": ["bob", "ann"]})
+    );
+}

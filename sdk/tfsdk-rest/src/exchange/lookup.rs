@@ -80,8 +80,8 @@ impl Query<'_> {
     ) -> Result<Seen, Failure> {
         let mut filters = self.list.query.iter().filter_map(|(_, one)| one.source());
         let is_filtered = filters.any(|name| self.sought.contains(&name));
-        // An import block is one of hundreds, and its plan shows the object that was found.
-        let trusts_short_page = is_filtered && matches!(self.asker, Asker::Import(_));
+        // An import block is one of hundreds, so it sends no probe after a page with only its object.
+        let mut trusts_short_page = is_filtered && matches!(self.asker, Asker::Import(_));
         elements.is_unordered |= trusts_short_page;
         let mut seen = Seen::default();
         while !(trusts_short_page && seen.count > 0 && elements.has_passed_short_page()) {
@@ -95,7 +95,9 @@ impl Query<'_> {
                 Found::Gone(failure) => return Err(self.asker.not_found(failure)),
                 Found::End => break,
             };
-            if self.matches(&element.value) {
+            let is_match = self.matches(&element.value);
+            trusts_short_page &= is_match;
+            if is_match {
                 seen.count += 1;
                 if seen.count <= MAX_NAMED {
                     check_types(exchange, &element)?;

@@ -2,7 +2,7 @@
 //! parent, changes the element, and writes the parent back. Other elements and unmanaged properties are preserved.
 
 use super::{RestResource, find, lock, write::Write};
-use crate::declaration::{Element, Kind, Operation};
+use crate::declaration::{Element, Kind, Method, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::value::{decode_quietly, entries, look_up, pointer};
@@ -39,7 +39,7 @@ impl RestResource {
         let mut request = exchange.request(write, arguments, None)?;
         let parent = format!("{} {}", request.server, request.path);
         let _turn = lock::acquire(&parent, exchange.context).await?;
-        let mut tries = 0;
+        let (mut tries, mut is_partial) = (0, false);
         loop {
             tries += 1;
             let accepted = match exchange.call(read, arguments, None).await? {
@@ -91,9 +91,18 @@ impl RestResource {
             }
             let own = usize::from(matches!(intent, Intent::Put(_)));
             let has_others = elements_of(&parent, element).count() > own;
+            let others = other_properties(&parent, &at);
+            if let (true, Json::Object(all)) = (is_partial, &mut parent) {
+                all.retain(|name, _| !others.contains(name));
+            }
             request.write(write, parent, accepted.response.header("etag"));
             return match exchange.send(&request).await? {
                 Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
+// Some `PATCH`es erase what they lack, so the other properties are left out only if the API refuses one.
+Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method::Patch && failure.is_invalid_request() && others.iter().any(|name| exchange.writes().is_named(name)) => {
+ (tries, is_partial) = (0, true);
+ continue;
+}
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
                     Err(failure.and(&format!(
                         "The provider tried twice to update the parent object {}, and another client \
@@ -264,6 +273,21 @@ impl RestResource {
             Some(element) => self.write_element(write, element, intent).await,
         }
     }
+}
+
+/// The top-level properties of `parent` that do not lead to the pointer `at`.
+fn other_properties(parent: &Json, at: &str) -> Vec<String> {
+    let own = at
+        .split('/')
+        .nth(1)
+        .unwrap_or_default()
+        .replace("~1", "/")
+        .replace("~0", "~");
+    let names = parent.as_object().into_iter().flat_map(|all| all.keys());
+    names
+        .filter(|name| !at.is_empty() && **name != own)
+        .cloned()
+        .collect()
 }
 
 fn elements_of<'a>(parent: &'a Json, element: &Element) -> impl Iterator<Item = &'a Json> {

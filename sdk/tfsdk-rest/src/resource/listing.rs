@@ -221,7 +221,15 @@ impl RestListResource {
         ) {
             return Ok(None);
         }
-        let names = identity(declaration);
+        let mut names = identity(declaration);
+        let provided = declaration
+            .binding
+            .from_provider
+            .iter()
+            .map(|(name, _)| *name);
+        names.extend(Vec::from_iter(
+            provided.filter(|name| !names.contains(name)),
+        ));
         let mut decoded = decode(attributes, &element.json, &element.at);
         check_types(exchange, &decoded)?;
         // Elements may omit the parent ids that the request contained.

@@ -202,6 +202,7 @@ pub fn resource(mapping: &ProviderMapping, resource: &mut Resource) {
                 }
             }
         }
+        replace_by_query_scope(resource);
     }
 }
 
@@ -235,6 +236,27 @@ pub fn others(provider: &mut Provider, mapping: &ProviderMapping) {
     for one in provider.ephemeral.values_mut() {
         let presence = Presence::OptionalComputed;
         one.from_provider = make_optional(mapping, &one.open, &mut one.attributes, presence);
+    }
+}
+
+/// A scope in the query says where the object is, so an update with another one does not move it.
+fn replace_by_query_scope(resource: &mut Resource) {
+    let calls = resource
+        .operations
+        .read
+        .iter()
+        .chain(&resource.operations.update);
+    let names = calls
+        .flat_map(|call| call.query.values())
+        .filter_map(|one| one.attribute());
+    for name in names.filter(|name| resource.from_provider.contains_key(*name)) {
+        if let Some(attribute) = resource
+            .attributes
+            .get_mut(name)
+            .filter(|one| one.is(Fact::OptionalDefault) && one.sent == Sent::Never)
+        {
+            attribute.replaces = true;
+        }
     }
 }
 

@@ -108,15 +108,26 @@ impl RestResource {
         let mut own_parents = parents.clone();
         own_parents.retain(|name| binding.from_provider.iter().all(|(one, _)| one != name));
         // A parameter that every read needs, and no response shows, locates the object too.
-        let unseen = names_in(binding.import_id).filter(|name| {
-            !parents.contains(name)
-                && self.scope().any(|one| one == *name)
-                && declared(attributes, name).is_some_and(|one| !one.returned)
-        });
-        let unseen = Vec::from_iter(unseen);
+        let is_unseen = |name: &&str| {
+            !parents.contains(name) && declared(attributes, name).is_some_and(|one| !one.returned)
+        };
+        let needed = Vec::from_iter(
+            names_in(binding.import_id)
+                .filter(is_unseen)
+                .filter(|name| self.scope().any(|one| one == *name)),
+        );
+        let provided = binding
+            .from_provider
+            .iter()
+            .map(|(name, _)| *name)
+            .filter(is_unseen);
+        let scope = provided
+            .filter(|name| list.query.iter().any(|(_, one)| one.source() == Some(name)))
+            .collect();
         Grammar {
             attributes,
-            parents: [parents, unseen].concat(),
+            parents: [parents, needed].concat(),
+            scope,
             own_parents,
         }
     }
@@ -180,7 +191,8 @@ impl RestResource {
         terms: &Terms,
         blank: &Value,
     ) -> Result<Value, Failure> {
-        let (binding, parents) = (self.declaration.binding, self.grammar(list).parents);
+        let (binding, grammar) = (self.declaration.binding, self.grammar(list));
+        let parents = [grammar.parents, grammar.scope].concat();
         let known = Known::nothing().config(&terms.values);
         let mut exchange = self.exchange(self.client()?, request.context, known);
         if let Some(source) = list.1 {

@@ -21,6 +21,8 @@ pub(super) struct Grammar {
     pub parents: Vec<&'static str>,
     /// Those that the provider block does not supply.
     pub own_parents: Vec<&'static str>,
+    /// Optional parameters that locate the list too, and are given only by name.
+    pub scope: Vec<&'static str>,
 }
 
 impl Grammar {
@@ -39,6 +41,10 @@ impl Grammar {
                 (value.is_some() && self.resolve(first.trim()).is_some())
                     .then(|| self.terms(&pairs))
             })
+    }
+
+    fn locates(&self, name: &str) -> bool {
+        self.parents.contains(&name) || self.scope.contains(&name)
     }
 
     /// The top-level keys, for messages.
@@ -82,7 +88,7 @@ impl Grammar {
                 value = Value::Map(entries);
             }
             put_into(self.attributes, &mut values, address, value);
-            if !self.parents.contains(&address) && sought.iter().all(|one| one != address) {
+            if !self.locates(address) && sought.iter().all(|one| one != address) {
                 sought.push(address.to_owned());
             }
         }
@@ -103,7 +109,7 @@ impl Grammar {
         {
             let (address, entry) = (&key[..end], key.get(end + 1..));
             let attribute = declared(self.attributes, address)
-                .filter(|one| is_open(one) || self.parents.contains(&key))?;
+                .filter(|one| is_open(one) || self.locates(key))?;
             match (attribute.kind, entry) {
                 (Kind::Map(kind), Some(_)) if is_scalar(kind) => {
                     return Some((address, *kind, entry));
@@ -170,6 +176,7 @@ mod tests {
             attributes: ATTRIBUTES,
             parents,
             own_parents,
+            scope: Vec::new(),
         }
         .parse(id)
     }

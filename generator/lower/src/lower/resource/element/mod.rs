@@ -60,7 +60,12 @@ pub fn lower(
     resource.versions = write_only_version::add(&mut resource.attributes, Some(entry), sink);
     refuse_moved(&resource.attributes, entry, sink);
     parent.decide_lifecycle(subject, &mut resource, sink);
-    resource.description = description::clean(&parent.element.description);
+    resource.description =
+        match collection::has_bare_keys(context.api, (&parent.element, &parent.entries)) {
+            true => "One value in a list of its parent. The other values of that list are kept."
+                .to_owned(),
+            false => description::clean(&parent.element.description),
+        };
     resource.element = Some(parent.location);
     Ok(resource)
 }
