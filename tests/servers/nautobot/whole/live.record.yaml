@@ -5,7 +5,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "cable_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "color": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "label": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "length": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -23,7 +23,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: failed}
     "a_connectors": {create: untried, drift: untried, import: proven, remove: untried, update: untried}
     "b_connectors": {create: untried, drift: untried, import: proven, remove: untried, update: untried}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "has_embedded_transceivers": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -45,7 +45,7 @@ resources:
     "certificate_type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "chain_file_path": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "cipher": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "expiration_date": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "key_file_path": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -60,7 +60,7 @@ resources:
     "circuit_type_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "commit_rate": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "install_date": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -74,7 +74,7 @@ resources:
     "admin_contact": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "asn": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "noc_contact": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -84,7 +84,7 @@ resources:
   nautobot_circuit_provider_network:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -95,7 +95,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
     "circuit_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "cloud_network_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "location_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -109,7 +109,7 @@ resources:
     "xconnect_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_circuit_type:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -118,7 +118,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "account_number": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "cloud_account_provider_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -129,7 +129,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "cloud_account_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "cloud_resource_type_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "extra_config": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -147,7 +147,7 @@ resources:
     "cloud_resource_type_provider_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "config_schema": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "content_types": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -157,7 +157,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "cloud_account_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "cloud_resource_type_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "extra_config": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -174,7 +174,7 @@ resources:
     "cluster_group_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "cluster_type_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "location_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -183,14 +183,14 @@ resources:
     "tenant_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_cluster_group:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
   nautobot_cluster_type:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -219,7 +219,7 @@ resources:
     "weight": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_config_context_schema:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "data_schema": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -229,7 +229,7 @@ resources:
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
   nautobot_console_port:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -241,7 +241,7 @@ resources:
     "type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_console_port_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -252,7 +252,7 @@ resources:
     "type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_console_server_port:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -264,7 +264,7 @@ resources:
     "type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_console_server_port_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -277,7 +277,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "address": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "email": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -290,7 +290,7 @@ resources:
     "associated_object_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "associated_object_type": {create: proven, drift: accepted, import: proven, remove: not_applicable, update: accepted}
     "contact_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "role_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -301,7 +301,7 @@ resources:
     "capabilities": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "controller_device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "controller_device_redundancy_group_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "external_integration_id": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -317,7 +317,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "capabilities": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "controller_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -335,7 +335,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "breakout_position": {create: untried, drift: untried, import: untried, remove: untried, update: untried}
     "bridge_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "duplex": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -362,7 +362,7 @@ resources:
     "vrf_id": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
   nautobot_dcim_virtual_chassis:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "domain": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "master_id": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
@@ -374,7 +374,7 @@ resources:
     "asset_tag": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "controller_managed_device_group_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_redundancy_group_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_redundancy_group_priority": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -406,7 +406,7 @@ resources:
     "virtual_chassis_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_device_bay:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -417,7 +417,7 @@ resources:
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_device_bay_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -431,7 +431,7 @@ resources:
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
   nautobot_device_family:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -440,7 +440,7 @@ resources:
   nautobot_device_redundancy_group:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "failover_strategy": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -452,7 +452,7 @@ resources:
   nautobot_device_type:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: failed}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_family_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "front_image": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -473,7 +473,7 @@ resources:
   nautobot_dynamic_group:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "content_type": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "filter": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "group_type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -495,14 +495,14 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
     "color": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "content_types": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
   nautobot_front_port:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: accepted, import: proven, remove: proven, update: accepted}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -516,14 +516,14 @@ resources:
     "type": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
   nautobot_front_port_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: accepted, import: proven, remove: accepted, update: accepted}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "label": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "module_type_id": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "rear_port_position": {create: proven, drift: proven, import: proven, remove: untried, update: proven}
+    "rear_port_position": {create: proven, drift: proven, import: proven, remove: accepted, update: proven}
     "rear_port_template_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "type": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -539,7 +539,7 @@ resources:
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
   nautobot_health_check_monitor:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "health_check_type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "interval": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -554,7 +554,7 @@ resources:
     "(object)": {create: failed}
   nautobot_interface_redundancy_group:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -573,7 +573,7 @@ resources:
     "priority": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
   nautobot_interface_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "duplex": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -594,7 +594,7 @@ resources:
   nautobot_inventory_item:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "asset_tag": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "discovered": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -612,7 +612,7 @@ resources:
   nautobot_ip_address:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
     "address": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "dns_name": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -628,7 +628,7 @@ resources:
   nautobot_ip_address_range:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "count_as_utilized": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "end_address": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -657,7 +657,7 @@ resources:
     "vm_interface_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_ipam_service:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -670,7 +670,7 @@ resources:
     "virtual_machine_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_load_balancer_pool:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "health_check_monitor_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "load_balancing_algorithm": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -680,7 +680,7 @@ resources:
     "tenant_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_load_balancer_pool_member:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "health_check_monitor_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "ip_address_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -704,7 +704,7 @@ resources:
     "contact_email": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "contact_name": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "contact_phone": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "facility": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -723,7 +723,7 @@ resources:
   nautobot_location_type:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "content_types": {create: proven, drift: proven, import: proven, remove: accepted, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -732,7 +732,7 @@ resources:
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
   nautobot_manufacturer:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -746,7 +746,7 @@ resources:
   nautobot_metadata_type:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "content_types": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "data_type": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -756,7 +756,7 @@ resources:
   nautobot_module:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
     "asset_tag": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "location_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "module_type_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -768,8 +768,8 @@ resources:
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "tenant_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_module_bay:
-    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: failed, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: failed, remove: proven, rename: proven, update: failed}
+    "custom_fields": {create: proven, drift: untried, import: proven, remove: untried, update: failed}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "label": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -783,7 +783,7 @@ resources:
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_module_bay_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -796,7 +796,7 @@ resources:
     "requires_first_party_modules": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_module_family:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -804,7 +804,7 @@ resources:
   nautobot_module_type:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "front_image": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "manufacturer_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -816,7 +816,7 @@ resources:
     "tag_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_namespace:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "location_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -833,7 +833,7 @@ resources:
     "user_id": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
   nautobot_platform:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "manufacturer_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -848,7 +848,7 @@ resources:
     "breaker_pole_count": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "breaker_position": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "destination_panel_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "max_utilization": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -865,7 +865,7 @@ resources:
     "voltage": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_power_outlet:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "feed_leg": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -879,7 +879,7 @@ resources:
     "type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_power_outlet_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "feed_leg": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -893,7 +893,7 @@ resources:
   nautobot_power_panel:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "breaker_position_count": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "location_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -905,7 +905,7 @@ resources:
   nautobot_power_port:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "allocated_draw": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -920,7 +920,7 @@ resources:
   nautobot_power_port_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "allocated_draw": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -933,7 +933,7 @@ resources:
     "type": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_prefix:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "date_allocated": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -958,7 +958,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "asset_tag": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "desc_units": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "facility_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -979,7 +979,7 @@ resources:
     "width": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_rack_group:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "location_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -988,7 +988,7 @@ resources:
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
   nautobot_rack_reservation:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "rack_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1001,7 +1001,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "allowed_channel_list": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "channel_width": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "frequency": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1014,7 +1014,7 @@ resources:
     "tx_power_min": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_rear_port:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1027,7 +1027,7 @@ resources:
     "type": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
   nautobot_rear_port_template:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_type_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1039,7 +1039,7 @@ resources:
     "type": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
   nautobot_rir:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "is_private": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -1049,7 +1049,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
     "color": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "content_types": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1057,7 +1057,7 @@ resources:
     "weight": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_route_target:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1074,7 +1074,7 @@ resources:
     "view": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
   nautobot_software_image_file:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "default_image": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "download_url": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "external_integration_id": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
@@ -1090,7 +1090,7 @@ resources:
   nautobot_software_version:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "alias": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "documentation_url": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "end_of_support_date": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1106,7 +1106,7 @@ resources:
     "(object)": {create: failed}
   nautobot_supported_data_rate:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "mcs_index": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "rate": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1117,7 +1117,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: not_applicable, remove: proven, rename: proven, update: proven}
     "color": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "content_types": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1127,7 +1127,7 @@ resources:
     "address": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "contact_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "email": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1137,7 +1137,7 @@ resources:
   nautobot_tenancy_tenant:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1146,7 +1146,7 @@ resources:
     "tenant_group_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_tenancy_tenant_group:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "name": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
@@ -1166,7 +1166,7 @@ resources:
   nautobot_virtual_device_context:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "controller_managed_device_group_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1183,7 +1183,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "cluster_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "comments": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "disk": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "local_config_context_data": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -1206,7 +1206,7 @@ resources:
   nautobot_virtual_server:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "cloud_service_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_redundancy_group_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "enabled": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -1233,7 +1233,7 @@ resources:
   nautobot_virtualization_interface:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "bridge_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "enabled": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1252,7 +1252,7 @@ resources:
     "vrf_id": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
   nautobot_vlan:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "location_id": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
@@ -1266,7 +1266,7 @@ resources:
     "vlan_group_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_vlan_group:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "location_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -1281,7 +1281,7 @@ resources:
     "vlan_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
   nautobot_vpn:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "extra_attributes": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1298,7 +1298,7 @@ resources:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "aggressive_mode": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "authentication_method": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "dh_group": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "encryption_algorithm": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -1313,7 +1313,7 @@ resources:
     "tenant_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_vpn_phase_2_policy:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "encryption_algorithm": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1326,7 +1326,7 @@ resources:
     "tenant_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_vpn_profile:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "extra_options": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1353,8 +1353,8 @@ resources:
     "vpn_profile_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
     "weight": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_vpn_termination:
-    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: not_applicable}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "interface_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "relationships": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
@@ -1364,7 +1364,7 @@ resources:
     "vpn_id": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
   nautobot_vpn_tunnel:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "encapsulation": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "endpoint_a_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -1382,7 +1382,7 @@ resources:
     "vpn_profile_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_vpn_tunnel_endpoint:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "device_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
     "protected_prefix_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
@@ -1398,7 +1398,7 @@ resources:
     "vpn_profile_id": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
   nautobot_vrf:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "export_target_ids": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "id": {create: proven, drift: not_applicable, import: proven, remove: not_applicable, update: not_applicable}
@@ -1433,7 +1433,7 @@ resources:
   nautobot_wireless_network:
     "(object)": {create: proven, data_source: proven, destroy: proven, disappears: proven, drift: proven, import: proven, list: proven, plan: proven, reference: proven, remove: proven, rename: proven, update: proven}
     "authentication": {create: proven, drift: proven, import: proven, remove: not_applicable, update: proven}
-    "custom_fields": {create: accepted, drift: accepted, import: accepted, remove: accepted, update: accepted}
+    "custom_fields": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "description": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "enabled": {create: proven, drift: proven, import: proven, remove: proven, update: proven}
     "hidden": {create: proven, drift: proven, import: proven, remove: proven, update: proven}

@@ -1,6 +1,7 @@
 fixtures: ["*"]
 rules:
-  - {match: "*:{custom_fields,relationships}", skip: the server has no definitions}
+  - {match: "*:relationships", skip: each type would need a definition of its own}
+  - {match: "*:custom_fields", values: [{note: a}, {note: b}]}
   - {match: "*:{front,rear}_image", skip: it is an upload}
   - {match: "*:{secrets_group_id,external_integration_id,user_id,user_ids,*owner_content_type*,*owner_object_id}", skip: the mapping ignores its target}
   - {match: "*:{content_types,object_types}", values: [[dcim.device, dcim.rack], [dcim.device]]}
@@ -42,7 +43,7 @@ rules:
   - {match: "device:{position,face}", needs: [rack_id, face]}
   - {match: "rack:outer_*", needs: [outer_unit, outer_width]}
   - {match: "config_context_schema:data_schema", values: ['{"properties":{"a":{}},"type":"object"}', '{"properties":{"b":{}},"type":"object"}']}
-  - {match: "device_type:subdevice_role", always: true, values: [parent, ""], accept: {remove: device bays need it}}
+  - {match: "device_type:subdevice_role", always: true, values: [parent, child], accept: {remove: device bays need it}}
   - {match: "location_type:nestable", always: true, values: [true, false], accept: {remove: nested locations need it}}
   - {match: "dynamic_group:filter", values: ['{"name":["a"]}', '{"name":["b"]}']}
   - {match: "*:{default_image,is_default,is_primary,is_global_default}", values: [true]}
@@ -52,7 +53,7 @@ rules:
   - {match: "vpn_tunnel_endpoint:protected_prefixes_dg_ids", reference: dynamic_group}
   - {match: "{*_interface,device,vpn_tunnel_endpoint}:{vrf_id,lag_id,tagged_vlan_ids,parent_bay_id,software_image_file_ids,source_ipaddress_id}", skip: it needs an assignment of a third object}
   - {match: "device:virtual_chassis_id", needs: [vc_position]}
-  - {match: "front_port:rear_port_position", accept: {remove: the server requires it}}
+  - {match: "front_port*:rear_port_position", accept: {remove: the server requires it}}
   - {match: "{dcim_interface,interface_template}:type", values: [1000base-t, 10gbase-t]}
   - {match: "*:{associated,assigned}_object_type", values: [dcim.device], accept: {update: &typed the id decides it, drift: *typed}}
   - {match: "*:{associated,assigned}_object_id", reference: device}
