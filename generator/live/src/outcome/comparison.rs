@@ -154,6 +154,15 @@ mod tests {
     }
 
     #[test]
+    fn a_value_that_no_read_showed_as_itself_may_become_untried() {
+        let (mut old, mut new) = (outcome(&[0, 2]), outcome(&[3, 3]));
+        new.is_finished = true;
+        assert!(new.loss(&old).is_some());
+        old.unreturned.insert("size".to_owned());
+        assert!(new.loss(&old).is_none());
+    }
+
+    #[test]
     fn a_failure_that_is_no_longer_tried_is_not_repaired() {
         assert!(outcome(&[3, 3, 3]).gains(&outcome(&[1, 1, 1])).is_empty());
     }

@@ -321,3 +321,26 @@ fn is_token(text: &str) -> bool {
 fn is_uuid(text: &str) -> bool {
     text.split('-').map(str::len).eq([8, 4, 4, 4, 12])
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use gen_model::model::{Attribute, Presence};
+
+    #[test]
+    fn a_sensitive_reference_hides_its_own_property_and_no_other_id() {
+        let owners = Attribute {
+            wire: "/owners/*/id".to_owned(),
+            sensitive: true,
+            presence: Presence::Optional,
+            ..Attribute::default()
+        };
+        let mut secrets = Secrets::default();
+        secrets.add_attributes(&AttributeMap::from_iter([("owner_ids".to_owned(), owners)]));
+        let shown = secrets.redact(
+            &serde_json::json!({"id": 7, "owners": [{"id": 8}]}),
+            "token",
+        );
+        assert_eq!(shown, serde_json::json!({"id": 7, "owners": MASK}));
+    }
+}
