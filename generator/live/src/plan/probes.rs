@@ -285,12 +285,13 @@ impl Sampler<'_> {
         })
     }
 
-    /// Whether the argument names something that is not an object of the API, such as `dns_name`.
+    /// Whether the argument names something that is not an object of the API, such as `dns_name`, or a `name` beside
+    /// the one that identifies the object.
     fn is_plain_name(&self, path: &str) -> bool {
         let owner = path
             .strip_suffix("_name")
             .and_then(|start| start.rsplit(['_', '.']).next());
-        path == "name"
+        path == "name" && self.test_plan.name.is_some()
             || owner.is_some_and(|word| {
                 !self.test_plan.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
             })
