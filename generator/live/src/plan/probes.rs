@@ -380,7 +380,6 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         {
             vec![unsorted(marker), json!([format!("{marker}c")])]
         }
-
         (_, Kind::String) if attribute.sensitive => two_samples().collect(),
         (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
         (_, Kind::List(element) | Kind::Set(element))

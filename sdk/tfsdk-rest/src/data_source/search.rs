@@ -51,7 +51,7 @@ impl RestDataSource {
         query.find(exchange).await
     }
 
-    /// Whether the provider's default for `name` only narrows a search, and says nothing of an object with a given id.
+    /// Whether the provider's default for `name` only narrows a search, and does not apply to a read by id.
     pub(super) fn is_only_for_search(&self, name: &str) -> bool {
         let read = &self.declaration.read;
         let mut in_query = read.query.iter().filter_map(|(_, one)| one.source());
