@@ -6,6 +6,7 @@
 pub mod adopt;
 pub mod cli;
 pub mod draft;
+mod examples;
 pub mod lifecycle;
 pub mod mock_moves;
 mod mock_steps;

@@ -157,6 +157,24 @@ fn in_parallel(
     })
 }
 
+/// The provider for the mock, with only the types whose names are wanted.
+pub(crate) fn with_types(model: &Provider, is_wanted: impl Fn(&str) -> bool) -> Provider {
+    let mut model = model.clone();
+    model.resources.retain(|name, _| is_wanted(name));
+    model.data_sources.retain(|name, _| is_wanted(name));
+    model.actions.retain(|name, _| is_wanted(name));
+    model.ephemeral.retain(|name, _| is_wanted(name));
+    let resources = take(&mut model.resources).into_iter();
+    Provider {
+        resources: resources
+            .map(|(name, one)| (name, without_pauses(one)))
+            .collect(),
+        actions: take(&mut model.actions),
+        ephemeral: take(&mut model.ephemeral),
+        ..only_settings(model)
+    }
+}
+
 fn only_settings(mut model: Provider) -> Provider {
     model.actions.clear();
     model.ephemeral.clear();

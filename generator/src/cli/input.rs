@@ -196,6 +196,15 @@ pub fn lock(input: &InputArguments) -> Lock {
     )
 }
 
+/// The provider's crate: that of `--lock`, the current folder if it has handwritten files, or the default one.
+pub fn crate_folder(input: &InputArguments, model: &Provider) -> PathBuf {
+    let current = Path::new(crate::files::HANDWRITTEN)
+        .is_dir()
+        .then(PathBuf::new);
+    let default = || Path::new(GENERATED).join(crate::view::package(&model.name));
+    input.lock.clone().or(current).unwrap_or_else(default)
+}
+
 /// Parses the files that the arguments name, or prints why it cannot.
 pub fn open(
     input: &InputArguments,

@@ -2,6 +2,7 @@
 //! `live` handles `--live`, which uses a real server.
 
 mod contradictions;
+mod examples;
 mod live;
 
 use super::arguments::{Format, InputArguments};
@@ -103,8 +104,8 @@ pub fn run(arguments: &Arguments) -> u8 {
     let mut never_read: NeverRead = (analysis.model.resources.iter())
         .map(|(name, resource)| (name.clone(), view::never_read(resource)))
         .collect();
-    let reports = match test(arguments, analysis) {
-        Ok(reports) => reports,
+    let (reports, examples) = match test(arguments, analysis) {
+        Ok(results) => results,
         Err(problem) => return report::problem(&problem, input.format),
     };
     never_read.retain(|name, paths| reports.contains_key(name) && !paths.is_empty());
@@ -119,12 +120,13 @@ pub fn run(arguments: &Arguments) -> u8 {
     let passed = reports.len() - failed - skipped;
     if input.format == Format::Json {
         report::json(
-            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read}),
+            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json()}),
         );
     } else {
         report::out(&table(&reports));
         report::out(&unverified(&never_read));
         report::out(&details(&reports, input.verbose));
+        report::out(&examples.text());
         report::out(&format!(
             "\n{passed} passed, {failed} failed, {skipped} skipped\n"
         ));
@@ -132,7 +134,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     report::enforce_strict(
         input,
         complete && skipped == 0,
-        if failed == 0 || arguments.record {
+        if failed == 0 && !examples.has_failure(input.strict) || arguments.record {
             DONE
         } else {
             WRONG
@@ -140,7 +142,10 @@ pub fn run(arguments: &Arguments) -> u8 {
     )
 }
 
-fn test(arguments: &Arguments, analysis: Analysis) -> Result<Reports, Problem> {
+fn test(
+    arguments: &Arguments,
+    analysis: Analysis,
+) -> Result<(Reports, examples::Checked), Problem> {
     let cases = cases(arguments, &analysis)?;
     let checks = view::checks(&analysis.model, &cases);
     let checks = overridden(arguments, checks, Checks::overridden)?;
@@ -161,7 +166,7 @@ fn test(arguments: &Arguments, analysis: Analysis) -> Result<Reports, Problem> {
         attribute_depth: arguments.attributes.map_or(0, usize::from),
     };
     let reported = Cell::new(Instant::now());
-    let mut reports = tests.run(analysis.model, |name| {
+    let mut reports = tests.run(analysis.model.clone(), |name| {
         bar.set_message(name.to_owned());
         bar.inc(1);
         if bar.is_hidden()
@@ -176,6 +181,8 @@ fn test(arguments: &Arguments, analysis: Analysis) -> Result<Reports, Problem> {
             ));
         }
     });
+    bar.set_message("examples");
+    let examples = examples::check(arguments, &analysis.model, tests, &reports);
     bar.finish_and_clear();
     if !arguments.record {
         contradictions::skip_explained(&mut reports, &contradictions);
@@ -183,7 +190,7 @@ fn test(arguments: &Arguments, analysis: Analysis) -> Result<Reports, Problem> {
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
         record(&reports, &folder.join(KNOWN_FAILURES))?;
     }
-    Ok(reports)
+    Ok((reports, examples?))
 }
 
 fn record(reports: &Reports, path: &Path) -> Result<(), Problem> {

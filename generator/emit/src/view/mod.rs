@@ -25,6 +25,8 @@ pub use docs::custom_page::custom_pages;
 pub use docs::guide::authentication_guide;
 pub(crate) use docs::index::IndexSections;
 pub use docs::prose::plain;
+#[doc(hidden)]
+pub use docs::review::{PageFinding, review_pages};
 pub use examples::example::required_provider;
 pub use examples::hcl;
 pub use examples::sample::configuration;

@@ -146,12 +146,15 @@ facts! {
     /// The explanation has a digest of each mapping line that shapes the type.
     EntryDigests = "lock.entry",
 
-    /// The attribute holds a key, and has the description of the schema that the key refers to.
+    /// The attribute holds a key, and has the description of the schema that the key refers to. A type has only the
+    /// title of an operation as its description.
     BorrowedDescription = "page.borrowed",
     /// The explanation quotes the document's words for the type's objects.
     Noun = "page.noun",
     /// The explanation quotes an attribute's address, and the resource type that it refers to.
     RefersTo = "page.reference",
+    /// The explanation is the document's example of the create request, as JSON with attribute names.
+    RequestExample = "page.example",
 }
 
 impl Fact {
@@ -308,5 +311,33 @@ impl super::Resource {
     pub fn set_max_properties(&mut self, limit: u64) {
         self.reasons
             .push(Fact::MaxProperties.because(limit.to_string()));
+    }
+}
+
+impl super::Resource {
+    /// The arguments that the document's example of the create request sets; null if it has none.
+    #[doc(hidden)]
+    pub fn request_example(&self) -> serde_json::Value {
+        let reason = self.reasons.iter().find(|one| one.is(Fact::RequestExample));
+        reason
+            .and_then(|one| serde_json::from_str(&one.because).ok())
+            .unwrap_or_default()
+    }
+
+    #[doc(hidden)]
+    pub fn set_request_example(&mut self, arguments: &serde_json::Value) {
+        self.reasons
+            .push(Fact::RequestExample.because(arguments.to_string()));
+    }
+}
+
+impl Attribute {
+    pub fn has_mapped(&self, key: &str) -> bool {
+        let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
+        self.reasons
+            .iter()
+            .filter(is_entry)
+            .flat_map(Reason::names)
+            .any(|one| one == key)
     }
 }

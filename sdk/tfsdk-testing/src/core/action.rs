@@ -22,14 +22,9 @@ impl Core {
         let schema = schema.ok_or_else(|| {
             Failure::Refused(format!("the provider has no action `{action_type}`"))
         })?;
+        self.validate_block("action", action_type, &config).await?;
         let config = self.config(&schema, &config)?;
         let ty = schema.block.ty();
-        let request = wire::validate_action_config::Request {
-            type_name: action_type.to_owned(),
-            config: dynamic(&config, &ty),
-        };
-        let response = self.client.validate_action_config(request).await?;
-        Verdict::new(&response.into_inner().diagnostics).finish()?;
         let request = wire::plan_action::Request {
             action_type: action_type.to_owned(),
             config: dynamic(&config, &ty),

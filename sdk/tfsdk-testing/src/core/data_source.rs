@@ -22,18 +22,13 @@ impl Core {
         let schema = schema.ok_or_else(|| {
             Failure::Refused(format!("the provider has no data source `{type_name}`"))
         })?;
+        self.validate_block("data", type_name, &config).await?;
         let config = self.config(&schema, &config)?;
         if let Some(path) = config.first_unknown() {
             let why = format!("the configuration is still unknown at `{path}`");
             return Err(Failure::Refused(why));
         }
         let ty = schema.block.ty();
-        let request = wire::validate_data_resource_config::Request {
-            type_name: type_name.to_owned(),
-            config: dynamic(&config, &ty),
-        };
-        let response = self.client.validate_data_resource_config(request).await?;
-        Verdict::new(&response.into_inner().diagnostics).finish()?;
         let request = wire::read_data_source::Request {
             type_name: type_name.to_owned(),
             config: dynamic(&config, &ty),

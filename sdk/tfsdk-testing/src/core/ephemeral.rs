@@ -33,17 +33,9 @@ impl Core {
                 "the provider has no ephemeral resource `{type_name}`"
             ))
         })?;
+        self.validate_block("ephemeral", type_name, &config).await?;
         let config = self.config(&schema, &config)?;
         let ty = schema.block.ty();
-        let request = wire::validate_ephemeral_resource_config::Request {
-            type_name: type_name.to_owned(),
-            config: dynamic(&config, &ty),
-        };
-        let response = self
-            .client
-            .validate_ephemeral_resource_config(request)
-            .await?;
-        Verdict::new(&response.into_inner().diagnostics).finish()?;
         if let Some(path) = config.first_unknown() {
             let why = format!("it cannot be opened while `{path}` is unknown");
             return Err(Failure::Refused(why));

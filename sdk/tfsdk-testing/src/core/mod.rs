@@ -24,6 +24,7 @@ mod replace;
 mod state;
 mod state_store;
 mod target;
+mod validate;
 mod verdict;
 
 pub use cycle::{Cycle, CycleFailure};

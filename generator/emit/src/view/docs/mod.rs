@@ -19,6 +19,7 @@ pub mod page;
 pub mod prose;
 mod provider_arguments;
 mod provider_block;
+pub mod review;
 mod schema;
 mod timeouts;
 mod wait_note;
@@ -26,7 +27,6 @@ mod wait_note;
 use super::examples::usage::Usage;
 use super::name;
 use crate::model::Provider;
-use attribute::SharedDescriptions;
 use lead::Leads;
 use std::collections::BTreeMap;
 
@@ -35,7 +35,6 @@ pub struct Documentation<'a> {
     provider: &'a Provider,
     pub usage: Usage<'a>,
     leads: Leads<'a>,
-    shared: SharedDescriptions<'a>,
     descriptions: attribute::Cache,
     /// The files of the resources' pages, by name without the provider's.
     files: BTreeMap<&'a str, String>,
@@ -51,7 +50,6 @@ impl<'a> Documentation<'a> {
             provider,
             usage: Usage::new(provider),
             leads: Leads::new(provider),
-            shared: SharedDescriptions::new(provider),
             descriptions: attribute::Cache::default(),
             files: name::files(names),
         }

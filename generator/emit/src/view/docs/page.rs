@@ -109,7 +109,6 @@ impl<'a> Documentation<'a> {
             noun,
             root: "",
             operation: subject.operation,
-            is_data_source: false,
             parents,
         }
     }
@@ -149,7 +148,6 @@ pub fn data_source(docs: &Documentation<'_>, type_name: &str, file: &str) -> Pag
     let (provider, source) = (docs.provider, &docs.provider.data_sources[type_name]);
     let subject = Subject::of_data_source(type_name, source);
     let mut owner = docs.owner(&subject, docs.leads.source_noun(type_name, source));
-    owner.is_data_source = true;
     owner.type_name = docs
         .leads
         .resource_of(type_name, source)

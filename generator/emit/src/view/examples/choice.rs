@@ -1,52 +1,46 @@
 //! Chooses the optional arguments that a documentation example sets besides the required ones.
 
 use super::literals;
-use super::sample::{Member, allowed, members_with};
+use super::sample::{Member, allowed, documented, members_with};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Sent, Validator};
 use crate::view::references::is_id;
+use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
-/// Optional arguments with an OpenAPI example are added until the main block has this many.
-const MOST_ILLUSTRATED: usize = 3;
+/// A request example with more optional values in one object is a catalogue of properties, and selects none of them.
+const MOST_REQUESTED: usize = 8;
 /// An object without required values sets at most so many optional ones.
 const MOST_FILLED: usize = 2;
 
 /// The members to show of an object, with their smallest valid values. `key` is the attribute that identifies the new
-/// object, and `is_main` holds for the block that the page is about.
+/// object, and `request` its part of the document's request example.
 pub fn members(
     attributes: &AttributeMap,
     noun: &str,
     key: Option<&str>,
-    is_main: bool,
+    request: &Json,
 ) -> Vec<Member> {
     let optional = independent(attributes);
-    // Examples of different properties need not go together, so they are shown only where little else is.
     let is_content = |one: &Attribute| !one.is(Fact::FillsParent) && !one.is(Fact::PathParameter);
-    let required = attributes
-        .values()
-        .filter(|one| one.presence == Presence::Required && is_content(one));
-    let room = MOST_ILLUSTRATED.saturating_sub(required.count());
-    let illustrated = optional
-        .iter()
-        .filter(|(name, one)| is_main && has_usable_example(name, one))
-        .take(room);
+    let stated = attributes.iter().filter(|(_, one)| has_stated_value(one));
     let is_pair = attributes.contains_key("key") || attributes.contains_key("name");
     let essential = optional.iter().filter(|(name, one)| {
         key == Some(name) && !is_id(name, one)
             || is_pair && matches!(*name, "key" | "value") && attributes.contains_key("value")
-            || is_main && !is_pair && *name == "enabled" && one.kind == Kind::Boolean
+            || !is_pair && *name == "enabled" && one.kind == Kind::Boolean
             || is_said_to_be_required(one)
     });
     let names = optional
         .iter()
         .filter(|(name, one)| one.kind == Kind::String && literals::is_own_name(name, noun));
-    let named = names.min_by_key(|(name, _)| *name != "name").into_iter();
-    let mut wanted = Vec::from_iter(
-        named
-            .chain(essential)
-            .chain(illustrated)
-            .map(|(name, _)| *name),
-    );
+    let requested = requested(attributes, request);
+    let named = names
+        .min_by_key(|(name, _)| *name != "name")
+        .filter(|_| requested.is_empty() || key.is_some())
+        .into_iter();
+    let mut wanted = Vec::from_iter(stated.map(|(name, _)| name.as_str()));
+    wanted.extend(&requested);
+    wanted.extend(named.chain(essential).map(|(name, _)| *name));
     let members = members_with(attributes, &wanted, 0);
     if members
         .iter()
@@ -62,6 +56,47 @@ pub fn members(
         .filter(|(at, (name, one))| *at == 0 || rank(name, one) < 3);
     wanted.extend(good.take(MOST_FILLED).map(|(_, (name, _))| *name));
     members_with(attributes, &wanted, 0)
+}
+
+fn has_stated_value(attribute: &Attribute) -> bool {
+    let mut members = attribute
+        .kind
+        .object()
+        .into_iter()
+        .flat_map(|all| all.values());
+    attribute.presence != Presence::Computed
+        && (attribute.has_mapped("example") || members.any(has_stated_value))
+}
+
+/// The optional arguments to which the request example gives a real value, and its variant.
+fn requested<'a>(attributes: &'a AttributeMap, request: &Json) -> Vec<&'a str> {
+    let is_real = |name: &str, one: &Attribute| match request.get(name) {
+        None => false,
+        Some(_) if one.is_form() => true,
+        Some(_)
+            if one.presence == Presence::Required || !one.deprecated.is_empty() || name == "id" =>
+        {
+            false
+        }
+        Some(value) => {
+            (value.is_null()
+                || literals::has_content(value)
+                || is_id(name, one) && value.as_str().is_some_and(|id| !id.is_empty()))
+                && !is_default(one)
+        }
+    };
+    let all = attributes.iter().filter(|(name, one)| is_real(name, one));
+    let is_catalogue = all.clone().count() > MOST_REQUESTED;
+    all.filter(|(_, one)| !is_catalogue || one.is_form())
+        .map(|(name, _)| name.as_str())
+        .collect()
+}
+
+/// Whether the attribute's example is what an omitted argument gives.
+fn is_default(attribute: &Attribute) -> bool {
+    let text = documented(attribute).and_then(|one| one.single());
+    attribute.example.is_some() && attribute.default == attribute.example
+        || text.is_some() && attribute.description_and_default().1 == text.as_deref()
 }
 
 /// Whether the description calls the argument required. A schema that also serves the update may not declare that.
@@ -85,10 +120,6 @@ fn is_said_to_be_required(attribute: &Attribute) -> bool {
 
 /// Whether the document's example can be used as it is, and differs from what an omitted argument gives.
 fn has_usable_example(name: &str, attribute: &Attribute) -> bool {
-    let is_default = |value: &String| {
-        attribute.default == attribute.example
-            || attribute.description_and_default().1 == Some(value)
-    };
     let is_selection = allowed(attribute).is_some()
         && matches!(attribute.kind, Kind::List(_) | Kind::Set(_))
         && attribute.example.is_some();
@@ -97,7 +128,7 @@ fn has_usable_example(name: &str, attribute: &Attribute) -> bool {
         || !matches!(attribute.kind, Kind::Json | Kind::Integer | Kind::Number)
             && !literals::is_credential(name)
             && literals::illustration(name, attribute)
-                .is_some_and(|value| !is_default(&value) && !literals::is_time(name, &value))
+                .is_some_and(|value| !is_default(attribute) && !literals::is_time(name, &value))
 }
 
 /// Ranks an argument: the lower, the more self-explanatory its value.

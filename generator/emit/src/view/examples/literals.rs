@@ -1,13 +1,58 @@
-//! Chooses realistic literals for documentation examples: from the OpenAPI example, the default, the format, or the
-//! argument's name (`my-pet` for `name`). A value that merely passes the validators is not used.
+//! Chooses realistic literals for documentation examples: from the mapping, the request example, the property's example,
+//! the default, the format, or the argument's name (`my-pet` for `name`). A value that merely passes the validators is
+//! not used.
 
 use super::hcl;
 use super::sample::{self, Sample, allowed};
-use crate::model::{Attribute, Equality, Fact, Form, Kind, Literal, Validator};
+use crate::model::{Attribute, Attributes, Equality, Fact, Form, Kind, Literal, Validator};
 use crate::naming;
 use crate::view::references;
 use serde_json::Value as Json;
 use tfsdk_conventions::id;
+
+/// The mapping's `example`, as it is written.
+pub fn stated(attribute: &Attribute) -> Option<Sample> {
+    let example = attribute
+        .example
+        .as_ref()
+        .filter(|_| attribute.has_mapped("example"))?;
+    Some(match example {
+        Literal::String(own) => text(own),
+        Literal::Number(digits) => Sample::Number(digits.clone()),
+        Literal::Boolean(value) => Sample::Boolean(*value),
+        Literal::Json(json) => {
+            Sample::Expression(typed(&serde_json::from_str(json).ok()?, &attribute.kind))
+        }
+    })
+}
+
+/// The attributes with the valid values of `request` as their examples, unless the mapping states one.
+pub fn with_request(attributes: &Attributes, request: &Json) -> Attributes {
+    let mut all = attributes.clone();
+    for (name, value) in request
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter(|(_, one)| !one.is_null())
+    {
+        let Some(attribute) = all.get_mut(name).filter(|one| !one.has_mapped("example")) else {
+            continue;
+        };
+        let own = attribute.example.replace(match (&attribute.kind, value) {
+            (Kind::Json, _) | (_, Json::Array(_) | Json::Object(_)) => {
+                Literal::Json(value.to_string())
+            }
+            (_, Json::String(text)) => Literal::String(text.clone()),
+            (Kind::Boolean, Json::Bool(value)) => Literal::Boolean(*value),
+            (Kind::Integer | Kind::Number, _) => Literal::Number(value.to_string()),
+            _ => Literal::String(value.to_string()),
+        });
+        if sample::documented(attribute).is_none() || !has_content(value) {
+            attribute.example = own;
+        }
+    }
+    all
+}
 
 /// A realistic scalar, JSON or collection to replace the smallest valid `sample`. `None` if only the user can know the
 /// value. `noun` names the enclosing object.
@@ -23,7 +68,14 @@ pub fn realistic(name: &str, noun: &str, attribute: &Attribute, sample: &Sample)
         &attribute.kind,
         sample,
     ) {
-        (Some(own), kind, _) => with_jsonencode(own, kind.innermost())?,
+        (Some(own), kind, _) => match &attribute.example {
+            Some(Literal::Json(json) | Literal::String(json))
+                if *kind.innermost() == Kind::Json =>
+            {
+                Sample::Expression(typed(&serde_json::from_str(json).ok()?, kind))
+            }
+            _ => own,
+        },
         (_, Kind::List(kind) | Kind::Set(kind), Sample::List(all)) if !all.is_empty() => {
             let elements = all
                 .iter()
@@ -94,29 +146,6 @@ fn real_example(name: &str, attribute: &Attribute) -> Option<Sample> {
         one => is_real(one),
     };
     is_usable.then_some(own)
-}
-
-/// JSON text as a call of `jsonencode`.
-fn with_jsonencode(sample: Sample, innermost: &Kind) -> Option<Sample> {
-    Some(match sample {
-        _ if *innermost != Kind::Json => sample,
-        Sample::Text(json) => Sample::Expression(format!(
-            "jsonencode({})",
-            expression(&serde_json::from_str(&json).ok()?)
-        )),
-        Sample::List(all) => Sample::List(
-            all.into_iter()
-                .map(|one| with_jsonencode(one, innermost))
-                .collect::<Option<_>>()?,
-        ),
-        Sample::Map(all) => {
-            let entries = all
-                .into_iter()
-                .map(|(key, one)| Some((key, with_jsonencode(one, innermost)?)));
-            Sample::Map(entries.collect::<Option<_>>()?)
-        }
-        _ => return None,
-    })
 }
 
 /// The sample of an enum, with a value that means "unset", such as `STATE_UNSPECIFIED`, replaced by a real one.
@@ -299,7 +328,7 @@ fn by_name(name: &str, noun: &str) -> Option<String> {
 }
 
 /// Whether the JSON has values, and no placeholder among them.
-fn has_content(json: &Json) -> bool {
+pub fn has_content(json: &Json) -> bool {
     let is_real = |inner: &Json| !matches!(inner, Json::String(_)) || has_content(inner);
     match json {
         Json::Object(members) => members.values().any(has_content) && members.values().all(is_real),
@@ -309,13 +338,17 @@ fn has_content(json: &Json) -> bool {
     }
 }
 
-fn expression(json: &Json) -> String {
+/// The JSON as an expression for an argument of type `kind`.
+fn typed(json: &Json, kind: &Kind) -> String {
+    let element = match kind {
+        Kind::Json => return format!("jsonencode({})", typed(json, &Kind::Dynamic)),
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element,
+        other => other,
+    };
     match json {
         Json::String(text) => hcl::quoted(text),
-        Json::Array(elements) => hcl::list(elements.iter().map(expression)),
-        Json::Object(members) => {
-            hcl::object(members.iter().map(|(key, one)| (key, expression(one))))
-        }
+        Json::Array(all) => hcl::list(all.iter().map(|one| typed(one, element))),
+        Json::Object(all) => hcl::object(all.iter().map(|(key, one)| (key, typed(one, element)))),
         other => other.to_string(),
     }
 }

@@ -11,3 +11,4 @@ pub mod literals;
 pub mod sample;
 pub mod usage;
 mod variables;
+mod variant;

@@ -39,7 +39,7 @@ pub enum Sample {
 }
 
 impl Sample {
-    fn single(&self) -> Option<String> {
+    pub fn single(&self) -> Option<String> {
         match self {
             Sample::Text(text) | Sample::Number(text) => Some(text.clone()),
             Sample::Boolean(value) => Some(value.to_string()),

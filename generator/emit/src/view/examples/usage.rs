@@ -3,13 +3,14 @@
 use super::example::{self, named};
 use super::sample::{self, Member, Sample};
 use super::variables::Variables;
-use super::{choice, hcl, literals};
-use crate::model::{self, Attribute, AttributeMap, Fact, Kind, Presence, Validator};
+use super::{choice, hcl, literals, variant};
+use crate::model::{self, Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
 use crate::view::references::parents::{Parents, Subject, Target};
 use crate::view::references::{self, References, Site};
-use std::collections::BTreeMap;
+use serde_json::{Value as Json, json};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 /// An example declares parents up to this many resources, and other referenced ones up to the next limit.
@@ -33,6 +34,10 @@ struct Configuration<'a> {
     variables: Variables,
     /// Whether each resource is finished. A reference to an unfinished one would be a cycle.
     finished: BTreeMap<String, bool>,
+    /// The type that the page is about.
+    main: &'a str,
+    /// The addresses of its arguments that are variables only for want of a value.
+    lacking: BTreeSet<String>,
 }
 
 /// Where an object is.
@@ -44,7 +49,17 @@ struct Place<'p> {
     address: &'p str,
     /// The argument by which the user names the new object.
     key: Option<&'p str>,
+    /// Its part of the document's request example.
+    request: &'p Json,
     depth: usize,
+}
+
+impl Place<'_> {
+    fn address_of(&self, member: &str) -> String {
+        format!("{}.{member}", self.address)
+            .trim_start_matches('.')
+            .to_owned()
+    }
 }
 
 impl<'a> Usage<'a> {
@@ -63,13 +78,20 @@ impl<'a> Usage<'a> {
 
     pub fn resource(&self, type_name: &str) -> String {
         let generated = || {
-            let mut configuration = self.start();
-            configuration.declare(type_name, true);
+            let mut configuration = self.start(type_name);
+            configuration.declare(type_name);
             configuration.text()
         };
         self.resources[type_name]
             .get_or_init(|| self.handwritten(type_name).unwrap_or_else(generated))
             .clone()
+    }
+
+    /// The arguments for which the resource's generated example knows no value, although one could be published.
+    pub fn lacking(&self, type_name: &str) -> Vec<String> {
+        let mut configuration = self.start(type_name);
+        configuration.declare(type_name);
+        Vec::from_iter(configuration.lacking)
     }
 
     pub fn data_source(&self, type_name: &str) -> String {
@@ -86,7 +108,7 @@ impl<'a> Usage<'a> {
             argument.presence = Presence::Required;
         }
         // The object exists already, so only the reader knows what selects it.
-        let mut configuration = self.start();
+        let mut configuration = self.start(type_name);
         let parents = self.parents.of(&Subject::of_data_source(type_name, source));
         let mut members = sample::members(&arguments, 0);
         for member in &mut members {
@@ -100,7 +122,7 @@ impl<'a> Usage<'a> {
             });
             let literal = listed
                 .and_then(|sample| literals::realistic(&member.name, noun, attribute, sample));
-            member.value = literal.or_else(|| {
+            member.value = literals::stated(attribute).or(literal).or_else(|| {
                 Some(Sample::Expression(configuration.variables.refer(
                     &member.name,
                     noun,
@@ -126,19 +148,21 @@ impl<'a> Usage<'a> {
         configuration.ending_with(named("action", type_name, &body))
     }
 
-    fn call(&self, subject: Subject<'_>) -> (Configuration<'_>, String) {
-        let mut configuration = self.start();
+    fn call<'s>(&'s self, subject: Subject<'s>) -> (Configuration<'s>, String) {
+        let mut configuration = self.start(subject.type_name);
         let members = sample::members(subject.attributes, 0);
-        let members = configuration.arguments(&subject, members, None);
+        let members = configuration.arguments(&subject, members, None, &Json::Null);
         (configuration, example::body(&members))
     }
 
-    fn start(&self) -> Configuration<'_> {
+    fn start<'s>(&'s self, main: &'s str) -> Configuration<'s> {
         Configuration {
             usage: self,
             blocks: Vec::new(),
             variables: Variables::default(),
             finished: BTreeMap::new(),
+            main,
+            lacking: BTreeSet::new(),
         }
     }
 
@@ -161,9 +185,14 @@ impl Configuration<'_> {
     }
 
     /// Adds a resource, after those that it refers to.
-    fn declare(&mut self, type_name: &str, is_main: bool) {
+    fn declare(&mut self, type_name: &str) {
         let resource = &self.usage.provider.resources[type_name];
-        let subject = Subject::of_resource(type_name, resource);
+        let request = self.request(type_name);
+        let attributes = &literals::with_request(&resource.attributes, &request);
+        let subject = Subject {
+            attributes,
+            ..Subject::of_resource(type_name, resource)
+        };
         self.finished.insert(type_name.to_owned(), false);
         let key = resource.import.last().filter(|key| {
             let is_parent = resource
@@ -173,11 +202,23 @@ impl Configuration<'_> {
             !is_parent && !Fact::Association.is_among(&resource.reasons)
         });
         let noun = without_prefix(&self.usage.provider.name, type_name);
-        let members = choice::members(&resource.attributes, noun, key.map(String::as_str), is_main);
-        let members = self.arguments(&subject, members, key.map(String::as_str));
+        let members = choice::members(attributes, noun, key.map(String::as_str), &request);
+        let members = self.arguments(&subject, members, key.map(String::as_str), &request);
         let body = example::resource_body(resource, &members);
         self.blocks.push(named("resource", type_name, &body));
         self.finished.insert(type_name.to_owned(), true);
+    }
+
+    /// The document's request example, unless the main type needs another variant of this one.
+    fn request(&self, type_name: &str) -> Json {
+        let resource = &self.usage.provider.resources[type_name];
+        let request = resource.request_example();
+        match variant::mentioned(self.main, type_name, &resource.attributes) {
+            Some((name, value)) if request[name] != value && !request[name].is_object() => {
+                json!({name: value})
+            }
+            _ => request,
+        }
     }
 
     /// Gives the `members` of a block their final values, and declares its parents.
@@ -186,6 +227,7 @@ impl Configuration<'_> {
         subject: &Subject<'_>,
         mut members: Vec<Member>,
         key: Option<&str>,
+        request: &Json,
     ) -> Vec<Member> {
         let mut given = BTreeMap::new();
         for (name, parent) in self.usage.parents.of(subject) {
@@ -220,6 +262,7 @@ impl Configuration<'_> {
             noun: without_prefix(&self.usage.provider.name, subject.type_name),
             address: "",
             key,
+            request,
             depth: 0,
         };
         for member in &mut members {
@@ -234,7 +277,7 @@ impl Configuration<'_> {
     /// Refers to the target, and declares it if there are fewer than `most` resources. `None` if full, or on a cycle.
     fn refer(&mut self, (type_name, key): Target<'_>, most: usize) -> Option<String> {
         if !self.finished.contains_key(type_name) && self.finished.len() < most {
-            self.declare(type_name, false);
+            self.declare(type_name);
         }
         (self.finished.get(type_name) == Some(&true)).then(|| format!("{type_name}.example.{key}"))
     }
@@ -244,7 +287,13 @@ impl Configuration<'_> {
         let (name, attribute) = (member.name.as_str(), &siblings[member.name.as_str()]);
         match (attribute.kind.object(), &mut member.value) {
             (Some(attributes), Some(value)) => {
-                self.make_object_realistic(name, attribute, attributes, value, place)
+                self.make_object_realistic(name, attribute, attributes, value, place);
+                // Elements that differ only in ids share their variables.
+                if let Sample::List(all) = value
+                    && !needs_several(attribute)
+                {
+                    all.dedup();
+                }
             }
             (Some(_), None) => {}
             (None, value) => {
@@ -259,38 +308,60 @@ impl Configuration<'_> {
         }
     }
 
-    /// The same for a nested object. Those in a collection with several elements, or of collections, stay as they are.
+    /// The same for nested objects. Those in a collection of collections stay as they are.
     fn make_object_realistic(
         &mut self,
         name: &str,
         attribute: &Attribute,
-        attributes: &AttributeMap,
+        attributes: &Attributes,
         value: &mut Sample,
         place: Place<'_>,
     ) {
-        let only = match (&attribute.kind, value) {
-            (Kind::Object(_), object) => object,
-            (_, Sample::List(all)) if all.len() == 1 => &mut all[0],
-            (_, Sample::Map(all)) if all.len() == 1 => &mut all[0].1,
+        let requests = match &place.request[name] {
+            Json::Array(all) if !all.is_empty() => all,
+            one => std::slice::from_ref(one),
+        };
+        let is_limited = attribute
+            .validators
+            .iter()
+            .any(|one| matches!(one, Validator::SizeAtMost(_) | Validator::Unique));
+        let objects = match (&attribute.kind, value) {
+            (Kind::Object(_), object) => std::slice::from_mut(object),
+            (_, Sample::List(all)) if (1..=requests.len()).contains(&all.len()) => {
+                all.resize(
+                    if is_limited {
+                        all.len()
+                    } else {
+                        requests.len()
+                    },
+                    all[0].clone(),
+                );
+                all
+            }
+            (_, Sample::Map(all)) if all.len() == 1 => std::slice::from_mut(&mut all[0].1),
             _ => return,
         };
-        let Sample::Object(members) = only else {
-            return;
-        };
         let noun = naming::singular(name);
-        let address = format!("{}.{name}", place.address);
-        let place = Place {
-            noun: &noun,
-            address: address.trim_start_matches('.'),
-            key: None,
-            depth: place.depth + 1,
-            ..place
-        };
-        if place.depth <= DEEPEST_FILLED {
-            *members = choice::members(attributes, &noun, None, false);
-        }
-        for member in members {
-            self.make_realistic(member, attributes, place);
+        let address = place.address_of(name);
+        for (object, request) in objects.iter_mut().zip(requests) {
+            let Sample::Object(members) = object else {
+                return;
+            };
+            let place = Place {
+                noun: &noun,
+                address: &address,
+                key: None,
+                request,
+                depth: place.depth + 1,
+                ..place
+            };
+            let attributes = literals::with_request(attributes, request);
+            if place.depth <= DEEPEST_FILLED {
+                *members = choice::members(&attributes, &noun, None, request);
+            }
+            for member in members {
+                self.make_realistic(member, &attributes, place);
+            }
         }
     }
 
@@ -302,6 +373,9 @@ impl Configuration<'_> {
         sample: Option<&Sample>,
         place: Place<'_>,
     ) -> Sample {
+        if let Some(stated) = literals::stated(attribute) {
+            return stated;
+        }
         let name = site.name;
         let is_own_key = place.key == Some(name);
         if (!is_own_key || name.ends_with("_id"))
@@ -320,6 +394,9 @@ impl Configuration<'_> {
             .filter(|_| is_open)
             .and_then(|sample| literals::realistic(called, place.noun, attribute, sample));
         literal.unwrap_or_else(|| {
+            if is_open && place.type_name == self.main && !literals::is_credential(name) {
+                self.lacking.insert(place.address_of(name));
+            }
             Sample::Expression(self.variables.refer(name, place.noun, attribute))
         })
     }
@@ -332,11 +409,7 @@ impl Configuration<'_> {
         place: Place<'_>,
     ) -> Option<Sample> {
         let is_list = matches!(attribute.kind, Kind::List(_) | Kind::Set(_));
-        let needs_several = attribute
-            .validators
-            .iter()
-            .any(|one| matches!(one, Validator::SizeAtLeast(2..)));
-        sample.filter(|_| !needs_several)?;
+        sample.filter(|_| !needs_several(attribute))?;
         let target = self
             .usage
             .references
@@ -348,6 +421,11 @@ impl Configuration<'_> {
             one
         })
     }
+}
+
+fn needs_several(attribute: &Attribute) -> bool {
+    let mut all = attribute.validators.iter();
+    all.any(|one| matches!(one, Validator::SizeAtLeast(2..)))
 }
 
 /// Secrets, and the ids and parents that exist before the example does.

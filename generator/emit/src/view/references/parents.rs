@@ -2,7 +2,8 @@
 //! `hive_id` refers to the resource that is read at `/hives/{id}`.
 
 use crate::model::{
-    Action, AttributeMap, DataSource, Ephemeral, Kind, Operation, Presence, Provider, Resource,
+    Action, AttributeMap, DataSource, Ephemeral, Fact, Kind, Operation, Presence, Provider,
+    Resource,
 };
 use std::collections::BTreeMap;
 
@@ -173,11 +174,31 @@ impl<'a> Parents<'a> {
         let ancestor = |prefix: Prefix<'c>| {
             let (parent, theirs) = self.by_path.get(&prefix.shape)?;
             (*parent != type_name).then(|| Ancestor {
-                type_name: parent,
+                type_name: self.variant_for(type_name, parent),
                 attributes: prefix.attributes.into_iter().zip(theirs.clone()).collect(),
             })
         };
         prefixes.into_iter().rev().filter_map(ancestor).collect()
+    }
+
+    /// The resource that the name of `child` mentions, among those that are split from the same entry as `parent`.
+    fn variant_for(&self, child: &str, parent: &'a str) -> &'a str {
+        let provider = self.provider;
+        if !Fact::SplitVariant.is_among(&provider.resources[parent].reasons) {
+            return parent;
+        }
+        let shared_words = |name: &&str| {
+            name.split('_')
+                .filter(|word| child.split('_').any(|own| own == *word))
+                .count()
+        };
+        let variants = provider.resources_with(Fact::SplitVariant);
+        let variants = variants
+            .filter(|one| *one != child && provider.entry_of(one) == provider.entry_of(parent));
+        variants
+            .chain([parent])
+            .max_by_key(shared_words)
+            .unwrap_or(parent)
     }
 
     /// Maps each argument that fills a path parameter to the resource that it addresses.

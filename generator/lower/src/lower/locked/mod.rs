@@ -30,7 +30,7 @@ mod requirements;
 pub mod resource;
 pub mod spelling;
 
-pub use body::Body;
+pub use body::{Body, is_sent, request_location};
 pub use entry::{is_ignored, record};
 pub use index::Index;
 

@@ -205,9 +205,9 @@ fn describe(subject: Subject<'_>, crud: &Crud<'_>, bodies: &Bodies<'_>) -> Strin
     let is_only_a_title = object.description.split(' ').count() < 6;
     let of_tag = (is_only_a_title && mapping.follows(Rule::PublishableAttributes))
         .then(|| description::of_tag(api, crud.create, &subject.proposal.name));
-    let with_title = |text: String| match object.description.trim().trim_end_matches('.') {
+    let with_title = |text: String| match object.description.trim() {
         "" => text,
-        title => format!("{title}. {text}"),
+        title => format!("{title}\n\n{text}"),
     };
     let texts = [
         extensions::description(&object),

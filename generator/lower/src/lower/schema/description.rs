@@ -53,7 +53,7 @@ pub fn subject(summary: &str) -> String {
     first.chain(letters).collect()
 }
 
-/// The first paragraph about the operation's tag, if that tag is named after the resource `name`.
+/// The first section about the operation's tag, if that tag is named after the resource `name`.
 pub fn of_tag(api: &Api, operation: &Operation, name: &str) -> Option<String> {
     let tag = operation.tags.first()?;
     let noun = naming::singular(&naming::attribute(tag).ok()?);
@@ -66,9 +66,12 @@ pub fn of_tag(api: &Api, operation: &Operation, name: &str) -> Option<String> {
         .iter();
     let described = tags.find(|one| one.get("name").and_then(Tree::as_str) == Some(tag))?;
     let text = clean(described.get("description")?.as_str()?);
-    let mut paragraphs = text.split("\n\n");
-    let first = paragraphs.find(|one| one.starts_with(|c: char| c.is_alphabetic() || c == '['))?;
-    Some(first.to_owned())
+    let is_heading = |one: &&str| one.starts_with('#') && !one.contains('\n');
+    let section = text
+        .split("\n\n")
+        .skip_while(is_heading)
+        .take_while(|one| !one.starts_with('#'));
+    Some(Vec::from_iter(section).join("\n\n")).filter(|text| !text.is_empty())
 }
 
 /// The descriptions of the document's named object schemas.

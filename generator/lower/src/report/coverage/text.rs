@@ -9,6 +9,16 @@ const SHOWN: usize = 10;
 
 impl Coverage {
     pub fn text(&self, all: bool) -> String {
+        self.text_with_pages(all, Vec::new())
+    }
+
+    pub fn markdown(&self, all: bool) -> String {
+        self.markdown_with_pages(all, Vec::new())
+    }
+
+    /// `pages` has a line for each finding about the registry pages.
+    #[doc(hidden)]
+    pub fn text_with_pages(&self, all: bool, pages: Vec<String>) -> String {
         let mut text = format!("{}: {}\n\n", self.provider, self.headline().join("\n"));
         text += "  used  ignored  unused  tag\n";
         for (
@@ -22,7 +32,7 @@ impl Coverage {
         {
             text += &format!("{used:>6} {ignored:>8} {unused:>7}  {}\n", one_line(tag));
         }
-        for (title, lines) in self.lists(all) {
+        for (title, lines) in self.lists(all, pages) {
             text += &format!("\n{title}\n");
             text.extend(lines.iter().map(|line| format!("  {line}\n")));
         }
@@ -30,7 +40,8 @@ impl Coverage {
     }
 
     /// Text from the document appears only in code spans and indented blocks, so it is never markup.
-    pub fn markdown(&self, all: bool) -> String {
+    #[doc(hidden)]
+    pub fn markdown_with_pages(&self, all: bool, pages: Vec<String>) -> String {
         let mut text = format!(
             "## API coverage of `{}`\n\n- {}\n",
             self.provider,
@@ -49,7 +60,7 @@ impl Coverage {
             let tag = one_line(tag).replace(['`', '|', '\\'], " ");
             table += &format!("| `{tag}` | {used} | {ignored} | {unused} |\n");
         }
-        let lists = self.lists(all).into_iter().map(|(title, lines)| {
+        let lists = self.lists(all, pages).into_iter().map(|(title, lines)| {
             (
                 title,
                 lines.iter().map(|line| format!("    {line}\n")).collect(),
@@ -88,7 +99,7 @@ impl Coverage {
         ]
     }
 
-    fn lists(&self, all: bool) -> Vec<(String, Vec<String>)> {
+    fn lists(&self, all: bool, pages: Vec<String>) -> Vec<(String, Vec<String>)> {
         let why = |doubts: &[Doubt]| {
             doubts
                 .iter()
@@ -116,6 +127,7 @@ impl Coverage {
                 self.unmarked_secrets.clone(),
             ),
             ("Unused operations", self.operation_lines(Status::Unused)),
+            ("Pages to review", pages),
         ];
         if all {
             lists.push(("Ignored operations", self.operation_lines(Status::Ignored)));

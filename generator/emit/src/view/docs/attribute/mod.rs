@@ -1,16 +1,12 @@
 //! Composes the description of one attribute on a registry page: the OpenAPI description, a link to the resource that
 //! it refers to, its allowed values and its rules.
 
-mod relevance;
 mod rules;
-mod shared;
 #[cfg(test)]
 mod tests;
 mod text;
 mod unexplained;
-mod values;
 
-pub use shared::SharedDescriptions;
 pub use text::append;
 
 use super::Documentation;
@@ -37,7 +33,6 @@ pub struct Owner<'a> {
     pub root: &'a str,
     /// The operation that creates or reads it.
     pub operation: &'a Operation,
-    pub is_data_source: bool,
     /// The resources that its path parameters address.
     pub parents: BTreeMap<&'a str, Target<'a>>,
 }
@@ -81,16 +76,11 @@ impl Owner<'_> {
     fn compose(&self, entry: &Entry<'_>) -> Vec<Block> {
         let (name, attribute) = (entry.site.name, entry.attribute);
         let mut blocks = self.description(entry);
-        let values = values::take(&mut blocks, attribute, entry.is_argument);
-        text::punctuate(&mut blocks);
         if !["", Page::DEPRECATED].contains(&attribute.deprecated.as_str()) {
             append(&mut blocks, &line(&attribute.deprecated));
         }
         if entry.is_argument {
             rules::sentences(name, attribute).for_each(|one| append(&mut blocks, &one));
-        }
-        if let Some(values) = values {
-            values.append_to(&mut blocks);
         }
         blocks
     }
@@ -102,18 +92,8 @@ impl Owner<'_> {
         let mut parameters = self.operation.path_parameters.values();
         let is_in_path =
             is_root && parameters.any(|one| one == site.name) || references::is_in_path(attribute);
-        let is_generic =
-            attribute.is(Fact::BorrowedDescription) || self.docs.shared.has(site.name, attribute);
-        let own = match attribute.description_and_default().0 {
-            own if is_generic || own == Page::UNDESCRIBED => "",
-            own if is_in_path => relevance::without_purpose(own),
-            own if self.is_data_source && site.object.is_empty() => {
-                own.strip_suffix(" to create.").unwrap_or(own)
-            }
-            own => own,
-        };
-        let mut blocks = text::blocks(own, entry);
-
+        let is_borrowed = attribute.is(Fact::BorrowedDescription);
+        let mut blocks = text::blocks(own_description(attribute), entry.is_known);
         let parent = self.parents.get(site.name).filter(|_| is_root).copied();
         let target = parent.or_else(|| {
             self.docs
@@ -122,13 +102,8 @@ impl Owner<'_> {
                 .target(self.type_name, site, attribute)
         });
         let is_key =
-            is_generic || is_in_path || target.is_some() || references::is_collapsed(attribute);
-        let says_little = || {
-            (is_key || site.name == "id")
-                && !attribute.is_mapped()
-                && unexplained::only_names_key(&blocks, site.name)
-        };
-        if (blocks.is_empty() || says_little())
+            is_borrowed || is_in_path || target.is_some() || references::is_collapsed(attribute);
+        if blocks.is_empty()
             && let Some(sentence) = self.describe_by_name(site, attribute, target, is_key)
         {
             return vec![Block::Paragraph(sentence)];
@@ -150,4 +125,11 @@ impl Owner<'_> {
         };
         Site { object, ..site }
     }
+}
+
+/// The words of the document or the mapping about the attribute itself.
+pub fn own_description(attribute: &Attribute) -> &str {
+    let (text, _) = attribute.description_and_default();
+    let is_foreign = attribute.is(Fact::BorrowedDescription) || text == Page::UNDESCRIBED;
+    if is_foreign { "" } else { text }
 }

@@ -1,10 +1,11 @@
 //! Generates the sentences that follow an argument's description on a registry page: relations to other arguments, an
-//! example, the default, and the changes that force replacement. Rules for all arguments are in the guide to resource
-//! behavior instead.
+//! example, the default, the changes that force replacement, and the allowed values. Rules for all arguments are in the
+//! guide to resource behavior instead.
 
 use crate::model::{Attribute, Change, Kind, Literal, Validator};
 use crate::view::docs::prose::{code, series};
-use crate::view::examples::literals;
+use crate::view::examples::{literals, sample};
+use std::collections::BTreeSet;
 
 pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = String> {
     let relations = attribute
@@ -22,6 +23,30 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
         .chain(example(name, attribute))
         .chain(default(attribute))
         .chain(replacements)
+        .chain(allowed_values(attribute))
+}
+
+/// The values of an enum, unless the description quotes those and no others.
+fn allowed_values(attribute: &Attribute) -> Option<String> {
+    let all = sample::allowed(attribute)?;
+    // The empty string stands for no value, which a configuration says by omitting the argument.
+    let values = all
+        .iter()
+        .filter(|one| !one.is_empty() || all.len() == 1)
+        .map(String::as_str);
+    let quoted = attribute
+        .description_and_default()
+        .0
+        .split('`')
+        .skip(1)
+        .step_by(2);
+    let is_described = all.len() > 1 && BTreeSet::from_iter(quoted) == values.clone().collect();
+    (!is_described).then(|| {
+        format!(
+            "Allowed values: {}.",
+            Vec::from_iter(values.map(code)).join(", ")
+        )
+    })
 }
 
 fn code_series(names: &[String], conjunction: &str) -> String {

@@ -1,36 +1,13 @@
 //! Editing a description never moves text out of a code span, where it is not escaped.
 
-use super::{Entry, text, values};
-use crate::model::{Attribute, Validator};
+use super::text;
 use crate::view::docs::markdown::print_item;
-use crate::view::references::Site;
 use proptest::prelude::*;
 use pulldown_cmark::{Event, Options, Parser};
 
-/// The item of an argument whose allowed values are `on` and `off`.
 fn item(description: &str) -> String {
-    let attribute = Attribute {
-        validators: vec![Validator::OneOf(vec!["on".to_owned(), "off".to_owned()])],
-        deprecated: "Gone.".to_owned(),
-        ..Attribute::default()
-    };
-    let entry = Entry {
-        site: Site {
-            object: "",
-            name: "mode",
-            has_sibling: &|_| true,
-        },
-        attribute: &attribute,
-        shared: None,
-        is_argument: true,
-        is_known: &|_| true,
-    };
-    let mut blocks = text::blocks(description, &entry);
-    let values = values::take(&mut blocks, &attribute, true);
-    text::punctuate(&mut blocks);
-    if let Some(values) = values {
-        values.append_to(&mut blocks);
-    }
+    let mut blocks = text::blocks(description, &|_| true);
+    text::append(&mut blocks, "Allowed values: `on`, `off`.");
     let mut item = "- ".to_owned();
     print_item(&mut item, 2, &blocks);
     item

@@ -1,17 +1,14 @@
-//! Generates a description from an attribute's name where the document has no useful one: for keys ("The ID of the
+//! Generates a description from an attribute's name where the document has none: for keys ("The ID of the
 //! site.") and for common attributes such as `created_at`.
 
 use super::Owner;
 use crate::model::{Attribute, Kind};
 use crate::naming;
 use crate::view::docs::lead::{plural, stems};
-use crate::view::docs::markdown::{Block, code};
+use crate::view::docs::markdown::code;
 use crate::view::references::parents::Target;
 use crate::view::references::{self, Site};
 use tfsdk_conventions::id;
-
-/// Words that add nothing to the description of a key.
-const KEY_WORDS: &str = "a an for id identifier identify it its numeric object of resource the this unique universally uuid";
 
 impl Owner<'_> {
     /// `target` is the resource that the attribute refers to, if any.
@@ -138,11 +135,4 @@ fn key_of(attribute: &Attribute, key: &str, noun: &str) -> String {
         true => format!("The {key}s of the {}.", plural(noun)),
         false => format!("The {key} of the {noun}."),
     }
-}
-
-/// Whether the description is one such as "Site ID" or "The unique identifier of the resource".
-pub fn only_names_key(blocks: &[Block], name: &str) -> bool {
-    let is_known =
-        |word: &String| KEY_WORDS.split(' ').any(|one| one == word) || name.contains(word.as_str());
-    matches!(blocks, [Block::Paragraph(text)] if text.len() < 60 && text.is_ascii() && stems(text).iter().all(is_known))
 }

@@ -77,3 +77,10 @@ fn the_article_follows_the_sound() {
         assert_eq!(indefinite(words), phrase);
     }
 }
+
+/// Splits text into lower-case, singular words.
+pub fn stems(text: &str) -> Vec<String> {
+    let ascii = text.replace(|one: char| !one.is_ascii(), " ");
+    let words = naming::words(&ascii).unwrap_or_default();
+    words.iter().map(|word| naming::singular(word)).collect()
+}

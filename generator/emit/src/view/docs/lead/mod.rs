@@ -1,14 +1,12 @@
 //! Writes the *lead* of a registry page: an opening sentence such as "Manages a frame of a hive.", followed by the
-//! useful sentences of the OpenAPI description.
+//! OpenAPI description.
 
 mod grammar;
-mod introduction;
 mod vocabulary;
 
-pub use grammar::plural;
-pub use introduction::stems;
+pub use grammar::{plural, stems};
 
-use super::markdown::{Block, Links, parse, sentences};
+use super::markdown::{Block, Links, parse};
 use super::prose::{code, plain, series};
 use crate::model::{
     DataSource, Fact, Lookup, Operation, Page, Presence, Provider, Reason, Resource, Validator,
@@ -17,16 +15,14 @@ use crate::naming;
 use crate::view::name::without_prefix;
 use crate::view::references::parents::Parents;
 use grammar::{indefinite, inflected, with_article};
-use std::collections::{BTreeMap, BTreeSet};
-use tfsdk_conventions::id;
-use vocabulary::{Vocabulary, capitalised};
+use std::collections::BTreeMap;
+use tfsdk_conventions::{id, is_listed};
+use vocabulary::Vocabulary;
 
 /// Writes the leads of all pages of a provider.
 pub struct Leads<'a> {
     provider: &'a Provider,
     pub vocabulary: Vocabulary<'a>,
-    /// Sentences of a base schema, which say nothing about any one resource.
-    shared: BTreeSet<String>,
     /// By resource type.
     nouns: BTreeMap<&'a str, String>,
 }
@@ -36,7 +32,6 @@ impl<'a> Leads<'a> {
         let mut leads = Self {
             provider,
             vocabulary: Vocabulary::new(provider),
-            shared: shared_sentences(provider),
             nouns: BTreeMap::new(),
         };
         let noun = |(name, one): (&'a String, &Resource)| {
@@ -64,7 +59,7 @@ impl<'a> Leads<'a> {
                 with_article(&words, is_one_of_many(resource))
             )
         });
-        self.join_description(type_name, lead, &resource.description, &resource.reasons)
+        with_description(type_name, lead, &resource.description, &resource.reasons)
     }
 
     /// The lead of an association, if its other side is known to be an object of its own.
@@ -162,7 +157,7 @@ impl<'a> Leads<'a> {
                 series(&keys, "or")
             ),
         };
-        self.join_description(type_name, lead, &source.description, &source.reasons)
+        with_description(type_name, lead, &source.description, &source.reasons)
     }
 
     /// "of an account" for `/accounts/{account_id}/members`, where no resource manages accounts.
@@ -203,14 +198,12 @@ impl<'a> Leads<'a> {
         Some(self.provider.resources.get_key_value(&name)?.0)
     }
 
-    /// The document's sentences about the product.
+    /// The first section of the document's description. Further sections are the API's manual.
     pub fn product(&self) -> Vec<Block> {
+        let is_heading = |one: &Block| matches!(one, Block::Heading(..));
         let blocks = parse(&self.provider.description, Links::Resolvable);
-        let first = blocks
-            .into_iter()
-            .find(|one| matches!(one, Block::Paragraph(_)));
-        let vendor = &self.vocabulary.vendor;
-        introduction::select(Vec::from_iter(first), vendor, vendor, &|_| false)
+        let section = blocks.into_iter().skip_while(is_heading);
+        section.take_while(|one| !is_heading(one)).collect()
     }
 
     fn short<'n>(&self, type_name: &'n str) -> &'n str {
@@ -238,75 +231,45 @@ impl<'a> Leads<'a> {
             None => self.vocabulary.words(&in_order_of(description, name)),
         }
     }
+}
 
-    /// "A hive frame is…" for "HiveFrame is…", unless that is how the document writes the word.
-    fn without_class(&self, paragraph: &str, type_name: &str) -> String {
-        let (first, rest) = paragraph.split_once(' ').unwrap_or_default();
-        let words = naming::words(first).unwrap_or_default();
-        let own = stems(type_name);
-        let is_class = words.len() > 1
-            && first.bytes().all(|one| one.is_ascii_alphanumeric())
-            && words.last().is_some_and(|last| own.contains(last));
-        let verbs = [
-            "contains ",
-            "defines ",
-            "describes ",
-            "enables ",
-            "holds ",
-            "is ",
-            "provides ",
-            "represents ",
-        ];
-        match is_class && verbs.iter().any(|verb| rest.starts_with(verb)) {
-            true => format!(
-                "{} {rest}",
-                indefinite(&self.vocabulary.words(&words.join("_")))
-            ),
-            false => paragraph.to_owned(),
-        }
+/// The opening sentence and the description. A description that is written for Terraform's users stands alone.
+fn with_description(
+    type_name: &str,
+    lead: String,
+    description: &str,
+    reasons: &[Reason],
+) -> Vec<Block> {
+    let openings = [
+        "Manages ",
+        "Provides a ",
+        "Provides an ",
+        "Use this data source ",
+    ];
+    if Fact::MappedDescription.is_among(reasons)
+        || openings.iter().any(|one| description.starts_with(one))
+    {
+        return parse(description, Links::Resolvable);
     }
+    let mut blocks = introduction(&format!("{type_name} {lead}"), description, reasons);
+    blocks.insert(0, Block::Paragraph(lead));
+    blocks
+}
 
-    /// Joins the opening sentence and the description. A description written for Terraform's users stays as it is.
-    fn join_description(
-        &self,
-        type_name: &str,
-        lead: String,
-        description: &str,
-        reasons: &[Reason],
-    ) -> Vec<Block> {
-        let blocks = parse(description, Links::Resolvable);
-        let mut openings = [
-            "Manages ",
-            "Provides a ",
-            "Provides an ",
-            "Use this data source ",
-        ]
-        .iter();
-        if Fact::MappedDescription.is_among(reasons)
-            || openings.any(|one| description.starts_with(one))
-        {
-            return blocks;
-        }
-        let subject = format!(
-            "{} {}",
-            self.short(type_name),
-            Page::noun(reasons).unwrap_or_default()
-        );
-        let known = format!("{type_name} {lead}");
-        let mut kept = introduction::select(blocks, &subject, &known, &|sentence| {
-            self.shared.contains(sentence)
-        });
-        match kept.first_mut() {
-            Some(Block::Paragraph(first)) => {
-                *first = format!(
-                    "{lead} {}",
-                    capitalised(&self.without_class(first, type_name))
-                )
-            }
-            _ => kept.insert(0, Block::Paragraph(lead)),
-        }
-        kept
+/// A type's description, without a title of which the page has every word in `shown` already.
+pub fn introduction(shown: &str, description: &str, reasons: &[Reason]) -> Vec<Block> {
+    if Fact::BorrowedDescription.is_among(reasons) {
+        return Vec::new();
     }
+    let (mut blocks, known) = (parse(description, Links::Resolvable), stems(shown));
+    let is_known = |word: &String| known.contains(word) || is_listed(word, "a all an get the");
+    if let Some(Block::Paragraph(title) | Block::Heading(_, title)) = blocks.first()
+        && title.is_ascii()
+        && stems(title).iter().all(is_known)
+    {
+        blocks.remove(0);
+    }
+    blocks
 }
 
 /// The arguments of which one selects the object, if that is not simply its id.
@@ -378,21 +341,4 @@ fn in_order_of(description: &str, name: &str) -> String {
     } else {
         name.to_owned()
     }
-}
-
-fn shared_sentences(provider: &Provider) -> BTreeSet<String> {
-    const LEAST: usize = 4;
-    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for resource in provider.resources.values() {
-        let first = resource
-            .description
-            .split("\n\n")
-            .next()
-            .unwrap_or_default();
-        for sentence in sentences(&plain(first)) {
-            *counts.entry(sentence.to_owned()).or_default() += 1;
-        }
-    }
-    counts.retain(|_, count| *count >= LEAST);
-    counts.into_keys().collect()
 }

@@ -13,6 +13,8 @@ const FOLDERS: [&str; 6] = [
     "resources/",
 ];
 const HEADINGS: [&str; 3] = ["#example-usage", "#import", "#schema"];
+/// Deeper emphasis and links become their text, which bounds the work for each word.
+const MAX_NESTING: usize = 8;
 
 /// Which links stay. The others become their text.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -78,6 +80,13 @@ impl Line {
             Event::SoftBreak => self.text(" "),
             Event::HardBreak if !self.open.is_empty() => self.text(" "),
             Event::Code(text) => self.code(text),
+            Event::Start(
+                Tag::Emphasis
+                | Tag::Strong
+                | Tag::Strikethrough
+                | Tag::Link { .. }
+                | Tag::Image { .. },
+            ) if self.open.len() >= MAX_NESTING => self.open_plain(),
             Event::Start(Tag::Emphasis) => self.emphasis("*"),
             Event::Start(Tag::Strong) => self.emphasis("**"),
             Event::Start(Tag::Strikethrough) => self.emphasis("~~"),
@@ -205,6 +214,7 @@ impl Line {
         let is_in_link = self
             .open
             .iter()
+            .take(MAX_NESTING)
             .any(|one| matches!(one, Closing::Markup(end) if end.starts_with(']')));
         match self
             .pending

@@ -9,7 +9,6 @@ mod print;
 mod sentences;
 #[cfg(test)]
 mod tests;
-mod unmarked;
 
 pub use inline::{Links, code, plain, unformatted};
 pub use parse::parse;

@@ -2,7 +2,6 @@
 
 use super::Block;
 use super::inline::{Line, Links, is_literal};
-use super::unmarked::{with_lists, with_markers};
 use crate::source::is_invisible;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
@@ -13,7 +12,7 @@ pub fn parse(text: &str, links: Links) -> Vec<Block> {
     match text {
         "" => Vec::new(),
         _ if is_literal(text) => vec![Block::Paragraph(text.to_owned())],
-        _ => with_lists(parse_at(&with_markers(normalised(text)), links, 0)),
+        _ => parse_at(&normalised(text), links, 0),
     }
 }
 

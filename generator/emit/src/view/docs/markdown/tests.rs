@@ -24,10 +24,10 @@ fn lists_tables_quotes_and_code_keep_their_structure() {
         ("> Take\n> care.", "> Take care."),
         (
             "One of:\n`a` - on\nB: off\n\nNote: c",
-            "One of:\n\n- `a` - on\n- B: off\n\nNote: c",
+            "One of: `a` - on B: off\n\nNote: c",
         ),
-        ("`1`: Low.\n\n`2`: High.", "- `1`: Low.\n- `2`: High."),
-        ("Modes:\n    * a\n      * b", "Modes:\n\n- a\n  - b"),
+        ("`1`: Low.\n\n`2`: High.", "`1`: Low.\n\n`2`: High."),
+        ("Modes:\n    * a\n      * b", r"Modes: \* a \* b"),
         ("- # Import", "- Import"),
         ("Use:\n• one\n• two", "Use:\n\n- one\n- two"),
         (
@@ -114,6 +114,17 @@ fn deep_nesting_is_flattened() {
         let printed = block(&(marker.repeat(20_000) + "end"));
         assert!(printed.ends_with("end"), "{marker}");
     }
+}
+
+#[test]
+fn deep_emphasis_keeps_its_words_and_eight_levels() {
+    let printed = block(&format!(
+        "{}b{}",
+        "*a ".repeat(20_000),
+        " c*".repeat(20_000)
+    ));
+    assert_eq!(printed.matches('*').count(), 16);
+    assert_eq!(printed.split(' ').count(), 40_001);
 }
 
 #[test]

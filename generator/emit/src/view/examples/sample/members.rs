@@ -34,7 +34,9 @@ pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Mem
         }
     }
     for name in wanted {
-        chosen.take_one_of(&[name]);
+        if !chosen.has_alternative_to(name) {
+            chosen.take_one_of(&[name]);
+        }
     }
     for (name, attribute) in attributes {
         if attribute.sent != Sent::OnUpdate && attribute.is(Fact::Needed) {
@@ -113,6 +115,23 @@ impl<'a> Chosen<'a> {
                     _ => false,
                 })
         })
+    }
+
+    /// Whether another variant of the object is chosen, or another of a group that allows only one.
+    fn has_alternative_to(&self, name: &str) -> bool {
+        let is_variant = |name: &str| self.attributes.get(name).is_some_and(Attribute::is_form);
+        let mut groups = self.attributes.iter().flat_map(|(first, one)| {
+            one.validators
+                .iter()
+                .filter_map(move |validator| match validator {
+                    Validator::ExactlyOneOf(others) => Some(others.iter().chain([first])),
+                    _ => None,
+                })
+        });
+        is_variant(name) && self.values.keys().any(|one| is_variant(one))
+            || groups.any(|mut all| {
+                all.clone().any(|one| one == name) && all.any(|one| self.values.contains_key(one))
+            })
     }
 
     fn settable(&self) -> impl Iterator<Item = (&'a str, &'a Attribute)> + use<'a> {

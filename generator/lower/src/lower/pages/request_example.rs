@@ -1,0 +1,118 @@
+//! Translates the document's example of a create request into the resource's arguments. Unlike the examples of single
+//! properties, its values go together.
+
+use crate::infer::json_pointer;
+use crate::lower::locked::{Body, Index, is_sent, request_location};
+use crate::lower::schema::values;
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Provider, Resource};
+use crate::openapi::Api;
+use crate::source::Tree;
+use serde_json::{Map, Value as Json};
+
+/// A longer value, such as a certificate, is recorded as null, as a secret is. The page then has a variable.
+const LONGEST: usize = 400;
+const MOST_ELEMENTS: usize = 4;
+
+pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
+    for resource in provider
+        .resources
+        .values_mut()
+        .filter(|one| one.element.is_none())
+    {
+        let example = of_create(api, index, resource).filter(|one| !has_filler("", one));
+        let arguments = example.and_then(|example| object(&resource.attributes, &example));
+        if let Some(arguments) = arguments.filter(|all| !all.is_empty()) {
+            resource.set_request_example(&arguments.into());
+        }
+    }
+}
+
+/// The example beside the request's schema, or else in it.
+fn of_create(api: &Api, index: &Index, resource: &Resource) -> Option<Tree> {
+    let create = &resource.operations.create;
+    let operation = index.operation(api, create);
+    let Some(place) = &operation?.body()?.example else {
+        return Body::request(api, operation, &create.wraps)
+            .schemas
+            .first()?
+            .example
+            .clone();
+    };
+    let pointer = place.pointer.join(&json_pointer::normalize(&create.wraps));
+    api.sources.file(place.file).at(&pointer).cloned()
+}
+
+/// Whether a tool has made the example from the schema, as `{"name": "name"}` and `{"name": "string"}` show.
+fn has_filler(name: &str, value: &Tree) -> bool {
+    let is_type = name.to_ascii_lowercase().ends_with("type");
+    value
+        .as_str()
+        .is_some_and(|text| text == name || text == "{}" || text == "string" && !is_type)
+        || value.elements().iter().any(|one| has_filler(name, one))
+        || value
+            .members()
+            .iter()
+            .any(|(name, one)| has_filler(name, one))
+}
+
+/// `None` if a constant shows that the example is one of another variant.
+fn object(attributes: &AttributeMap, example: &Tree) -> Option<Map<String, Json>> {
+    let mut arguments = Map::new();
+    for (name, attribute) in attributes
+        .iter()
+        .filter(|(_, one)| is_sent(one) && !one.is_form())
+    {
+        let Some(own) = at(example, &json_pointer::steps(request_location(attribute))) else {
+            continue;
+        };
+        if attribute.presence != Presence::Constant {
+            arguments.extend(value(attribute, &own).map(|value| (name.clone(), value)));
+        } else if values::literal(&own, &attribute.kind) != attribute.default {
+            return None;
+        }
+    }
+    let variants = attributes
+        .iter()
+        .filter(|(_, one)| is_sent(one) && one.is_form());
+    let variants = variants.filter_map(|(name, one)| Some((name.clone(), value(one, example)?)));
+    arguments.extend(
+        variants
+            .rev()
+            .max_by_key(|(_, value)| value.as_object().map(Map::len)),
+    );
+    Some(arguments)
+}
+
+fn value(attribute: &Attribute, example: &Tree) -> Option<Json> {
+    let of_object = |members: &AttributeMap, one: &Tree| object(members, one).map(Json::Object);
+    match (&attribute.kind, attribute.kind.object(), example) {
+        _ if attribute.sensitive || attribute.write_only => Some(Json::Null),
+        (Kind::Object(members), ..) if !attribute.inline || matches!(example, Tree::Object(_)) => {
+            of_object(members, example)
+        }
+        (Kind::List(_) | Kind::Set(_), Some(members), Tree::Array(all)) => all
+            .iter()
+            .take(MOST_ELEMENTS)
+            .map(|one| of_object(members, one))
+            .collect(),
+        (kind, None, _) if values::literal(example, kind).is_some() => {
+            match example.in_order().to_json() {
+                text if text.len() > LONGEST => Some(Json::Null),
+                text => serde_json::from_str(&text).ok(),
+            }
+        }
+        _ => None,
+    }
+}
+
+/// The value at a property path, in which `*` stands for each element.
+fn at(tree: &Tree, steps: &[String]) -> Option<Tree> {
+    match steps.split_first() {
+        None => Some(tree.clone()).filter(|one| *one != Tree::Null),
+        Some((step, rest)) if step == "*" => {
+            let elements = tree.elements().iter().map(|one| at(one, rest));
+            elements.collect::<Option<_>>().map(Tree::Array)
+        }
+        Some((step, rest)) => at(tree.get(step)?, rest),
+    }
+}

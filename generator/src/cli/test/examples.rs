@@ -1,0 +1,89 @@
+//! The part of `gen test` that checks the examples of the registry pages, and its report.
+
+use super::{Arguments, Reports, input, overridden};
+use crate::examples::{self, Example, Examples, Verdict};
+use crate::files::Problem;
+use crate::lifecycle::Tests;
+use crate::model::Provider;
+use crate::report::one_line;
+use crate::view;
+use tfsdk_acceptance::{Cases, Step, Verdict::Passed};
+
+pub struct Checked(Vec<(Example, Verdict)>);
+
+/// Checks all examples, or those of the named resources.
+pub fn check(
+    arguments: &Arguments,
+    model: &Provider,
+    tests: Tests<'_>,
+    reports: &Reports,
+) -> Result<Checked, Problem> {
+    let mut all = examples::all(model, &input::crate_folder(&arguments.input, model))?;
+    all.retain(|one| arguments.resources.is_empty() || reports.contains_key(one.type_name()));
+    let untestable = model
+        .resources
+        .iter()
+        .filter(|(name, one)| match reports.get(*name) {
+            Some(report) => report.outcome.steps.get(&Step::Create) != Some(&Passed),
+            None => !one.hooks.is_empty(),
+        });
+    let examples = Examples {
+        model,
+        cases: &overridden(arguments, view::cases(model), Cases::overridden)?,
+        document: tests.document,
+        untestable: untestable.map(|(name, _)| name.as_str()).collect(),
+        limit: tests.limit,
+    };
+    let verdicts = Vec::from_iter(all.iter().map(|one| examples.check(one)));
+    Ok(Checked(all.into_iter().zip(verdicts).collect()))
+}
+
+impl Checked {
+    /// A generated example counts only if `is_strict`, because the mock may be at fault.
+    pub fn has_failure(&self, is_strict: bool) -> bool {
+        let mut failed = self
+            .0
+            .iter()
+            .filter(|(_, one)| matches!(one, Verdict::Failed(_)));
+        failed.any(|(example, _)| is_strict || example.source.is_some())
+    }
+
+    pub fn json(&self) -> serde_json::Value {
+        self.0
+            .iter()
+            .map(|(example, verdict)| (&example.path, serde_json::json!(verdict)))
+            .collect()
+    }
+
+    pub fn text(&self) -> String {
+        let (mut text, mut applied, mut validated, mut failed) = (String::new(), 0, 0, 0);
+        for (example, verdict) in &self.0 {
+            let place = one_line(example.source.as_ref().unwrap_or(&example.path));
+            match verdict {
+                Verdict::Applied => applied += 1,
+                Verdict::Validated => validated += 1,
+                Verdict::Skipped(name) => {
+                    text += &format!(
+                        "\n{place}\n  `{name}` is not validated, because it needs the compiled crate\n"
+                    )
+                }
+                Verdict::Failed(reason) => {
+                    let help = match example.source {
+                        Some(_) => "correct the example",
+                        None => {
+                            "give the argument an `example` in the mapping, or write the file below `handwritten/`"
+                        }
+                    };
+                    text += &format!("\n{place}\n  {}\n  help: {help}\n", one_line(reason));
+                    failed += 1;
+                }
+            }
+        }
+        match self.0.is_empty() {
+            true => text,
+            false => format!(
+                "{text}\nexamples: {applied} applied, {validated} only validated, {failed} wrong"
+            ),
+        }
+    }
+}

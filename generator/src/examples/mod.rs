@@ -1,0 +1,72 @@
+//! Checks the examples of the registry pages for `gen test`: generated ones run on the mock, and handwritten ones are
+//! validated. `configuration` reads the text that is published, and `run` gives its blocks to the provider.
+
+mod configuration;
+mod run;
+
+pub use run::{Examples, Verdict};
+
+use crate::files::{HANDWRITTEN, Handwritten, Problem};
+use crate::model::Provider;
+use crate::view::{Crate, Sdk};
+use std::path::Path;
+
+pub struct Example {
+    /// In the crate.
+    pub path: String,
+    text: String,
+    /// Where its author wrote it; `None` if it is generated.
+    pub source: Option<String>,
+}
+
+impl Example {
+    /// The name of its folder.
+    pub fn type_name(&self) -> &str {
+        self.path.rsplit('/').nth(1).unwrap_or_default()
+    }
+
+    pub fn is_of_resource(&self) -> bool {
+        self.path.ends_with("/resource.tf")
+    }
+}
+
+/// The example of each type, and the other Terraform files that the crate in `folder` has by hand.
+pub fn all(model: &Provider, folder: &Path) -> Result<Vec<Example>, Problem> {
+    let mut handwritten = Handwritten::read(folder)?.documentation;
+    let sdk = Sdk::vendored();
+    let views = Crate::new(model, &sdk);
+    let mut all = Vec::new();
+    for view in views
+        .examples()
+        .filter(|one| model.docs && !one.path.ends_with(".sh"))
+    {
+        let mut example = Example {
+            path: view.path,
+            text: view.text,
+            source: None,
+        };
+        let name = example.type_name();
+        let is_usage = ["resource.tf", "data-source.tf", "action.tf"]
+            .iter()
+            .any(|one| example.path.ends_with(one));
+        let is_mapped = model
+            .pages
+            .get(name)
+            .is_some_and(|one| !one.examples.is_empty())
+            && (example.is_of_resource() || !model.resources.contains_key(name));
+        if let Some((path, text)) =
+            handwritten.remove_entry(&format!("{HANDWRITTEN}/{}", example.path))
+        {
+            (example.text, example.source) = (text, Some(folder.join(path).display().to_string()));
+        } else if !is_usage {
+            continue;
+        } else if is_mapped {
+            example.source = Some(format!(
+                "the mapping's `examples` of `{}`",
+                model.entry_of(name)
+            ));
+        }
+        all.push(example);
+    }
+    Ok(all)
+}

@@ -1,0 +1,250 @@
+//! Validates the blocks of one example, and applies those of a generated one on a mock of its own.
+
+use super::{Example, configuration};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Provider};
+use crate::{declared, lifecycle, view};
+use hcl_edit::Span;
+use hcl_edit::structure::Block;
+use openapi_mock::{Document, Mock, Options};
+use serde_json::Value as Json;
+use std::collections::BTreeSet;
+use std::error::Error;
+use std::time::Duration;
+use tfsdk_acceptance::{Cases, MOCK_URL, UNIQUE};
+use tfsdk_rest::RestProvider;
+use tfsdk_testing::{Core, unknown};
+
+#[derive(Debug, PartialEq, serde::Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    Applied,
+    Validated,
+    /// It has this type, which needs the compiled crate. Its other blocks are valid.
+    Skipped(String),
+    Failed(String),
+}
+
+pub struct Examples<'a> {
+    pub model: &'a Provider,
+    /// They have the provider block, and values for variables.
+    pub cases: &'a Cases,
+    pub document: &'a Document,
+    /// The resources that the mock cannot create.
+    pub untestable: BTreeSet<&'a str>,
+    pub limit: Duration,
+}
+
+impl Examples<'_> {
+    pub fn check(&self, example: &Example) -> Verdict {
+        let run = || {
+            let limited = async { tokio::time::timeout(self.limit, self.run(example)).await };
+            crate::runtime()?.block_on(limited)?
+        };
+        run().unwrap_or_else(|error| Verdict::Failed(error.to_string()))
+    }
+
+    async fn run(&self, example: &Example) -> Result<Verdict, Box<dyn Error>> {
+        let blocks = configuration::parse(&example.text)?;
+        let model = lifecycle::with_types(self.model, |name| example.text.contains(name));
+        let provider =
+            RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model));
+        let mut core = Core::direct(tfsdk::serve::service(provider)).await?;
+        let options = Options {
+            base_path: "/_mock/api",
+            ..Options::default()
+        };
+        let mock = Mock::start(self.document.clone(), options).await?;
+        core.configure(self.provider_block(&blocks, &mock)?).await?;
+
+        let mut verdict = if example.source.is_none() {
+            Verdict::Applied
+        } else {
+            Verdict::Validated
+        };
+        for block in &blocks {
+            let outcome = self
+                .block(block, &mut core, verdict == Verdict::Applied)
+                .await;
+            let invalid = mock
+                .requests()
+                .into_iter()
+                .find(|one| !one.violations.is_empty());
+            let invalid = invalid
+                .map(|one| format!("{} {}: {}", one.method, one.path, one.violations.join("; ")));
+            let line = example.text[..block.span().map_or(0, |span| span.start)]
+                .split('\n')
+                .count();
+            let outcome = invalid.map_or(outcome, |request| Err(request.into()));
+            let outcome =
+                outcome.map_err(|error| format!("line {line}: `{}`: {error}", type_of(block)))?;
+            verdict = outcome.unwrap_or(verdict);
+        }
+        Ok(verdict)
+    }
+
+    /// Also gives the mock the objects that the cases of these blocks expect.
+    fn provider_block(&self, blocks: &[Block], mock: &Mock) -> serde_json::Result<Json> {
+        let mut values = self.cases.provider.clone();
+        for case in blocks
+            .iter()
+            .filter_map(|one| self.cases.resources.get(type_of(one)))
+        {
+            values.extend(case.provider.clone());
+            case.given
+                .iter()
+                .for_each(|(path, object)| mock.put(path, object.clone()));
+        }
+        values.retain(|name, _| !self.model.extensions.arguments.contains_key(name));
+        serde_json::from_str(
+            &Json::from(values)
+                .to_string()
+                .replace(MOCK_URL, &mock.url()),
+        )
+    }
+
+    /// Returns the example's verdict if this block lowers it.
+    async fn block(
+        &self,
+        block: &Block,
+        core: &mut Core,
+        applies: bool,
+    ) -> Result<Option<Verdict>, Box<dyn Error>> {
+        let (keyword, name) = (block.ident.as_str(), type_of(block));
+        let Some(schema) = core
+            .block_schema(keyword, name)
+            .filter(|_| self.is_served(keyword, name))
+        else {
+            return self.foreign_block(block, core);
+        };
+        let body = match keyword {
+            "action" | "list" => &block
+                .body
+                .get_blocks("config")
+                .next()
+                .map(|one| one.body.clone())
+                .unwrap_or_default(),
+            _ => &block.body,
+        };
+        let mut config = configuration::arguments(body, &schema.block, core)?;
+        core.validate_block(keyword, name, &config).await?;
+        if !applies {
+            return Ok(None);
+        }
+        self.set_variables(keyword, name, &mut config)?;
+        // The object that another kind of block addresses need not exist, so only its request must be valid.
+        let is_applied = configuration::is_known(&config)
+            && match keyword {
+                "data" => core.read_data_source(name, config).await.is_ok(),
+                "action" => {
+                    self.model.actions[name].waits.is_empty()
+                        && core.invoke(name, config).await.is_ok()
+                }
+                "ephemeral" => core.open(name, config).await.is_ok(),
+                _ if self.untestable.contains(name) => false,
+                _ => core
+                    .apply(&format!("{name}.example"), config)
+                    .await
+                    .map(|_| true)?,
+            };
+        Ok((!is_applied).then_some(Verdict::Validated))
+    }
+
+    /// Hooks and an old provider add arguments to the provider block.
+    fn is_served(&self, keyword: &str, name: &str) -> bool {
+        let extensions = &self.model.extensions;
+        keyword != "provider"
+            || name == self.model.name
+                && extensions.arguments.is_empty()
+                && extensions.beside.is_none()
+    }
+
+    /// A block without a schema: one of Terraform, of another provider or of handwritten code, or a misspelt one.
+    fn foreign_block(&self, block: &Block, core: &Core) -> Result<Option<Verdict>, Box<dyn Error>> {
+        for attribute in block.body.attributes() {
+            configuration::evaluate(&attribute.value, core)?;
+        }
+        let (model, name) = (self.model, type_of(block));
+        let old = model.extensions.beside.iter().flat_map(|old| &old.types);
+        let mut compiled = model
+            .custom
+            .resources
+            .iter()
+            .chain(&model.custom.data_sources)
+            .chain(old);
+        match name.strip_prefix(&model.name) {
+            Some("") if block.has_ident("provider") => Ok(Some(Verdict::Skipped(name.to_owned()))),
+            Some(rest) if rest.starts_with('_') && block.labels.len() == 2 => {
+                match compiled.any(|one| {
+                    one.rsplit('.')
+                        .next()
+                        .is_some_and(|one| one == name || *one == rest[1..])
+                }) {
+                    true => Ok(Some(Verdict::Skipped(name.to_owned()))),
+                    false => Err("the provider has no such type".into()),
+                }
+            }
+            _ => Ok(None),
+        }
+    }
+
+    fn set_variables(
+        &self,
+        keyword: &str,
+        name: &str,
+        config: &mut Json,
+    ) -> serde_json::Result<()> {
+        let attributes = match keyword {
+            "data" => &self.model.data_sources[name].arguments,
+            "action" => &self.model.actions[name].arguments,
+            "ephemeral" => &self.model.ephemeral[name].attributes,
+            _ => &self.model.resources[name].attributes,
+        };
+        let tested = self.cases.resources.get(name).map(|case| &case.create);
+        let tested = serde_json::to_string(&tested)?.replace(UNIQUE, "example");
+        fill(config, attributes, &serde_json::from_str(&tested)?);
+        Ok(())
+    }
+}
+
+fn type_of(block: &Block) -> &str {
+    block.labels.first().map_or("", |label| label.as_str())
+}
+
+/// Gives each unknown member the value that the lifecycle test has for it, or else a valid one.
+fn fill(value: &mut Json, attributes: &AttributeMap, tested: &Json) {
+    if let Json::Array(all) = value {
+        return all
+            .iter_mut()
+            .for_each(|one| fill(one, attributes, &tested[0]));
+    }
+    for (name, member) in value.as_object_mut().into_iter().flatten() {
+        let Some(attribute) = attributes.get(name) else {
+            continue;
+        };
+        match (attribute.kind.object(), &attribute.kind, member) {
+            (Some(members), Kind::Map(_), Json::Object(all)) => all
+                .values_mut()
+                .for_each(|one| fill(one, members, &Json::Null)),
+            (Some(members), _, member) => fill(member, members, &tested[name]),
+            (None, _, member) if *member == unknown() => {
+                *member = tested
+                    .get(name)
+                    .cloned()
+                    .or_else(|| sample(attribute))
+                    .unwrap_or_else(unknown);
+            }
+            _ => {}
+        }
+    }
+}
+
+fn sample(attribute: &Attribute) -> Option<Json> {
+    let required = Attribute {
+        presence: Presence::Required,
+        ..attribute.clone()
+    };
+    Some(
+        view::configuration(&AttributeMap::from_iter([("value".to_owned(), required)]))?["value"]
+            .take(),
+    )
+}
