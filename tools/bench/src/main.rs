@@ -5,14 +5,11 @@
 
 mod api;
 mod baseline;
-mod beside;
 mod build;
 mod corpus;
 mod growth;
-mod install;
 mod live;
 mod process;
-mod refresh;
 mod share;
 mod takeover;
 mod workspace;
@@ -21,8 +18,7 @@ use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-const PARTS: &str =
-    "generation, growth, refresh, lifecycle, build, corpus, takeover, beside, install, live";
+const PARTS: &str = "generation, growth, lifecycle, build, corpus, takeover, live";
 
 fn main() -> Result<ExitCode> {
     match share::stand_in() {
@@ -52,11 +48,8 @@ fn run(part: &str, root: &Path) -> Result<()> {
             baseline::build(root, Path::new(&other))
         }
         "growth" => growth::measure(root),
-        "refresh" => refresh::measure(root),
         "corpus" => corpus::measure(root),
         "takeover" => takeover::measure(root),
-        "beside" => beside::measure(root),
-        "install" => install::measure(root),
         "live" => live::measure(root),
         other => anyhow::bail!("`{other}` is not a part: choose from {PARTS}"),
     }

@@ -8,7 +8,6 @@ use std::path::{Path, PathBuf};
 /// Folders in which Terraform finds the committed provider for PowerDNS.
 pub struct Workspace {
     scratch: tempfile::TempDir,
-    binary: PathBuf,
     stand_in: StandIn,
 }
 
@@ -21,24 +20,12 @@ impl Workspace {
         let scratch = tempfile::tempdir()?;
         Ok(Self {
             stand_in: StandIn::new(&binary, scratch.path())?,
-            binary,
             scratch,
         })
     }
 
     /// What Terraform and the provider cost together, with `text` as `main.tf` in the folder `name`.
-    pub fn run_times(
-        &self,
-        times: usize,
-        name: &str,
-        text: &str,
-        command: &[&str],
-    ) -> Result<Cost> {
-        let folder = self.binary.parent().context("a binary is in a folder")?;
-        self.run_with(times, (folder, &[]), (name, text), command)
-    }
-
-    /// The same, with the provider's own share. The wrapper that measures it delays Terraform a little.
+    /// Also the provider's own share. The wrapper that measures it delays Terraform a little.
     pub fn shared(
         &self,
         times: usize,
