@@ -364,9 +364,10 @@ fn print_result(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path:
         ));
     }
     report::out(&format!(
-        "{}: {}, {} to check, {} more commented out\nnext: gen provider {} --no-lock\n\
-         after the first release leave out `--no-lock`, so that names stay and states are upgraded\n\
-         `gen guide` shows how to test and correct the mapping; editors that use yaml-language-server complete it from {SCHEMA_FILE}\n",
+        "{}: {}, {} to check, {} more commented out\nnext: gen test {}\n\
+         `gen guide` shows how to correct the mapping; yaml-language-server completes it from {SCHEMA_FILE}\n\
+         `gen provider --no-lock` writes the crate; after the first release leave out `--no-lock`,\n\
+         so that names stay and states are upgraded\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
         model

@@ -1,4 +1,4 @@
-//! The README's tour prints what the README shows.
+//! The README's commands print what its text and its picture show.
 
 use super::Project;
 use std::process::{Child, Command, Stdio};
@@ -7,6 +7,8 @@ use tests::{build, real_server::free_ports};
 use tfsdk_testing::terraform::require_terraform;
 
 const README: &str = include_str!("../../../README.md");
+const PICTURE: &str = include_str!("../../../docs/images/tour.svg");
+const DOCUMENT: &str = include_str!("../../../specs/prefect/openapi.yaml");
 
 /// The tour's `gen mock &`, which also ends when the test fails.
 struct Background(Child);
@@ -21,7 +23,7 @@ impl Drop for Background {
 fn matches(sample: &[&str], text: &[&str]) -> bool {
     match sample.split_first() {
         None => text.is_empty(),
-        Some((first, rest)) if first.trim_start_matches([' ', '/']) == "…" => {
+        Some((first, rest)) if first.trim_start_matches([' ', '/', '#']) == "…" => {
             (0..=text.len()).any(|skipped| matches(rest, &text[skipped..]))
         }
         Some((first, rest)) => text.first() == Some(first) && matches(rest, &text[1..]),
@@ -32,6 +34,13 @@ fn matches(sample: &[&str], text: &[&str]) -> bool {
 fn assert_matches(sample: &str, text: &str) {
     let [sample, lines] = [sample, text].map(|all| Vec::from_iter(all.trim().lines()));
     assert!(matches(&sample, &lines), "{sample:#?} is not:\n{text}");
+}
+
+/// The block in `language` above the first section.
+fn opening(language: &str) -> &'static str {
+    let (top, _) = README.split_once("\n## ").expect("a section");
+    let (_, rest) = top.split_once(&format!("```{language}\n")).expect(language);
+    rest.split_once("```").expect("the block's end").0
 }
 
 fn shell(project: &Project, line: &str) -> Command {
@@ -45,18 +54,66 @@ fn shell(project: &Project, line: &str) -> Command {
         .env("TERRAFORM", require_terraform())
         .env("TF_CLI_CONFIG_FILE", "/dev/null")
         .env("CHECKPOINT_DISABLE", "1")
+        .env("no_proxy", "127.0.0.1")
         .stdin(Stdio::null());
     command
 }
 
 #[test]
+fn the_opening_quotes_the_document_of_the_tour() {
+    assert_matches(&format!("…\n{}…", opening("yaml")), DOCUMENT);
+}
+
+#[test]
+fn the_first_command_writes_a_crate_that_git_and_the_workspace_ignore() {
+    let checkout = Project::new(DOCUMENT);
+    checkout.write("Cargo.toml", include_str!("../../../Cargo.toml"));
+    let line = opening("console").lines().next().expect("a command");
+    let options = line.strip_prefix("cargo gen provider --spec specs/prefect/openapi.yaml ");
+    checkout.text(&format!("provider {}", options.expect(line)));
+    let manifest = checkout.read("target/terraform-provider-prefect/Cargo.toml");
+    super::assert_has(&manifest, &["\n[workspace]\n"]);
+    assert!(
+        include_str!("../../../.gitignore")
+            .lines()
+            .any(|line| line == "/target")
+    );
+}
+
+#[test]
+fn the_picture_shows_what_gen_prints() {
+    // Each `text` element is a line of the terminal.
+    let mut shown = String::new();
+    for element in PICTURE.lines().filter(|line| line.starts_with("<text")) {
+        shown.extend(element.split(['<', '>']).step_by(2));
+        shown.push('\n');
+    }
+    let shown = shown
+        .replace("&lt;", "<")
+        .replace("&gt;", ">")
+        .replace("&amp;", "&");
+    let project = Project::new(DOCUMENT);
+    let steps = Vec::from_iter(shown.split("$ gen ").skip(1));
+    assert_eq!(steps.len(), 3);
+    for step in steps {
+        let (words, sample) = step.split_once(" --spec openapi.yaml\n").expect(step);
+        assert_eq!(
+            project.text(words).trim(),
+            sample.trim(),
+            "run scripts/picture"
+        );
+    }
+}
+
+#[test]
 #[ignore = "needs Terraform"]
 fn the_tour_prints_its_samples() {
-    let project = Project::new(include_str!("../../../specs/prefect/openapi.yaml"));
+    let project = Project::new(DOCUMENT);
     let port = free_ports();
     let tour = README.split_once("## Tour").expect("a tour").1;
     let tour = tour.replace("8080", &port.to_string());
     let (mut mock, mut checked) = (None, 0);
+    let mut plan = String::new();
     for block in tour.split("```").skip(1).step_by(2) {
         match block.split_once('\n').expect("a block") {
             ("hcl", text) => project.write("main.tf", text),
@@ -84,12 +141,17 @@ fn the_tour_prints_its_samples() {
                         assert!(output.status.success(), "{line}: {text}");
                         assert_matches(sample, &text);
                         checked += 1;
+                        if line == "terraform plan" {
+                            plan = text.into_owned();
+                        }
                     }
                 }
             }
-            // Installing `gen`, and the live test, which `live::real` runs.
+            // Preparing the folder, and the live test, which `live::real` runs.
             (language, _) => assert_eq!(language, "sh"),
         }
     }
-    assert_eq!(checked, 7);
+    assert_eq!(checked, 9);
+    super::assert_has(&project.read("main.tf"), &[opening("hcl")]);
+    assert_matches(&format!("…\n{}…", opening("text")), &plan);
 }
