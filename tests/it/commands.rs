@@ -12,6 +12,7 @@ mod install;
 mod install_history;
 mod install_teams;
 mod likely_secrets;
+mod manual;
 mod mismatches;
 mod opt_in;
 mod preview;

@@ -289,7 +289,17 @@ fn the_schema_accepts_every_mapping_that_the_reader_accepts() {
 #[test]
 fn the_examples_of_the_guide_are_valid() {
     let schema = validator();
-    for rest in read("docs/mapping.md").split("```yaml\n").skip(1) {
+    let pages = [
+        "mapping",
+        "regeneration",
+        "testing",
+        "reference/inference",
+        "reference/runtime",
+    ];
+    let manual = pages.map(|page| read(&format!("docs/{page}.md"))).concat();
+    let blocks = manual.split("```yaml\n").skip(1);
+    // `commands::manual` checks the overrides.
+    for rest in blocks.filter(|rest| !rest.starts_with("# overrides.yaml")) {
         let text = rest.split("```").next().unwrap_or_default();
         let (accepted, faults) = verdicts(&schema, Path::new("mapping.yaml"), text);
         let names_files = text.contains("include:") || text.contains("examples:");

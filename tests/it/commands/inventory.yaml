@@ -1,0 +1,59 @@
+# The types and arguments that the overrides in docs/testing.md name. All types share one schema.
+openapi: 3.0.3
+info: {title: Acme, version: "1"}
+paths:
+  /devices: &collection
+    post: &write
+      requestBody:
+        content: &content
+          application/json:
+            schema: &object
+              type: object
+              required: [name]
+              properties:
+                id: {type: string, readOnly: true}
+                content_types: {type: array, items: {type: string}}
+                custom_fields: {type: object}
+                position: {type: integer}
+                ttl: {type: integer}
+                callback: {type: string}
+                colour: {type: string}
+                description: {type: string}
+                face: {type: string}
+                legacy: {type: string}
+                name: {type: string}
+                network: {type: string}
+                object_id: {type: string}
+                object_type: {type: string}
+                rack_id: {type: string}
+                relationships: {type: string}
+                server_id: {type: string}
+                site_id: {type: string}
+                status_id: {type: string}
+                team: {type: string}
+                vendor_id: {type: string}
+                zone_id: {type: string}
+      responses: &one {"200": {description: The object., content: *content}}
+    get:
+      responses: {"200": {description: All objects., content: {application/json: {schema: {type: array, items: *object}}}}}
+  /devices/{id}: &item
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    get: {responses: *one}
+    put: *write
+    delete: {responses: {"204": {description: Deleted.}}}
+  /invoices: *collection
+  /invoices/{id}: *item
+  /manufacturers: *collection
+  /manufacturers/{id}: *item
+  /notes: *collection
+  /notes/{id}: *item
+  /service-accounts: *collection
+  /service-accounts/{id}: *item
+  /sites: *collection
+  /sites/{id}: *item
+  /statuses: *collection
+  /statuses/{id}: *item
+  /teams: *collection
+  /teams/{id}: *item
+  /zones: *collection
+  /zones/{id}: *item
