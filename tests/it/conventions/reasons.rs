@@ -4,7 +4,7 @@ use super::{files, report};
 
 /// The module that decodes stored reasons, the scores that become reasons, and `gen explain`, which prints them.
 const READERS: [&str; 3] = [
-    "generator/model/src/model/facts.rs",
+    "generator/model/src/model/facts",
     "generator/lower/src/infer/score.rs",
     "generator/lower/src/report/explain",
 ];
@@ -20,10 +20,13 @@ const TESTS: [&str; 8] = [
     ".rsplit",
 ];
 
-fn faults(name: &str, text: &str) -> Vec<String> {
+fn code(text: &str) -> String {
     let code = text.split("#[cfg(test)]\nmod tests {").next();
-    let code: String = code.unwrap_or_default().split_whitespace().collect();
-    let code = code.replace(".as_str()", "");
+    code.unwrap_or_default().split_whitespace().collect()
+}
+
+fn faults(name: &str, text: &str) -> Vec<String> {
+    let code = code(text).replace(".as_str()", "");
     let patterns = [".rule", ".because"]
         .into_iter()
         .flat_map(|field| TESTS.iter().map(move |test| format!("{field}{test}")));
@@ -43,6 +46,72 @@ fn reasons_are_only_printed() {
         }
     }
     report(&found);
+}
+
+/// The files that copy an explanation into a message or into another explanation.
+const PRINTERS: [&str; 14] = [
+    "emit/src/view/docs/page.rs",
+    "live/src/derive/update.rs",
+    "live/src/experiment/dialect.rs",
+    "lower/src/check/harm.rs",
+    "lower/src/lower/assembly/proposals.rs",
+    "lower/src/lower/attribute/noise.rs",
+    "lower/src/lower/attribute/presence/mod.rs",
+    "lower/src/lower/attribute/tree.rs",
+    "lower/src/lower/lint/mod.rs",
+    "lower/src/lower/overrides/rules/mod.rs",
+    "lower/src/report/coverage/text.rs",
+    "lower/src/report/explain.rs",
+    "lower/src/report/explain/",
+    "src/draft/inferred.rs",
+];
+
+/// Methods of other types than `Reason`.
+const OTHER_NAMES: [&str; 3] = ["PAGINATION.names()", "block.names()", "relation.names()"];
+
+const FACTS_WITH_DATA: &str = "EntryDigests MappedByRule MappedEntry MappedReference MaxProperties Noun Paired \
+    PathPattern ReadAs RefersTo SentAs SplitVariant";
+
+fn handles_data(name: &str, text: &str) -> bool {
+    let code = OTHER_NAMES
+        .iter()
+        .fold(code(text), |code, other| code.replace(other, ""));
+    let prints = PRINTERS
+        .iter()
+        .any(|one| name.starts_with(&format!("generator/{one}")));
+    let writes = |(before, _): (usize, _)| {
+        let fact = code[..before].rsplit("::").next();
+        FACTS_WITH_DATA.split(' ').any(|one| Some(one) == fact)
+    };
+    code.contains(".names()")
+        || code.contains("Reason::names")
+        || !prints && code.replace(".because(", "").contains(".because")
+        || code.match_indices(".because(").any(writes)
+}
+
+#[test]
+fn data_in_reasons_has_one_writer_and_reader() {
+    let mut found = Vec::new();
+    for (name, text) in files("generator", ".rs") {
+        let is_test = name.contains("tests") || name.contains("kitchen_sink");
+        if !is_test && !name.starts_with(READERS[0]) && handles_data(&name, &text) {
+            found.push(format!("{name}: uses the text of a reason; go through `facts/data.rs`, or list it in `PRINTERS`"));
+        }
+    }
+    report(&found);
+}
+
+#[test]
+fn data_outside_the_facts_is_found() {
+    for code in [
+        "one.names().last()",
+        "map(Reason::names)",
+        "parse(&one.because)",
+        "Fact::Noun.because(text)",
+    ] {
+        assert!(handles_data("a", code), "{code}");
+    }
+    assert!(!handles_data("a", "Fact::Kept.because(text)"));
 }
 
 #[test]

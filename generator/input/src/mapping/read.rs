@@ -14,7 +14,7 @@ use super::{
     AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, keys,
 };
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
-use crate::model::{Fact, Presence};
+use crate::model::{Presence, Reason};
 use crate::source::{Position, Tree};
 use contradiction::Section;
 use shape::literal;
@@ -250,10 +250,11 @@ impl Reader<'_> {
     }
 
     pub(super) fn attribute(&mut self, tree: &Tree, at: &Position) -> AttributeMapping {
+        let written = tree.members().iter().map(|(key, _)| &**key);
         let mut attribute = AttributeMapping {
             position: at.clone(),
             written: tree.members().to_vec(),
-            reasons: vec![Fact::MappedEntry.because(keys_set(tree))],
+            reasons: vec![Reason::of_entry(written.collect())],
             ..Default::default()
         };
         self.contradictions(Section::Attribute, tree, at);
@@ -424,15 +425,5 @@ impl Reader<'_> {
     /// Reports an invalid value. `wanted` completes "KEY must be …". Advice after a `; ` in it becomes the help.
     pub(super) fn reject(&mut self, at: &Position, found: &Tree, wanted: &str) {
         self.sink.push(invalid::value(at, found, wanted));
-    }
-}
-
-/// The explanation that `gen explain` prints for an attribute's entry.
-fn keys_set(entry: &Tree) -> String {
-    let mut keys = Vec::from_iter(entry.members().iter().map(|(key, _)| &**key));
-    keys.sort_unstable();
-    match keys.is_empty() {
-        true => "the mapping has an entry for it".to_owned(),
-        false => format!("the mapping sets `{}`", keys.join("`, `")),
     }
 }

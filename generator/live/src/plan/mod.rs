@@ -25,7 +25,6 @@ use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
     Attribute, AttributeMap, Kind, OnDestroy, Operation, Presence, Provider, Resource, Sent,
 };
-use gen_model::model::{Fact, Reason};
 use gen_search::tree::Steps;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -395,11 +394,5 @@ pub fn method_and_path(operation: &Operation) -> String {
 
 /// Whether the mapping sets one of these keys for the attribute.
 pub fn is_stated(attribute: &Attribute, keys: &[&str]) -> bool {
-    let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
-    let mut stated = attribute
-        .reasons
-        .iter()
-        .filter(is_entry)
-        .flat_map(Reason::names);
-    stated.any(|key| keys.contains(&key))
+    attribute.mapped_keys().any(|key| keys.contains(&key))
 }

@@ -4,6 +4,10 @@
 //! so a model that is read back has the same facts as one that was just lowered. Elsewhere, the strings of a reason are
 //! only printed.
 
+mod data;
+#[cfg(test)]
+mod tests;
+
 use super::{Attribute, Doubt, NEEDED, Provider, Reason};
 
 macro_rules! facts {
@@ -225,11 +229,6 @@ impl super::Provider {
 }
 
 impl Reason {
-    /// The name of the split mapping entry, if this reason marks its resource as a variant.
-    pub fn split_entry(&self) -> Option<&str> {
-        self.names().last().filter(|_| self.is(Fact::SplitVariant))
-    }
-
     pub fn is(&self, fact: Fact) -> bool {
         self.rule == fact.rule() && (fact.wording().is_empty() || self.because == fact.wording())
     }
@@ -241,11 +240,6 @@ impl Reason {
     /// Whether the mapping decided it.
     pub fn is_mapped(&self) -> bool {
         self.rule.contains("mapping")
-    }
-
-    /// The names that the explanation quotes, which the format stores nowhere else.
-    pub fn names(&self) -> impl Iterator<Item = &str> {
-        self.because.split('`').skip(1).step_by(2)
     }
 }
 
@@ -276,9 +270,7 @@ impl Attribute {
 
     /// Whether the mapping sets `sensitive`, to either value.
     pub fn is_sensitivity_mapped(&self) -> bool {
-        let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
-        let mut keys = self.reasons.iter().filter(is_entry).flat_map(Reason::names);
-        keys.any(|key| key == "sensitive")
+        self.mapped_keys().any(|key| key == "sensitive")
     }
 
     /// Whether a convention decided where requests and responses have it.
@@ -290,23 +282,5 @@ impl Attribute {
     pub fn formats(&self) -> impl Iterator<Item = &str> {
         let rules = self.reasons.iter().map(|reason| &reason.rule);
         rules.filter_map(|rule| rule.strip_prefix("format."))
-    }
-}
-
-#[doc(hidden)]
-impl super::Resource {
-    /// The most properties that one request of an update may have.
-    pub fn max_properties(&self) -> Option<usize> {
-        self.reasons
-            .iter()
-            .find(|one| one.is(Fact::MaxProperties))?
-            .because
-            .parse()
-            .ok()
-    }
-
-    pub fn set_max_properties(&mut self, limit: u64) {
-        self.reasons
-            .push(Fact::MaxProperties.because(limit.to_string()));
     }
 }

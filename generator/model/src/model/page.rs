@@ -1,6 +1,6 @@
 //! The content of a type's Terraform Registry page besides its schema: the author's additions, the document's terms.
 
-use super::{Attribute, BYTES, Fact, Reason, Resource};
+use super::{Attribute, BYTES, Fact};
 use serde::{Deserialize, Serialize};
 
 /// The category is for all pages of a type name; the rest is for the resource, if there is one.
@@ -27,15 +27,6 @@ impl Page {
         "The API's document requires this property but does not describe it.";
     /// Begins the last sentence of a description if the server applies a default.
     pub const SERVER_DEFAULT: &str = "The API's default is ";
-
-    /// The document's own words for the objects of a type with these `reasons`.
-    pub fn noun(reasons: &[Reason]) -> Option<&str> {
-        reasons
-            .iter()
-            .find(|one| one.is(Fact::Noun))?
-            .names()
-            .next()
-    }
 }
 
 #[doc(hidden)]
@@ -52,15 +43,5 @@ impl Attribute {
             .then(split)
             .flatten()
             .unwrap_or((&self.description, None))
-    }
-}
-
-#[doc(hidden)]
-impl Resource {
-    /// The resource type whose schema the document gives for the attribute at `address`.
-    pub fn referenced_by(&self, address: &str) -> Option<&str> {
-        let reasons = self.reasons.iter().filter(|one| one.is(Fact::RefersTo));
-        let mut names = reasons.map(Reason::names);
-        names.find_map(|mut names| (names.next()? == address).then(|| names.next())?)
     }
 }

@@ -1,6 +1,6 @@
 //! How the API encodes an attribute's scalars, if not as Terraform does: a number as a string, or `true` as `"on"`.
 
-use super::{Attribute, Fact};
+use super::Attribute;
 use crate::source::Pointer;
 use serde_json::Value;
 use std::fmt;
@@ -31,14 +31,6 @@ impl fmt::Display for WireForm {
 }
 
 impl Attribute {
-    /// The encodings in responses and in requests.
-    pub fn wire_forms(&self) -> [Option<&str>; 2] {
-        [Fact::ReadAs, Fact::SentAs].map(|fact| {
-            let reason = self.reasons.iter().rfind(|one| one.is(fact))?;
-            Some(reason.because.as_str())
-        })
-    }
-
     /// The pointers in responses and in requests, in the runtime's syntax; `None` if `wire` alone is enough.
     pub fn places(&self) -> Option<[String; 2]> {
         let [read, sent] = self.wire_forms();

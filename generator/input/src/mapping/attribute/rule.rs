@@ -5,7 +5,7 @@ use crate::diagnostic::Sink;
 use crate::mapping::read::Reader;
 use crate::mapping::read::contradiction::is_consistent;
 use crate::mapping::{AttributeMapping, keys};
-use crate::model::{Fact, Reason};
+use crate::model::Reason;
 use crate::source::{Position, Text, Tree, glob};
 
 /// One entry of `rules`.
@@ -49,8 +49,7 @@ impl Rule {
 
     /// The record that this rule set `keys`.
     pub fn reason(&self, keys: &[&str]) -> Reason {
-        let keys = keys.join("`, `");
-        Fact::MappedByRule.because(format!("the rule `{}` sets `{keys}`", self.selector))
+        Reason::of_rule(&self.selector, keys)
     }
 }
 

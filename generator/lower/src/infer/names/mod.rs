@@ -13,8 +13,8 @@ pub(crate) use publishable::polish;
 use super::evidence::rest_path;
 use super::version::is_version_segment;
 use super::vocabulary::{Evidence, Vocabulary};
-use super::{Form, Proposal, fixed_segments, key, parameters, path, reason};
-use crate::model::Fact;
+use super::{Form, Proposal, fixed_segments, key, parameters, path};
+use crate::model::{Fact, Reason};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
@@ -148,9 +148,7 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
                     COLLISION,
                 ),
             };
-            proposal
-                .reasons
-                .push(reason(rule, format!("`{name}` {because}")));
+            proposal.reasons.push(Reason::of_name(rule, &name, because));
             proposal.noun = match uses_v2_rules {
                 true => noun_of(&conventional::simplified_path(&rest_path(api, proposal))),
                 false => noun(api, proposal),

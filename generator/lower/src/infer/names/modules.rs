@@ -1,10 +1,10 @@
 //! Removes the name of an API module, such as `dcim` in `/dcim/racks`, from type names that are clear without it.
 
 use super::{DEPENDENT, words};
+use crate::infer::Proposal;
 use crate::infer::evidence::rest_path;
 use crate::infer::vocabulary;
-use crate::infer::{Proposal, reason};
-use crate::model::Topic;
+use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::BTreeMap;
@@ -39,8 +39,10 @@ pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
             continue;
         };
         Topic::retract(&[Topic::NAME], &mut proposal.reasons);
-        let because = format!("`{rest}` is clear without the name of its module, {module}");
-        proposal.reasons.push(reason("name.module", because));
+        let because = format!("is clear without the name of its module, {module}");
+        proposal
+            .reasons
+            .push(Reason::of_name("name.module", rest, &because));
         proposal.name.clone_from(rest);
     }
     proposals.sort_by(|a, b| a.name.cmp(&b.name));

@@ -6,8 +6,8 @@ use super::conventional::ROUTES;
 use super::{DEPENDENT, SCOPES, words};
 use crate::infer::evidence::rest_path;
 use crate::infer::vocabulary::Evidence;
-use crate::infer::{Form, Proposal, reason};
-use crate::model::Topic;
+use crate::infer::{Form, Proposal};
+use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
@@ -65,8 +65,8 @@ pub fn polish(api: &Api, proposals: &mut [Proposal], provider: &str) {
                 && taken.insert(name.clone())
             {
                 Topic::retract(&[Topic::NAME], &mut proposal.reasons);
-                let because = format!("`{name}` {because}");
-                proposal.reasons.push(reason("name.publishable", because));
+                let reason = Reason::of_name("name.publishable", &name, because);
+                proposal.reasons.push(reason);
                 proposal.name = name;
             }
         }

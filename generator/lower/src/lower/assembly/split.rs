@@ -13,7 +13,7 @@ use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{self, list_resource, missing_create};
 use crate::lower::union::naming::{self, Naming};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
-use crate::model::{Fact, Presence, Provider, Resource};
+use crate::model::{Presence, Provider, Reason, Resource};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
@@ -59,10 +59,7 @@ pub fn lower(
     for variant in &variants {
         let name = names.get(variant).cloned();
         let mut reasons = proposal.reasons.clone();
-        reasons.push(Fact::SplitVariant.because(format!(
-            "it is the variant `{variant}` of `{}`",
-            proposal.name
-        )));
+        reasons.push(Reason::of_split(variant, &proposal.name));
         let proposal = Proposal {
             reasons,
             name: name.unwrap_or_else(|| format!("{}_{variant}", proposal.name)),

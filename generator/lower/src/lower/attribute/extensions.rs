@@ -16,9 +16,6 @@ use crate::source::{Position, Tree};
 use crate::{infer, naming};
 use std::rc::Rc;
 
-/// The rule of all reasons that name an extension.
-const RULE: &str = "extension";
-
 /// Names the attribute that fills a path parameter.
 const MATCH: &str = "x-speakeasy-match";
 
@@ -32,16 +29,6 @@ const SECRET: [&str; 4] = [
     "x-xgen-secret",
 ];
 
-/// The reason to record for a decision of the extension `name`.
-pub fn reason(name: &str) -> Reason {
-    infer::reason(RULE, format!("`{name}` specifies it"))
-}
-
-/// Whether an extension is the reason for a decision.
-pub fn is_reason(own: &Reason) -> bool {
-    own.names().next().is_some_and(|name| *own == reason(name))
-}
-
 /// Whether unions and constants get the attributes that Speakeasy generates for them.
 pub fn has_speakeasy_shapes(api: &Api, scope: &Scope) -> bool {
     scope.follows(Rule::SpeakeasyShapes) && api.reads_family("x-speakeasy")
@@ -49,7 +36,7 @@ pub fn has_speakeasy_shapes(api: &Api, scope: &Scope) -> bool {
 
 /// The reason of an attribute that exists only to match Speakeasy's providers.
 pub fn speakeasy_reason() -> Reason {
-    infer::reason(RULE, "Speakeasy's providers have it")
+    infer::reason("extension", "Speakeasy's providers have it")
 }
 
 /// Whether `operation` belongs to an entity whose resource keeps Speakeasy's shape.
@@ -215,7 +202,9 @@ pub fn apply(api: &Api, field: &Field, attribute: &mut Attribute) {
     if let Some(name) = NAMES.iter().find(|name| text(&schemas, name).is_some()) {
         names.push(name);
     }
-    attribute.reasons.extend(names.into_iter().map(reason));
+    attribute
+        .reasons
+        .extend(names.into_iter().map(Reason::of_extension));
 }
 
 /// Applies the extensions that decide presence, and returns their names.

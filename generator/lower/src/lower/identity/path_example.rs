@@ -2,7 +2,7 @@
 
 use crate::lower::operation::parameter;
 use crate::lower::schema::{formats, suggested};
-use crate::model::{Attribute, Fact, Form, Kind, Literal, Presence, Validator};
+use crate::model::{Attribute, Form, Kind, Literal, Presence, Reason, Validator};
 use crate::openapi::{Api, Location, Operation};
 
 /// The default example of a string.
@@ -64,7 +64,7 @@ pub fn fit_example(api: &Api, operation: &Operation, name: &str, attribute: &mut
     // Examples and tests generate a value from the pattern.
     for validator in &wanted.validators {
         if let Validator::Pattern(pattern) = validator {
-            let reason = Fact::PathPattern.because(pattern.clone());
+            let reason = Reason::of_path_pattern(pattern);
             attribute.example = None;
             if !attribute.reasons.contains(&reason) {
                 attribute.reasons.push(reason);

@@ -13,7 +13,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::stated_path;
 use crate::mapping::version::Rule;
-use crate::model::{Attribute, AttributeMap, Clear, Fact, PlanRule, Presence, Sent, Topic};
+use crate::model::{Attribute, AttributeMap, Clear, Fact, PlanRule, Presence, Reason, Sent, Topic};
 use crate::naming;
 use crate::openapi::{Method, Operation};
 use crate::source::Position;
@@ -91,7 +91,9 @@ impl Paths<'_> {
                 && extension.is_none();
             if let Some(attribute) = address::find_mut(attributes, &name) {
                 self.constrain(&slot, &name, attribute);
-                attribute.reasons.extend(extension.map(extensions::reason));
+                attribute
+                    .reasons
+                    .extend(extension.map(Reason::of_extension));
             }
             bound.insert(parameter.clone(), name);
         }

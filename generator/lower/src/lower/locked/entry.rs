@@ -244,14 +244,7 @@ impl Digests {
     }
 
     pub fn recorded(reasons: &[Reason]) -> Self {
-        let found = reasons.iter().find(|one| one.is(Fact::EntryDigests));
-        let names = Vec::from_iter(found.into_iter().flat_map(Reason::names));
-        let digests = names.chunks_exact(2);
-        Self(
-            digests
-                .map(|line| (line[0].to_owned(), line[1].to_owned()))
-                .collect(),
-        )
+        Self(reasons.iter().find_map(Reason::digests).unwrap_or_default())
     }
 
     pub fn has(&self, key: &str) -> bool {
@@ -284,13 +277,8 @@ impl Digests {
 
     fn write(&self, reasons: &mut Vec<Reason>) {
         reasons.retain(|one| !one.is(Fact::EntryDigests));
-        let digests = Vec::from_iter(
-            self.0
-                .iter()
-                .map(|(key, digest)| format!("`{key}` is `{digest}`")),
-        );
-        if !digests.is_empty() {
-            reasons.push(Fact::EntryDigests.because(digests.join(", ")));
+        if !self.0.is_empty() {
+            reasons.push(Reason::of_digests(&self.0));
         }
     }
 }
@@ -340,12 +328,8 @@ pub fn of_resource<'a>(
     name: &str,
     resource: &Resource,
 ) -> Option<&'a ResourceMapping> {
-    let split = resource
-        .reasons
-        .iter()
-        .find(|one| one.is(Fact::SplitVariant));
-    let name = split.and_then(|one| one.names().last()).unwrap_or(name);
-    context.mapping.resources.get(name)
+    let split = resource.reasons.iter().find_map(Reason::split_entry);
+    context.mapping.resources.get(split.unwrap_or(name))
 }
 
 /// Stores each type's digests among its reasons, for the next run.

@@ -40,7 +40,7 @@ pub fn convert(attribute: &mut Attribute, entry: &AttributeMapping) -> bool {
         }
         _ => return false,
     };
-    record(attribute, forms);
+    attribute.set_wire_forms(forms);
     (attribute.kind, attribute.example) = (to, None);
     attribute.equality = crate::model::Equality::Exact;
     attribute
@@ -88,17 +88,8 @@ pub fn apply(
         respell(attribute, form, entry);
     }
     let read = read.or_else(|| omitted_default(attribute, entry));
-    record(attribute, [read, sent]);
+    attribute.set_wire_forms([read, sent]);
     Ok(())
-}
-
-fn record(attribute: &mut Attribute, forms: [Option<WireForm>; 2]) {
-    for (fact, form) in [Fact::ReadAs, Fact::SentAs].into_iter().zip(forms) {
-        if let Some(form) = form {
-            attribute.reasons.retain(|one| !one.is(fact));
-            attribute.reasons.push(fact.because(form.to_string()));
-        }
-    }
 }
 
 /// Converts the keys of a value table in `form` to the attribute's type, `kind`.

@@ -114,8 +114,7 @@ fn separated(name: &str, operation: &openapi::Operation) -> Option<String> {
 }
 
 fn reason(name: &str, noun: &str) -> Option<Reason> {
-    (noun != name.replace('_', " "))
-        .then(|| Fact::Noun.because(format!("the document calls it `{noun}`")))
+    (noun != name.replace('_', " ")).then(|| Reason::of_noun(noun))
 }
 
 fn stems(text: &str) -> Vec<String> {

@@ -2,7 +2,7 @@
 //! that resource's schema.
 
 use crate::lower::locked::{Body, Index};
-use crate::model::{Attribute, Fact, Provider, Resource};
+use crate::model::{Attribute, Fact, Provider, Reason, Resource};
 use crate::naming;
 use crate::openapi::{Api, Schema};
 use std::collections::BTreeMap;
@@ -50,7 +50,7 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider, only: Option<&str>
             let [target] = owners.get(&entity)?[..] else {
                 return None;
             };
-            Some(Fact::RefersTo.because(format!("`{address}` has the schema of `{target}`")))
+            Some(Reason::of_target(&address, target))
         });
         let found = Vec::from_iter(found.filter(|one| !resource.reasons.contains(one)));
         resource.reasons.extend(found);

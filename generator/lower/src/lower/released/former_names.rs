@@ -4,7 +4,7 @@
 use crate::infer::{self, Conventions, Proposal};
 use crate::mapping::Mapping;
 use crate::mapping::version::{Rule, Version};
-use crate::model::Topic;
+use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use crate::source::{Position, glob};
@@ -91,11 +91,10 @@ fn keep_mentioned(
         }
         let proposal = &mut proposals[index];
         Topic::retract(&[Topic::NAME], &mut proposal.reasons);
-        let because = format!(
-            "`{}` is its name in version {}, which the mapping uses",
-            former.name, version as u8
-        );
-        proposal.reasons.push(infer::reason("name.former", because));
+        let number = version as u8;
+        let why = format!("is its name in version {number}, which the mapping uses");
+        let reason = Reason::of_name("name.former", &former.name, &why);
+        proposal.reasons.push(reason);
         proposal.name.clone_from(&former.name);
     }
 }

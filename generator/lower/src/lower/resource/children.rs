@@ -57,10 +57,6 @@ pub fn leave_alone(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resourc
 }
 
 fn may_be_shared(attribute: &Attribute) -> bool {
-    let mapped = attribute
-        .reasons
-        .iter()
-        .filter(|one| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule));
     matches!(attribute.kind, Kind::List(_) | Kind::Set(_) | Kind::Map(_))
         && matches!(
             attribute.presence,
@@ -70,9 +66,7 @@ fn may_be_shared(attribute: &Attribute) -> bool {
         && attribute.returned == Returned::Always
         && attribute.default.is_none()
         && !(attribute.replaces || attribute.inline || attribute.is_enforced())
-        && !mapped
-            .flat_map(|one| one.names())
-            .any(|key| is_listed(key, DECIDING))
+        && !attribute.mapped_keys().any(|key| is_listed(key, DECIDING))
 }
 
 /// Whether `other` is likely to be generated as a resource.

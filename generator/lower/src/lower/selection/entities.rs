@@ -7,7 +7,7 @@ use crate::infer::{self, Form, Proposal};
 use crate::lower::attribute::extensions;
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
-use crate::model::Topic;
+use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use crate::source::{Position, Tree};
@@ -271,7 +271,7 @@ fn rename(proposals: &mut [Proposal], index: usize, name: &str, because: &str) {
     }
     let proposal = &mut proposals[index];
     name.clone_into(&mut proposal.name);
-    proposal.reasons.push(extensions::reason(because));
+    proposal.reasons.push(Reason::of_extension(because));
 }
 
 /// Removes the operations of entities from all other proposals.

@@ -187,7 +187,7 @@ fn rename(proposal: &mut Proposal, name: &String, resource: &ResourceMapping) {
     let is_inferred = proposal
         .reasons
         .iter()
-        .any(|one| one.is_about(Topic::NAME) && one.names().next() == Some(name));
+        .any(|one| one.inferred_name() == Some(name));
     if resource.at.is_some() && !is_inferred {
         Topic::retract(&[Topic::NAME], &mut proposal.reasons);
         proposal

@@ -132,9 +132,9 @@ fn topic(rule: &str) -> &str {
 
 fn decision(analysis: &Analysis, reason: &Reason, config: Option<&AttributeMapping>) -> Decision {
     let mut decision = Decision::new(&reason.rule, &reason.because);
-    if reason.is(Fact::MappedByRule) {
+    if let Some(selector) = reason.rule_selector() {
         let mut rules = analysis.mapping.rules.iter();
-        let rule = rules.rfind(|rule| reason.names().next() == Some(&rule.selector));
+        let rule = rules.rfind(|rule| rule.selector == selector);
         decision.mapping = rule.map(|rule| Location::at(&rule.position, ""));
     } else if let Some(config) = config.filter(|_| reason.is_mapped()) {
         decision.mapping = Some(Location::at(&config.position, ""));

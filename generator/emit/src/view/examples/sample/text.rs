@@ -1,14 +1,14 @@
 //! Generates sample strings that pass an attribute's validators.
 
 use super::pattern;
-use crate::model::{Attribute, BYTES, Equality, Fact, Form, Literal, Validator};
+use crate::model::{Attribute, BYTES, Equality, Form, Literal, Validator};
 
 /// The valid string with the index `which`, wrapping around if there are fewer.
 pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
     let in_path = attribute.reasons.iter();
-    let in_path = in_path.filter(|reason| reason.is(Fact::PathPattern));
+    let in_path = in_path.filter_map(|reason| reason.path_pattern());
     let in_path: Vec<_> = in_path
-        .map(|reason| Validator::Pattern(reason.because.clone()))
+        .map(|pattern| Validator::Pattern(pattern.to_owned()))
         .collect();
     let validators: Vec<&Validator> = attribute.validators.iter().chain(&in_path).collect();
     let form = match attribute.equality {

@@ -4,7 +4,7 @@ use crate::infer::Proposal;
 use crate::lower::context::Context;
 use crate::lower::reference::lookup;
 use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
-use crate::model::Fact;
+use crate::model::Reason;
 use crate::source::Sources;
 
 /// The user's entry, completed with the keys that the search found. `None` if the search found none.
@@ -56,11 +56,9 @@ pub fn with_paired(
 
 /// Parses the entry that the search stored as JSON in the proposal's `Fact::Paired` reason.
 fn read(context: Context<'_>, proposal: &Proposal) -> Option<ResourceMapping> {
-    let reason = proposal.reasons.iter().find(|one| one.is(Fact::Paired))?;
+    let json = proposal.reasons.iter().find_map(Reason::paired_entry)?;
     let (sources, mut mapping) = (Sources::default(), Mapping::default());
-    let file = sources
-        .add("entry.json".as_ref(), reason.because.clone())
-        .ok()?;
+    let file = sources.add("entry.json".as_ref(), json.to_owned()).ok()?;
     let name = format!("paired_{}", proposal.create?);
     mapping.version = context.mapping.version;
     mapping

@@ -19,7 +19,7 @@ use crate::lower::overrides::rules::Rules;
 use crate::lower::resource;
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
-use crate::model::{Confidence, Doubt, Fact, Resource, Topic};
+use crate::model::{Confidence, Doubt, Fact, Reason, Resource, Topic};
 use crate::naming::{self, Verb};
 use crate::openapi::{Api, Envelope};
 use gen_search::{Entries, Family, Step, Structure};
@@ -217,9 +217,7 @@ fn proposal(api: &Api, found: &SearchResult, known: Option<&Proposal>) -> Propos
         .doubts
         .retain(|one| Topic::CREATE.has_rule(&one.rule) && !one.is(Fact::Unread));
     proposal.reasons.retain(|one| !one.is(Fact::Unread));
-    proposal
-        .reasons
-        .push(Fact::Paired.because(found.entry().to_string()));
+    proposal.reasons.push(Reason::of_pairing(&found.entry()));
     let call = structure.create.call.operation.call();
     if known.is_none() {
         proposal.name.clone_from(&found.noun);

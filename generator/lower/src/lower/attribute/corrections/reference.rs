@@ -5,7 +5,7 @@ use crate::infer::{self, json_pointer};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::field::projection::{self, EACH};
 use crate::lower::field::{Field, Occurrence, conventions};
-use crate::model::{Attribute, Fact};
+use crate::model::{Fact, Reason};
 use crate::naming;
 use crate::openapi::{Api, Schema, Shape};
 use std::borrow::Cow;
@@ -30,16 +30,6 @@ pub fn name(object: &str, key: &str, is_list: bool) -> String {
         Ok(key) => format!("{object}_{key}"),
         Err(_) => conventions::id_name(object, is_list),
     }
-}
-
-/// The name and the response path of the object that a reference `attribute` replaces.
-pub fn origin(attribute: &Attribute) -> Option<(&str, &str)> {
-    let reason = attribute
-        .reasons
-        .iter()
-        .find(|one| one.is(Fact::MappedReference))?;
-    let mut names = reason.names();
-    names.next().zip(names.next())
 }
 
 /// The fields, with each referenced object replaced by its key. A response-only field of that name is dropped.
@@ -145,10 +135,9 @@ impl Reference {
             reasons: whole.reasons.clone(),
         };
         field.reasons.retain(|one| !one.is(Fact::Noise));
-        field.reasons.push(Fact::MappedReference.because(format!(
-            "the mapping makes a reference of `{object}`, which responses have at `{}`",
-            whole.wire
-        )));
+        field
+            .reasons
+            .push(Reason::of_reference(object, &whole.wire));
         Some(field)
     }
 

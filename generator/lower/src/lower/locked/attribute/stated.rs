@@ -1,10 +1,9 @@
 //! Determines which decisions about an attribute the mapping makes, or made when the previous model (the lock) was
 //! written. The lock keeps none of those.
 
-use crate::lower::attribute::extensions;
 use crate::lower::overrides::renaming;
 use crate::mapping::{Mapping, ResourceMapping};
-use crate::model::{Attribute, AttributeMap, Fact, Presence, Reason};
+use crate::model::{Attribute, AttributeMap, Fact, Presence};
 use std::collections::BTreeSet;
 
 /// For each kind of decision, whether the mapping makes it.
@@ -61,7 +60,7 @@ impl Stated {
         stated.presence |= changed.any(|one| one.kind || one.replacement || one.secrecy);
         // A vendor extension that was added or removed is a change of the API.
         let [then, now] = [locked, inferred]
-            .map(|one| Vec::from_iter(one.reasons.iter().filter(|one| extensions::is_reason(one))));
+            .map(|one| Vec::from_iter(one.reasons.iter().filter(|one| one.extension().is_some())));
         let is_corrected = [locked, inferred]
             .iter()
             .any(|one| one.is(Fact::MappedSchema) || one.is(Fact::MappedReference));
@@ -128,17 +127,8 @@ impl Stated {
     }
 }
 
-fn names_keys(reason: &Reason) -> bool {
-    reason.is(Fact::MappedEntry) || reason.is(Fact::MappedByRule)
-}
-
-/// The keys of its entry and of its rules.
 fn keys(attribute: &Attribute) -> BTreeSet<&str> {
-    let reasons = attribute.reasons.iter().filter(|one| names_keys(one));
-    // The first name of a rule is its selector.
-    reasons
-        .flat_map(|one| one.names().skip(usize::from(one.is(Fact::MappedByRule))))
-        .collect()
+    attribute.mapped_keys().collect()
 }
 
 /// The steps of the `from` and `to` paths that only one of the two attribute sets has.

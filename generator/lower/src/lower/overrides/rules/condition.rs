@@ -1,7 +1,6 @@
 //! Evaluates a rule's `where`: finds the schemas behind an attribute, and compares their keywords.
 
 use crate::infer::{json_pointer, keywords};
-use crate::lower::attribute::corrections::reference;
 use crate::mapping::Rule;
 use crate::model::{Attribute, AttributeMap};
 use crate::openapi::{Api, Schema, Shape};
@@ -38,7 +37,9 @@ pub fn objects(api: &Api, schemas: &[Rc<Schema>]) -> Vec<Rc<Schema>> {
 
 /// The schema positions of the attribute's property in `objects`. For a reference, that is the object that it replaces.
 pub fn places(api: &Api, objects: &[Rc<Schema>], attribute: &Attribute) -> Vec<Position> {
-    let wire = reference::origin(attribute).map_or(attribute.wire.as_str(), |(_, wire)| wire);
+    let wire = attribute
+        .replaced_object()
+        .map_or(attribute.wire.as_str(), |(_, wire)| wire);
     let place = |object: &Rc<Schema>| match object.property(wire) {
         Some(property) => Some(property.schema.clone()),
         None => Some(json_pointer::property(api, object, &json_pointer::steps(wire))?.schema),

@@ -14,7 +14,6 @@ use super::retype::Around;
 use super::{Entries, constraints, entry, secrets};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::attribute::address;
-use crate::lower::attribute::corrections::reference;
 use crate::lower::attribute::scope::Scope;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::{AttributeMapping, Mapping, ResourceMapping, Rule, combine, version};
@@ -397,7 +396,9 @@ impl Settings<'_> {
         places: &[Position],
     ) -> Option<AttributeMapping> {
         let prefix = &address[..address.rfind('.').map_or(0, |dot| dot + 1)];
-        let former = reference::origin(attribute).map(|(name, _)| format!("{prefix}{name}"));
+        let former = attribute
+            .replaced_object()
+            .map(|(name, _)| format!("{prefix}{name}"));
         let matching = self.rules.iter().filter(|one| {
             let mut names = former.as_deref().into_iter().chain([address]);
             one.passes(

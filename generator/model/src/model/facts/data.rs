@@ -1,0 +1,181 @@
+//! The reasons whose explanation holds data, each with its one writer and reader.
+//!
+//! The model's released structs cannot grow, so these sentences are a stored format. Do not reword them.
+
+use super::{Fact, Topic};
+use crate::model::{Attribute, Page, Reason, Resource, WireForm};
+use std::collections::BTreeMap;
+
+fn find(fact: Fact, reasons: &[Reason]) -> Option<&Reason> {
+    reasons.iter().find(|one| one.is(fact))
+}
+
+impl Reason {
+    /// The names that the explanation quotes, which the format stores nowhere else.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.because.split('`').skip(1).step_by(2)
+    }
+
+    /// The name of the split mapping entry, if this reason marks its resource as a variant.
+    pub fn split_entry(&self) -> Option<&str> {
+        self.is(Fact::SplitVariant).then(|| self.names().last())?
+    }
+
+    fn pair(&self, fact: Fact) -> Option<(&str, &str)> {
+        let mut names = self.is(fact).then(|| self.names())?;
+        names.next().zip(names.next())
+    }
+}
+
+#[doc(hidden)]
+impl Reason {
+    pub fn of_split(variant: &str, entry: &str) -> Self {
+        Fact::SplitVariant.because(format!("it is the variant `{variant}` of `{entry}`"))
+    }
+
+    pub fn of_entry(mut keys: Vec<&str>) -> Self {
+        keys.sort_unstable();
+        Fact::MappedEntry.because(match keys.is_empty() {
+            true => "the mapping has an entry for it".to_owned(),
+            false => format!("the mapping sets `{}`", keys.join("`, `")),
+        })
+    }
+
+    pub fn of_rule(selector: &str, keys: &[&str]) -> Self {
+        let keys = keys.join("`, `");
+        Fact::MappedByRule.because(format!("the rule `{selector}` sets `{keys}`"))
+    }
+
+    pub fn rule_selector(&self) -> Option<&str> {
+        self.is(Fact::MappedByRule).then(|| self.names().next())?
+    }
+
+    pub fn of_reference(object: &str, wire: &str) -> Self {
+        Fact::MappedReference.because(format!(
+            "the mapping makes a reference of `{object}`, which responses have at `{wire}`"
+        ))
+    }
+
+    /// `rule` is about [`Topic::NAME`].
+    pub fn of_name(rule: &str, name: &str, why: &str) -> Self {
+        let (rule, because) = (rule.to_owned(), format!("`{name}` {why}"));
+        Self { rule, because }
+    }
+
+    pub fn inferred_name(&self) -> Option<&str> {
+        self.is_about(Topic::NAME).then(|| self.names().next())?
+    }
+
+    pub fn of_extension(name: &str) -> Self {
+        let (rule, because) = ("extension".to_owned(), format!("`{name}` specifies it"));
+        Self { rule, because }
+    }
+
+    /// The vendor extension that made the decision.
+    pub fn extension(&self) -> Option<&str> {
+        let name = self.names().next()?;
+        (*self == Self::of_extension(name)).then_some(name)
+    }
+
+    pub fn of_digests(digests: &BTreeMap<String, String>) -> Self {
+        let line = |(key, digest)| format!("`{key}` is `{digest}`");
+        Fact::EntryDigests.because(Vec::from_iter(digests.iter().map(line)).join(", "))
+    }
+
+    pub fn digests(&self) -> Option<BTreeMap<String, String>> {
+        let names = self.is(Fact::EntryDigests).then(|| self.names())?;
+        let mut names = names.map(str::to_owned);
+        Some(std::iter::from_fn(|| names.next().zip(names.next())).collect())
+    }
+
+    pub fn of_pairing(entry: &serde_json::Value) -> Self {
+        Fact::Paired.because(entry.to_string())
+    }
+
+    /// The mapping entry that the search found, as JSON.
+    pub fn paired_entry(&self) -> Option<&str> {
+        self.is(Fact::Paired).then_some(&self.because)
+    }
+
+    pub fn of_path_pattern(pattern: &str) -> Self {
+        Fact::PathPattern.because(pattern)
+    }
+
+    pub fn path_pattern(&self) -> Option<&str> {
+        self.is(Fact::PathPattern).then_some(&self.because)
+    }
+
+    pub fn of_noun(noun: &str) -> Self {
+        Fact::Noun.because(format!("the document calls it `{noun}`"))
+    }
+
+    pub fn of_target(address: &str, target: &str) -> Self {
+        Fact::RefersTo.because(format!("`{address}` has the schema of `{target}`"))
+    }
+}
+
+impl Attribute {
+    /// The keys that its mapping entry and the rules set.
+    #[doc(hidden)]
+    pub fn mapped_keys(&self) -> impl Iterator<Item = &str> {
+        self.reasons
+            .iter()
+            .filter(|one| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule))
+            .flat_map(|one| one.names().skip(usize::from(one.is(Fact::MappedByRule))))
+    }
+
+    /// The name and the response path of the object that this reference replaces.
+    #[doc(hidden)]
+    pub fn replaced_object(&self) -> Option<(&str, &str)> {
+        let mut reasons = self.reasons.iter();
+        reasons.find_map(|one| one.pair(Fact::MappedReference))
+    }
+
+    /// The encodings in responses and in requests.
+    pub fn wire_forms(&self) -> [Option<&str>; 2] {
+        [Fact::ReadAs, Fact::SentAs].map(|fact| {
+            let reason = self.reasons.iter().rfind(|one| one.is(fact))?;
+            Some(reason.because.as_str())
+        })
+    }
+
+    /// `None` keeps the encoding that it has.
+    #[doc(hidden)]
+    pub fn set_wire_forms(&mut self, forms: [Option<WireForm>; 2]) {
+        for (fact, form) in [Fact::ReadAs, Fact::SentAs].into_iter().zip(forms) {
+            if let Some(form) = form {
+                self.reasons.retain(|one| !one.is(fact));
+                self.reasons.push(fact.because(form.to_string()));
+            }
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Resource {
+    /// The most properties that one request of an update may have.
+    pub fn max_properties(&self) -> Option<usize> {
+        let reason = find(Fact::MaxProperties, &self.reasons)?;
+        reason.because.parse().ok()
+    }
+
+    pub fn set_max_properties(&mut self, limit: u64) {
+        self.reasons
+            .push(Fact::MaxProperties.because(limit.to_string()));
+    }
+
+    /// The resource type whose schema the document gives for the attribute at `address`.
+    pub fn referenced_by(&self, address: &str) -> Option<&str> {
+        let reasons = self.reasons.iter();
+        let mut pairs = reasons.filter_map(|one| one.pair(Fact::RefersTo));
+        pairs.find_map(|(own, target)| (own == address).then_some(target))
+    }
+}
+
+#[doc(hidden)]
+impl Page {
+    /// The document's own words for the objects of a type with these `reasons`.
+    pub fn noun(reasons: &[Reason]) -> Option<&str> {
+        find(Fact::Noun, reasons)?.names().next()
+    }
+}

@@ -1,0 +1,114 @@
+//! Pins the texts in which released models store data.
+
+use crate::model::{Attribute, Page, Reason, Resource, WireForm};
+use std::collections::BTreeMap;
+
+#[track_caller]
+fn stored(reason: Reason, text: &str) -> Reason {
+    assert_eq!(format!("{}: {}", reason.rule, reason.because), text);
+    reason
+}
+
+fn attribute(reasons: Vec<Reason>) -> Attribute {
+    Attribute {
+        reasons: reasons.into(),
+        ..serde_yaml::from_str("{wire: a, kind: string, presence: optional}").unwrap()
+    }
+}
+
+#[test]
+fn mapped_keys_and_references() {
+    let rule = stored(
+        Reason::of_rule("*: a", &["read", "equal"]),
+        "mapping.rule: the rule `*: a` sets `read`, `equal`",
+    );
+    assert_eq!(rule.rule_selector(), Some("*: a"));
+    let one = attribute(vec![
+        stored(
+            Reason::of_entry(Vec::new()),
+            "mapping.attribute: the mapping has an entry for it",
+        ),
+        stored(
+            Reason::of_entry(vec!["to", "from"]),
+            "mapping.attribute: the mapping sets `from`, `to`",
+        ),
+        rule,
+        stored(
+            Reason::of_reference("site", "/a/site"),
+            "mapping.reference: the mapping makes a reference of `site`, which responses have at `/a/site`",
+        ),
+    ]);
+    assert_eq!(
+        Vec::from_iter(one.mapped_keys()),
+        ["from", "to", "read", "equal"]
+    );
+    assert_eq!(one.replaced_object(), Some(("site", "/a/site")));
+}
+
+#[test]
+fn wire_forms() {
+    let mut one = attribute(Vec::new());
+    one.set_wire_forms([Some(WireForm::String), Some(WireForm::Number)]);
+    one.set_wire_forms([None, Some(WireForm::Values(vec![(true.into(), 1.into())]))]);
+    stored(one.reasons[0].clone(), "mapping.read_as: string");
+    stored(one.reasons[1].clone(), "mapping.sent_as: [[true,1]]");
+    assert_eq!(one.wire_forms(), [Some("string"), Some("[[true,1]]")]);
+}
+
+#[test]
+fn each_reader_takes_only_its_own_reason() {
+    let digests = BTreeMap::from([("at".into(), "0a".into()), ("id".into(), "1b".into())]);
+    let all = [
+        stored(
+            Reason::of_split("cat", "pet"),
+            "variants.mapping: it is the variant `cat` of `pet`",
+        ),
+        stored(
+            Reason::of_name("name.noun", "lamp", "is a noun"),
+            "name.noun: `lamp` is a noun",
+        ),
+        stored(Reason::of_extension("x-a"), "extension: `x-a` specifies it"),
+        stored(
+            Reason::of_digests(&digests),
+            "lock.entry: `at` is `0a`, `id` is `1b`",
+        ),
+        stored(
+            Reason::of_pairing(&serde_json::json!({"id": "a"})),
+            r#"operations.paired: {"id":"a"}"#,
+        ),
+        stored(
+            Reason::of_path_pattern("^a+$"),
+            "example.path_pattern: ^a+$",
+        ),
+        stored(
+            Reason::of_noun("DNS zone"),
+            "page.noun: the document calls it `DNS zone`",
+        ),
+    ];
+    let read = |reader: fn(&Reason) -> Option<&str>| Vec::from_iter(all.iter().filter_map(reader));
+    assert_eq!(read(Reason::split_entry), ["pet"]);
+    assert_eq!(read(Reason::inferred_name), ["lamp"]);
+    assert_eq!(read(Reason::extension), ["x-a"]);
+    assert_eq!(read(Reason::paired_entry), [r#"{"id":"a"}"#]);
+    assert_eq!(read(Reason::path_pattern), ["^a+$"]);
+    assert!(read(Reason::rule_selector).is_empty());
+    assert_eq!(all.iter().find_map(Reason::digests), Some(digests));
+    assert_eq!(Page::noun(&all), Some("DNS zone"));
+}
+
+#[test]
+fn limits_and_targets_of_a_resource() {
+    let mut one: Resource = serde_yaml::from_str(
+        "{attributes: {}, import: [], operations: {create: {method: POST, path: /a}}}",
+    )
+    .unwrap();
+    one.set_max_properties(3);
+    stored(one.reasons[0].clone(), "update.max_properties: 3");
+    assert_eq!(one.max_properties(), Some(3));
+    one.reasons.push(stored(
+        Reason::of_target("site.id", "acme_site"),
+        "page.reference: `site.id` has the schema of `acme_site`",
+    ));
+    assert_eq!(one.referenced_by("site.id"), Some("acme_site"));
+    assert_eq!(one.referenced_by("site"), None);
+}
