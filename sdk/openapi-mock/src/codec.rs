@@ -24,11 +24,8 @@ pub fn decode(text: &str) -> String {
 
 /// The fields of a query or a URL-encoded form.
 pub fn pairs(text: &str) -> Vec<(String, String)> {
-    text.replace('+', " ")
-        .split('&')
-        .filter(|pair| !pair.is_empty())
-        .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
-        .map(|(name, value)| (decode(name), decode(value)))
+    form_urlencoded::parse(text.as_bytes())
+        .into_owned()
         .collect()
 }
 

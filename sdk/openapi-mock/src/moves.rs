@@ -8,6 +8,7 @@ use crate::request::Request;
 use crate::schema::elements;
 use crate::store::Entry;
 use serde_json::{Value, json};
+use tfsdk_conventions::pointer::unescape;
 
 /// Records on a stored object the operation that created it, and that operation's moves.
 pub fn attach(request: &Request, entry: &mut Entry) {
@@ -50,9 +51,7 @@ pub fn apply(object: &mut Value, moves: &[Value]) {
 
 fn steps(pointer: &Value) -> Vec<String> {
     let steps = pointer.as_str().unwrap_or_default().split('/').skip(1);
-    steps
-        .map(|step| step.replace("~1", "/").replace("~0", "~"))
-        .collect()
+    steps.map(|step| unescape(step).into_owned()).collect()
 }
 
 fn select(value: &Value, steps: &[String]) -> Option<Value> {

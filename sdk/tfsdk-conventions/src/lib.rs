@@ -12,6 +12,8 @@ pub mod default_values;
 pub mod envelope;
 pub mod id;
 pub mod placeholder;
+#[doc(hidden)]
+pub mod pointer;
 pub mod secret;
 pub mod stamp;
 pub mod status;

@@ -6,7 +6,7 @@ mod quote;
 mod text;
 
 pub use expression::{ExpressionStep, Found, PathExpression};
-pub(crate) use quote::{Reader, is_identifier, is_identifier_part, quoted};
+pub(crate) use quote::{Reader, is_identifier, quoted};
 pub use text::PathError;
 
 use crate::Value;

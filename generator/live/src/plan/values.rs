@@ -16,7 +16,7 @@ use gen_emit::view;
 use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Presence, Sent};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime};
 
 /// In an override, stands for the object's unique name.
 const UNIQUE: &str = "{unique}";
@@ -312,24 +312,8 @@ pub fn is_deadline(name: &str) -> bool {
 /// Midnight in UTC, `days` days from today.
 pub fn in_days(days: u64) -> String {
     let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
-    timestamp(now.as_secs() / 86_400 + days)
-}
-
-fn timestamp(mut days_since_1970: u64) -> String {
-    let (mut year, mut month) = (1970_u64, 1);
-    loop {
-        let is_leap =
-            year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-        let length = match month {
-            2 => 28 + u64::from(is_leap),
-            4 | 6 | 9 | 11 => 30,
-            _ => 31,
-        };
-        let Some(rest) = days_since_1970.checked_sub(length) else {
-            return format!("{year}-{month:02}-{:02}T00:00:00Z", days_since_1970 + 1);
-        };
-        (days_since_1970, year, month) = (rest, year + month / 12, month % 12 + 1);
-    }
+    let then = time::UtcDateTime::UNIX_EPOCH + now + Duration::from_secs(days * 86_400);
+    format!("{}T00:00:00Z", then.date())
 }
 
 fn require(attributes: &mut AttributeMap, path: &str) {

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::fmt;
 use std::sync::Arc;
+use tfsdk_conventions::pointer;
 
 /// A JSON pointer in its text form; empty for the root.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
@@ -41,34 +42,12 @@ impl Pointer {
 
     /// A key as a segment of a pointer: `a/b` → `a~1b`.
     pub fn escape(key: &str) -> Cow<'_, str> {
-        if !key.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
-            return Cow::Borrowed(key);
-        }
-        let mut segment = String::with_capacity(2 * key.len());
-        for character in key.chars() {
-            match character {
-                '~' => segment.push_str("~0"),
-                '/' => segment.push_str("~1"),
-                other => segment.push(other),
-            }
-        }
-        Cow::Owned(segment)
+        pointer::escape(key)
     }
 
     /// The key that a segment names: `a~1b` → `a/b`.
     pub fn unescape(segment: &str) -> Cow<'_, str> {
-        if !segment.bytes().any(|byte| byte == b'~') {
-            return Cow::Borrowed(segment);
-        }
-        let (mut key, mut start) = (String::with_capacity(segment.len()), 0);
-        for (at, pair) in segment.as_bytes().windows(2).enumerate() {
-            if let [b'~', digit @ (b'0' | b'1')] = pair {
-                key.push_str(&segment[start..at]);
-                key.push(if *digit == b'0' { '~' } else { '/' });
-                start = at + 2;
-            }
-        }
-        Cow::Owned(key + &segment[start..])
+        pointer::unescape(segment)
     }
 
     /// The segments from the root, unescaped.
@@ -133,29 +112,8 @@ impl fmt::Display for Pointer {
 
 /// `%7B` as `{`; a text that would not be UTF-8 then stays as it is.
 pub fn percent_decoded(text: &str) -> String {
-    if !text.contains('%') {
-        return text.to_owned();
-    }
-    let bytes = text.as_bytes();
-    let mut decoded = Vec::with_capacity(bytes.len());
-    let mut index = 0;
-    while index < bytes.len() {
-        let hexadecimal = bytes
-            .get(index + 1..index + 3)
-            .and_then(|pair| std::str::from_utf8(pair).ok())
-            .and_then(|pair| u8::from_str_radix(pair, 16).ok());
-        match (bytes[index], hexadecimal) {
-            (b'%', Some(byte)) => {
-                decoded.push(byte);
-                index += 3;
-            }
-            (byte, _) => {
-                decoded.push(byte);
-                index += 1;
-            }
-        }
-    }
-    String::from_utf8(decoded).unwrap_or_else(|_| text.to_owned())
+    let decoded = percent_encoding::percent_decode_str(text).decode_utf8();
+    decoded.map_or_else(|_| text.to_owned(), Cow::into_owned)
 }
 
 #[cfg(test)]

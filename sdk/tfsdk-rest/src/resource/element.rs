@@ -277,12 +277,7 @@ Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method
 
 /// The top-level properties of `parent` that do not lead to the pointer `at`.
 fn other_properties(parent: &Json, at: &str) -> Vec<String> {
-    let own = at
-        .split('/')
-        .nth(1)
-        .unwrap_or_default()
-        .replace("~1", "/")
-        .replace("~0", "~");
+    let own = pointer::unescape(at.split('/').nth(1).unwrap_or_default());
     let names = parent.as_object().into_iter().flat_map(|all| all.keys());
     names
         .filter(|name| !at.is_empty() && **name != own)

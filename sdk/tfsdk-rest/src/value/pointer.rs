@@ -2,32 +2,19 @@
 
 use crate::declaration::{Attribute, Wire};
 use tfsdk::value::json::Json;
+pub(crate) use tfsdk_conventions::pointer::escape;
 
 /// The pointer for `wire`, a property name or already a pointer; empty for the whole object.
 pub(crate) fn of(wire: &str) -> String {
     if wire.is_empty() || wire.starts_with('/') {
         wire.to_owned()
-    } else if needs_escapes(wire) {
-        ["/", &escape(wire)].concat()
     } else {
-        ["/", wire].concat()
+        ["/", &escape(wire)].concat()
     }
-}
-
-/// A property name as one token of a pointer.
-pub(crate) fn escape(name: &str) -> String {
-    match needs_escapes(name) {
-        true => name.replace('~', "~0").replace('/', "~1"),
-        false => name.to_owned(),
-    }
-}
-
-fn needs_escapes(name: &str) -> bool {
-    name.bytes().any(|byte| matches!(byte, b'~' | b'/'))
 }
 
 pub(crate) fn unescape(token: &str) -> String {
-    token.replace("~1", "/").replace("~0", "~")
+    tfsdk_conventions::pointer::unescape(token).into_owned()
 }
 
 /// The pointer to `attribute` in the response object that has it; empty for an inlined attribute, such as a variant.

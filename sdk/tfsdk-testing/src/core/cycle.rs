@@ -4,6 +4,7 @@ use super::{Core, Failure, Plan, Refreshed};
 use crate::rules::{Rule, Violation};
 use serde_json::Value as Json;
 use std::fmt;
+use tfsdk_conventions::pointer::escape;
 
 /// A lifecycle test of one object: each configuration is validated, planned, applied, refreshed and planned
 /// again without changes; then the object is imported, compared and destroyed. A provider process is
@@ -288,7 +289,7 @@ pub(crate) fn differences(
         (Json::Object(a), Json::Object(b)) => {
             let names: std::collections::BTreeSet<_> = a.keys().chain(b.keys()).collect();
             for name in names {
-                let pointer = format!("{pointer}/{}", name.replace('~', "~0").replace('/', "~1"));
+                let pointer = format!("{pointer}/{}", escape(name));
                 let (a, b) = (a.get(name), b.get(name));
                 differences(
                     a.unwrap_or(&Json::Null),

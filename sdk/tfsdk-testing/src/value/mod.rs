@@ -159,10 +159,10 @@ impl Value {
             return pointer.is_empty().then_some(self);
         };
         path.split('/').try_fold(self, |value, step| {
-            let step = step.replace("~1", "/").replace("~0", "~");
+            let step = tfsdk_conventions::pointer::unescape(step);
             match value {
                 Self::Dynamic(inner) => inner.1.pointer(&format!("/{step}")),
-                Self::Object(members) | Self::Map(members) => members.get(&step),
+                Self::Object(members) | Self::Map(members) => members.get(&*step),
                 Self::List(items) | Self::Set(items) => items.get(step.parse::<usize>().ok()?),
                 _ => None,
             }

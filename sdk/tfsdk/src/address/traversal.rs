@@ -3,7 +3,7 @@
 
 use super::{AddressError, InstanceKey};
 use crate::Number;
-use crate::path::{PathError, Reader, is_identifier_part};
+use crate::path::{PathError, Reader};
 
 #[derive(Debug)]
 pub(super) enum Part {
@@ -28,7 +28,7 @@ pub(super) fn split(text: &str) -> Result<Vec<Positioned>, AddressError> {
     let mut reader = Reader::new(text);
     skip_blank(&mut reader)?;
     let start = reader.position + 1;
-    let Some(first) = name(&mut reader) else {
+    let Some(first) = reader.identifier() else {
         return Err(reader.error("an address begins with a name").into());
     };
     let mut parts = vec![(start, Part::Name(first))];
@@ -43,7 +43,7 @@ pub(super) fn split(text: &str) -> Result<Vec<Positioned>, AddressError> {
             }
             Some('.') => {
                 skip_blank(&mut reader)?;
-                let found = name(&mut reader);
+                let found = reader.identifier();
                 Part::Name(found.ok_or_else(|| reader.error("a name must follow the dot"))?)
             }
             Some('[') => Part::Key(key(&mut reader)?),
@@ -54,20 +54,6 @@ pub(super) fn split(text: &str) -> Result<Vec<Positioned>, AddressError> {
         };
         parts.push((start, part));
     }
-}
-
-fn name(reader: &mut Reader) -> Option<String> {
-    let rest = &reader.characters[reader.position..];
-    let length = rest
-        .iter()
-        .take_while(|character| is_identifier_part(**character))
-        .count();
-    let name: String = rest[..length].iter().collect();
-    if !crate::path::is_identifier(&name) {
-        return None;
-    }
-    reader.position += length;
-    Some(name)
 }
 
 fn key(reader: &mut Reader) -> Result<InstanceKey, AddressError> {

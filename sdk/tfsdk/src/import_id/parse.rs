@@ -68,29 +68,7 @@ fn split<'a>(part: &Part, rest: &'a str, is_last: bool) -> Option<(&'a str, &'a 
 
 /// Decodes percent escapes. `None` if the result is not UTF-8.
 fn decoded(text: &str) -> Option<String> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let [first, after @ ..] = rest {
-        let escape = match (first, after) {
-            (b'%', [high, low, after @ ..]) => digit(*high)
-                .zip(digit(*low))
-                .map(|(high, low)| (high * 16 + low, after)),
-            _ => None,
-        };
-        let (byte, after) = escape.unwrap_or((*first, after));
-        bytes.push(byte);
-        rest = after;
-    }
-    String::from_utf8(bytes).ok()
-}
-
-fn digit(byte: u8) -> Option<u8> {
-    match byte {
-        b'0'..=b'9' => Some(byte - b'0'),
-        b'a'..=b'f' => Some(byte - b'a' + 10),
-        b'A'..=b'F' => Some(byte - b'A' + 10),
-        _ => None,
-    }
+    String::from_utf8(percent_encoding::percent_decode_str(text).collect()).ok()
 }
 
 fn typed(kind: Kind, text: String) -> Result<Value, (String, &'static str)> {

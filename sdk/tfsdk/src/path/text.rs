@@ -67,6 +67,11 @@ impl AttributePath {
 
 impl Reader {
     pub(super) fn name(&mut self) -> Result<Step, PathError> {
+        let name = self.identifier().map(Step::Attribute);
+        name.ok_or_else(|| self.error("a name expected"))
+    }
+
+    pub(crate) fn identifier(&mut self) -> Option<String> {
         let rest = &self.characters[self.position..];
         let length = rest
             .iter()
@@ -74,10 +79,10 @@ impl Reader {
             .count();
         let name: String = rest[..length].iter().collect();
         if !is_identifier(&name) {
-            return Err(self.error("a name expected"));
+            return None;
         }
         self.position += length;
-        Ok(Step::Attribute(name))
+        Some(name)
     }
 
     pub(super) fn bracket(&mut self) -> Result<Step, PathError> {

@@ -174,34 +174,32 @@ impl<'a> Parameters<'a> {
 
     /// Reports entries under the resource's `parameters` that match no parameter of its operations.
     pub fn report(&self, used: &[&openapi::Operation], sink: &mut Sink) {
-        let all = || {
-            let parameters = used.iter().flat_map(|operation| &operation.parameters);
-            parameters.filter(|parameter| parameter.location != Location::Path)
-        };
-        for entry in self.entry.iter().flat_map(|entry| &entry.parameters) {
-            if !all().any(|parameter| is_named(entry, parameter)) {
-                let message = format!(
-                    "the operations of this resource have no query, header or cookie parameter \
-                     `{}`",
-                    entry.value
-                );
-                let known = all().map(|parameter| parameter.name.clone()).collect();
-                unmatched(sink, &entry.position, message, &entry.value, known);
-            }
-        }
+        let entries = self.entry.map_or(&[][..], |entry| &entry.parameters);
+        let subject = "the operations of this resource have no";
+        report_unmatched(entries, used, subject, sink);
     }
 }
 
 /// Reports entries under the top-level `parameters` that match no parameter.
 pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
+    let all = Vec::from_iter(&api.operations);
+    report_unmatched(&mapping.parameters, &all, "no operation has a", sink);
+}
+
+fn report_unmatched(
+    entries: &[Placed<String>],
+    used: &[&openapi::Operation],
+    subject: &str,
+    sink: &mut Sink,
+) {
     let all = || {
-        let parameters = api.operations.iter().flat_map(|o| &o.parameters);
+        let parameters = used.iter().flat_map(|operation| &operation.parameters);
         parameters.filter(|parameter| parameter.location != Location::Path)
     };
-    for entry in &mapping.parameters {
+    for entry in entries {
         if !all().any(|parameter| is_named(entry, parameter)) {
             let message = format!(
-                "no operation has a query, header or cookie parameter `{}`",
+                "{subject} query, header or cookie parameter `{}`",
                 entry.value
             );
             let known = all().map(|parameter| parameter.name.clone()).collect();

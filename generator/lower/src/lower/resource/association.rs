@@ -1,8 +1,8 @@
 //! Lowers association resources, which link two objects by requests without a body, such as `PUT` and `DELETE
 //! /teams/{team}/members/{user}`. Their only attributes are parameters.
 
-use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::infer::{self, Proposal, id_names};
+use crate::diagnostic::Sink;
+use crate::infer::{self, id_names};
 use crate::lower::body::list_response;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
@@ -102,7 +102,8 @@ fn bind(
                 "read.nothing",
                 "no operation reads or lists it",
             ));
-            warn_unread(proposal, create, entry, sink);
+            let missed = "its removal outside Terraform is";
+            super::unread::report(subject, create, "association", missed, sink);
         }
     }
     let operations = Operations {
@@ -165,24 +166,4 @@ fn in_list(
     call.unwraps = pointer;
     call.among = same;
     Some(call)
-}
-
-fn warn_unread(
-    proposal: &Proposal,
-    create: &openapi::Operation,
-    entry: Option<&ResourceMapping>,
-    sink: &mut Sink,
-) {
-    let name = &proposal.name;
-    let message =
-        format!("no operation reads `{name}`, so its removal outside Terraform is not detected");
-    let position = entry.map_or(&create.position, |entry| &entry.position);
-    sink.push(
-        Diagnostic::warning(Code::NoRead, message)
-            .at(position, "the association created here cannot be read")
-            .help(
-                "if a list returns it, name that operation as the `list` of the entry's `read`, with the properties \
-                 that identify it under `where`; otherwise nothing can be done",
-            ),
-    );
 }

@@ -66,18 +66,18 @@ pub fn lower<'a>(
     resource.soft_delete = None;
     let reason = infer::reason("read.nothing", "no operation reads or lists it");
     resource.reasons.push(reason);
-    report(subject, create, sink);
+    let missed = "changes outside Terraform are";
+    report(subject, create, "object", missed, sink);
     Ok(resource)
 }
 
-fn report(subject: Subject<'_>, create: &Operation, sink: &mut Sink) {
+pub fn report(subject: Subject<'_>, create: &Operation, noun: &str, missed: &str, sink: &mut Sink) {
     let name = &subject.proposal.name;
-    let message =
-        format!("no operation reads `{name}`, so changes outside Terraform are not detected");
+    let message = format!("no operation reads `{name}`, so {missed} not detected");
     let position = subject.entry.map_or(&create.position, |one| &one.position);
     sink.push(
         Diagnostic::warning(Code::NoRead, message)
-            .at(position, "the object created here cannot be read")
+            .at(position, format!("the {noun} created here cannot be read"))
             .help(
                 "if a list returns it, name that operation as the `list` of the entry's `read`, with the properties \
                  that identify it under `where`; otherwise nothing can be done",

@@ -186,12 +186,8 @@ fn expected(shape: &Shape) -> &'static str {
 
 fn type_name(value: &Tree) -> &'static str {
     match value {
-        Tree::Null => "null",
         Tree::Boolean(_) => "`true` or `false`",
-        Tree::Number(_) => "a number",
-        Tree::String(_) => "a string",
-        Tree::Array(_) => "a list",
-        Tree::Object(_) => "an object",
+        other => other.kind(),
     }
 }
 

@@ -50,93 +50,56 @@ impl Registry {
     pub(crate) fn new<P: Provider>(provider: Arc<P>) -> Self {
         let data = Slot::new();
         let mut faults = Diagnostics::new();
-        let mut registry = Self {
-            resources: Kinds::new(
-                SchemaKind::Resource,
-                &|| provider.resource_types(),
-                &mut faults,
-                &data,
-                Methods {
-                    name: |kind| kind.type_name(),
-                    schema: |kind| kind.schema(),
-                    can_rebuild_schema: |kind| kind.can_rebuild_schema(),
-                    identity_schema: |kind| kind.identity_schema(),
-                    instance: |kind, data| kind.resource(data),
-                },
+        // The traits of the categories share method names, but no supertrait.
+        macro_rules! kinds {
+            ($category:ident, $types:ident, $instance:ident) => {
+                kinds!($category, $types, $instance, |_| false, |_| None)
+            };
+            ($category:ident, $types:ident, $instance:ident, $can_rebuild:expr, $identity:expr) => {
+                Kinds::new(
+                    SchemaKind::$category,
+                    &|| provider.$types(),
+                    &mut faults,
+                    &data,
+                    Methods {
+                        name: |kind| kind.type_name(),
+                        schema: |kind| kind.schema(),
+                        can_rebuild_schema: $can_rebuild,
+                        identity_schema: $identity,
+                        instance: |kind, data| kind.$instance(data),
+                    },
+                )
+            };
+        }
+        Self {
+            resources: kinds!(
+                Resource,
+                resource_types,
+                resource,
+                |kind| kind.can_rebuild_schema(),
+                |kind| kind.identity_schema()
             ),
-            data_sources: Kinds::new(
-                SchemaKind::DataSource,
-                &|| provider.data_source_types(),
-                &mut faults,
-                &data,
-                Methods {
-                    name: |kind| kind.type_name(),
-                    schema: |kind| kind.schema(),
-                    can_rebuild_schema: |kind| kind.can_rebuild_schema(),
-                    identity_schema: |_| None,
-                    instance: |kind, data| kind.data_source(data),
-                },
+            data_sources: kinds!(
+                DataSource,
+                data_source_types,
+                data_source,
+                |kind| kind.can_rebuild_schema(),
+                |_| None
             ),
-            ephemeral_resources: Kinds::new(
-                SchemaKind::EphemeralResource,
-                &|| provider.ephemeral_resource_types(),
-                &mut faults,
-                &data,
-                Methods {
-                    name: |kind| kind.type_name(),
-                    schema: |kind| kind.schema(),
-                    can_rebuild_schema: |_| false,
-                    identity_schema: |_| None,
-                    instance: |kind, data| kind.ephemeral_resource(data),
-                },
+            ephemeral_resources: kinds!(
+                EphemeralResource,
+                ephemeral_resource_types,
+                ephemeral_resource
             ),
-            list_resources: Kinds::new(
-                SchemaKind::ListResource,
-                &|| provider.list_resource_types(),
-                &mut faults,
-                &data,
-                Methods {
-                    name: |kind| kind.type_name(),
-                    schema: |kind| kind.schema(),
-                    can_rebuild_schema: |_| false,
-                    identity_schema: |_| None,
-                    instance: |kind, data| kind.list_resource(data),
-                },
-            ),
-            actions: Kinds::new(
-                SchemaKind::Action,
-                &|| provider.action_types(),
-                &mut faults,
-                &data,
-                Methods {
-                    name: |kind| kind.type_name(),
-                    schema: |kind| kind.schema(),
-                    can_rebuild_schema: |_| false,
-                    identity_schema: |_| None,
-                    instance: |kind, data| kind.action(data),
-                },
-            ),
-            state_stores: Kinds::new(
-                SchemaKind::StateStore,
-                &|| provider.state_store_types(),
-                &mut faults,
-                &data,
-                Methods {
-                    name: |kind| kind.type_name(),
-                    schema: |kind| kind.schema(),
-                    can_rebuild_schema: |_| false,
-                    identity_schema: |_| None,
-                    instance: |kind, data| kind.state_store(data),
-                },
-            ),
+            list_resources: kinds!(ListResource, list_resource_types, list_resource),
+            actions: kinds!(Action, action_types, action),
+            state_stores: kinds!(StateStore, state_store_types, state_store),
             functions: Functions::new(|| provider.functions(), &mut faults),
             provider: Box::new(ProviderAdapter::new(provider, data)),
             status: SharedStatus::default(),
             configured_stores: Configured::default(),
-            faults: Diagnostics::new(),
-        };
-        registry.faults = faults;
-        registry
+            faults,
+        }
     }
 
     /// An empty registry for a provider whose constructor failed. [`Self::started`] returns `why`.

@@ -2,6 +2,10 @@
 
 use crate::Value;
 use crate::schema::Equality;
+use time::{Date, Month};
+
+/// The Julian day from which the canonical form counts.
+const BEFORE_YEAR_0: i32 = 1_721_059;
 
 /// The same point in time as RFC 3339 writes it, whatever the offset and the form of the fraction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,12 +33,9 @@ fn parse(text: &str) -> Option<(i64, i64, &str)> {
     let hour = after(text, 10, "Tt ").and_then(|at| digits(text, at, 2))?;
     let minute = after(text, 13, ":").and_then(|at| digits(text, at, 2))?;
     let second = after(text, 16, ":").and_then(|at| digits(text, at, 2))?;
-    if !(1..=12).contains(&month)
-        || !(1..=days_in(year, month)).contains(&day)
-        || hour > 23
-        || minute > 59
-        || second > 60
-    {
+    let month = Month::try_from(month as u8).ok()?;
+    let date = Date::from_calendar_date(year as i32, month, day as u8).ok()?;
+    if hour > 23 || minute > 59 || second > 60 {
         return None;
     }
     let rest = text.get(19..)?;
@@ -48,7 +49,7 @@ fn parse(text: &str) -> Option<(i64, i64, &str)> {
         }
         None => ("", rest),
     };
-    let minutes = (days_before(year, month) + day) * 1440 + hour * 60 + minute;
+    let minutes = i64::from(date.to_julian_day() - BEFORE_YEAR_0) * 1440 + hour * 60 + minute;
     Some((minutes - offset_minutes(offset)?, second, fraction))
 }
 
@@ -79,21 +80,14 @@ fn after(text: &str, at: usize, allowed: &str) -> Option<usize> {
     allowed.contains(found).then_some(at + 1)
 }
 
-fn is_leap(year: i64) -> bool {
-    (year % 4 == 0 && year % 100 != 0) || year % 400 == 0
-}
-
-fn days_in(year: i64, month: i64) -> i64 {
-    match month {
-        2 if is_leap(year) => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_canonical_form_counts_from_the_year_0() {
+        let days = |date| Some(super::parse(&format!("{date}T00:00:00Z"))?.0 / 1440);
+        assert_eq!(days("0000-01-01"), Some(1));
+        assert_eq!(days("1970-01-01"), Some(719_529));
+        assert_eq!(days("9999-12-31"), Some(3_652_425));
+        assert_eq!(days("1900-02-29"), None);
     }
-}
-
-fn days_before(year: i64, month: i64) -> i64 {
-    let leap_days = (year + 3) / 4 - (year + 99) / 100 + (year + 399) / 400;
-    let in_year: i64 = (1..month).map(|month| days_in(year, month)).sum();
-    year * 365 + leap_days + in_year
 }

@@ -62,13 +62,7 @@ fn tokens(pointer: &str) -> Option<impl Iterator<Item = Cow<'_, str>>> {
         _ => Some(pointer.strip_prefix('/')?),
     };
     let split = rest.into_iter().flat_map(|rest| rest.split('/'));
-    Some(split.map(|token| {
-        if token.contains('~') {
-            Cow::Owned(token.replace("~1", "/").replace("~0", "~"))
-        } else {
-            Cow::Borrowed(token)
-        }
-    }))
+    Some(split.map(tfsdk_conventions::pointer::unescape))
 }
 
 fn index(token: &str) -> Option<usize> {
