@@ -15,6 +15,7 @@ mod likely_secrets;
 mod manual;
 mod mismatches;
 mod opt_in;
+mod pages;
 mod preview;
 mod readme;
 mod speakeasy;
