@@ -1194,6 +1194,8 @@ resources:
       because: the elements of `GET /stands/{standCode}/drinks` contain the ids of their objects
     - rule: lock.entry
       because: '`etag` is `ebf84394`, `list` is `8871c171`, `parameters` is `4572fbeb`, `provider.parameters` is `eb04a97b`'
+    - rule: page.text
+      because: '`stand_code`: The stand''s short name.'
   kiosk_fridge:
     at: /fridges
     description: A networked fridge. It has a property of every format.
@@ -2315,6 +2317,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: lock.entry
       because: '`provider.parameters` is `eb04a97b`'
+    - rule: page.text
+      because: '`stand_code`: The stand''s short name.'
   kiosk_mill:
     at: /mills
     attributes:
@@ -2563,6 +2567,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: lock.entry
       because: '`provider.parameters` is `eb04a97b`'
+    - rule: page.borrowed
+      because: its description is the title of an operation
   kiosk_offer:
     description: A special offer.
     attributes:
@@ -6233,6 +6239,8 @@ data_sources:
       because: it uses the read operation of the resource
     - rule: lock.entry
       because: '`provider.parameters` is `eb04a97b`'
+    - rule: page.borrowed
+      because: its description is the title of an operation
   kiosk_offer:
     description: A special offer.
     lookup: one

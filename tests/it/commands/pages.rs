@@ -44,6 +44,36 @@ fn pages_keep_the_warnings_of_the_vendor() {
 }
 
 #[test]
+fn a_page_has_the_remarks_of_responses_and_the_parameters_of_the_create() {
+    let document = r#"
+openapi: 3.0.3
+info: {title: Acme, version: "1"}
+paths:
+  /sites/{site}/disks:
+    post:
+      parameters: [{name: site, in: path, required: true, schema: {type: string}, description: Where to add it.}]
+      requestBody: {content: {application/json: {schema: {properties: {size: {type: integer, description: "In GB:\n- &gt; 60 costs more"}}}}}}
+      responses:
+        "201": &disk {description: It., content: {application/json: {schema: {properties: {id: {type: string}, size: {type: integer, description: The size. It never shrinks.}}}}}}
+  /sites/{site}/disks/{id}:
+    parameters: [{name: site, in: path, required: true, schema: {type: string}, description: Where to remove it.}]
+    get: {responses: {"200": *disk}}
+    delete: {responses: {"204": {description: Deleted.}}}
+"#;
+    assert_has(
+        &file(
+            document,
+            "resources: {disk: '/sites/{site}/disks'}",
+            "docs/resources/disk.md",
+        ),
+        &[
+            ") Where to add it.",
+            r"In GB: - \> 60 costs more It never shrinks.",
+        ],
+    );
+}
+
+#[test]
 fn an_example_is_the_request_of_the_document_without_its_secret() {
     let wanted = r#"{ engine = "pg" engine_version = "16" name = "orders" password = var.password rules = [ { port = 5432 }, { source = "office" }, ] }"#;
     assert_has(&page("version: 4", "cluster"), &[wanted]);

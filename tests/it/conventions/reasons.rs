@@ -70,7 +70,7 @@ const PRINTERS: [&str; 14] = [
 const OTHER_NAMES: [&str; 3] = ["PAGINATION.names()", "block.names()", "relation.names()"];
 
 const FACTS_WITH_DATA: &str = "EntryDigests MappedByRule MappedEntry MappedReference MaxProperties Noun Paired \
-    PathPattern ReadAs RefersTo RequestExample SentAs SplitVariant";
+    PageText PathPattern ReadAs RefersTo RequestExample SentAs SplitVariant";
 
 fn handles_data(name: &str, text: &str) -> bool {
     let code = OTHER_NAMES

@@ -22,18 +22,18 @@ fn page(mapping: &str, path: &str) -> String {
 }
 
 #[test]
-fn a_list_or_a_table_that_explains_an_enum_becomes_its_allowed_values() {
+fn a_list_or_a_table_that_explains_an_enum_stays_beside_its_allowed_values() {
     assert_has(
         &page("", "resources/plot"),
         &[
-            "(String) State of the plot. Allowed values: `sown`, `fallow` (Resting).\n",
-            "(String) Enable the fence. Allowed values: `true`, `false`.\n",
-            "(String) How light it is. Allowed values:\n  - `sun` - Six hours a day or more.\n  - `shade` - Fewer hours.\n",
+            "State of the plot\n  - `sown` - Sown\n  - `fallow` - Resting\n  - `None` - None\n\n  Allowed values: `sown`, `fallow`.\n",
+            "(String) Enable the fence.\n  - true\n  - false\n\n  Allowed values: `true`, `false`.\n",
+            "  | sun | Six hours a day or more. |\n  | shade | Fewer hours. |\n\n  Allowed values: `sun`, `shade`.\n",
         ],
     );
     assert_has(
         &page("", "data-sources/plot"),
-        &["State of the plot. Possible values: `sown`, `fallow` (Resting)"],
+        &["State of the plot\n  - `sown` - Sown\n  - `fallow` - Resting\n"],
     );
 }
 
@@ -46,18 +46,18 @@ fn another_list_stays_a_list_and_html_stays_text() {
 }
 
 #[test]
-fn the_phrases_of_code_generators_are_left_out() {
+fn the_phrases_of_code_generators_stay() {
     assert_has(
         &page("", "resources/plot"),
         &[
-            "`max_rows` (Number) The most rows. The gardener sets it. Defaults to `4`.\n",
-            "`grown` (String)\n",
+            "`max_rows` (Number) RowLimit is the most rows.The gardener sets it. Defaults to `4`.\n",
+            "`grown` (String) The grown field.\n\n  This field is part of the `crop` oneof.\n",
         ],
     );
 }
 
 #[test]
-fn a_reference_is_described_by_its_target_and_a_shared_text_describes_nothing() {
+fn a_reference_is_described_by_its_target_and_not_by_the_text_of_that_schema() {
     for path in ["resources/plot", "data-sources/plot"] {
         let page = page("", path);
         assert_has(
@@ -72,7 +72,7 @@ fn a_reference_is_described_by_its_target_and_a_shared_text_describes_nothing() 
             ],
         );
         assert!(
-            !page.contains("Adds support") && !page.contains("Base of all"),
+            !page.contains("Adds support") && page.contains("Base of all"),
             "{page}"
         );
     }
@@ -117,14 +117,14 @@ fn a_collection_beside_the_owner_is_evidence_unless_another_may_be_meant() {
 }
 
 #[test]
-fn an_introduction_has_only_sentences_about_the_object() {
+fn an_introduction_has_the_whole_description() {
     assert_has(
         &page("", "resources/site"),
-        &["\n\nManages a site in Green.\n\n##"],
+        &["\n\nManages a site in Green.\n\nAn array of Sites.\n\n##"],
     );
     assert_has(
         &page("", "resources/plot"),
-        &["\n\nManages a plot in Green. A plot is rented for one season.\n\n##"],
+        &["\n\nManages a plot in Green.\n\nPlot details. A plot is rented for one season.\n\n##"],
     );
 }
 

@@ -27,9 +27,10 @@ fn a_page_begins_with_what_the_type_manages() {
             "Reads a robot in ACME."
         );
     }
-    assert_eq!(
-        lead("", "resources/ssh_key"),
-        "Manages an SSH key in ACME. A key lets its owner log in."
+    assert_eq!(lead("", "resources/ssh_key"), "Manages an SSH key in ACME.");
+    assert_has(
+        &file("", "docs/resources/ssh_key.md"),
+        &["ACME.\n\nSend a request to this endpoint to list them. A key lets its owner log in.\n"],
     );
 }
 

@@ -2,7 +2,7 @@
 
 use crate::process::{Cost, measure as run};
 use crate::share::{Share, StandIn};
-use anyhow::{Context, Result};
+use anyhow::Result;
 use std::path::{Path, PathBuf};
 
 /// Folders in which Terraform finds the committed provider for PowerDNS.

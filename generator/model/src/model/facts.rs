@@ -159,6 +159,8 @@ facts! {
     RefersTo = "page.reference",
     /// The explanation is the document's example of the create request, as JSON with attribute names.
     RequestExample = "page.example",
+    /// The explanation quotes an attribute's name, and goes on with the description for its page.
+    PageText = "page.text",
 }
 
 impl Fact {

@@ -3,12 +3,12 @@ variable "action" {
   type = string
 }
 
-variable "city" {
+variable "stand_city" {
   type = string
 }
 
 resource "kiosk_stand" "example" {
-  city = var.city
+  city = var.stand_city
   code = "my-stand"
 }
 

@@ -38,6 +38,14 @@ fn lookup(provider: &Provider, type_name: &str, resource: &Resource) -> Option<[
         .as_ref()
         .or((!read.among.is_empty()).then_some(read));
     let list = own.or(search.map(|one| &one.list))?;
+    // Some released lists name their parent like the object's own key.
+    if list
+        .path_parameters
+        .values()
+        .any(|one| resource.import.last() == Some(one))
+    {
+        return None;
+    }
     let keys = resource
         .attributes
         .iter()

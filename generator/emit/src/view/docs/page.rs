@@ -3,7 +3,7 @@
 use super::attribute::Owner;
 use super::lead::plural;
 use super::markdown::{Block, Links, parse, print, unformatted};
-use super::prose::{line, own_block, quoted};
+use super::prose::{code, line, own_block, quoted, series};
 use super::schema::{self, Shown};
 use super::{Documentation, import, timeouts, wait_note};
 use crate::model::{self, Fact, Page};
@@ -89,7 +89,7 @@ pub fn unused_update(resource: &model::Resource, operations: Option<&String>) ->
         .find(|one| one.is(Fact::UpdateUnused));
     let of_doubt = || Some(format!("-> With this provider, {}.", line(&doubt?.because)));
     let named = operations.map(|all| {
-        let all = super::prose::code(all);
+        let all = series(&Vec::from_iter(all.split(", ").map(code)), "or");
         format!("-> Some changes replace the object, because the provider does not call {all}.")
     });
     named.or_else(of_doubt)

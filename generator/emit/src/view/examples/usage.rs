@@ -397,6 +397,12 @@ impl Configuration<'_> {
             if is_open && place.type_name == self.main && !literals::is_credential(name) {
                 self.lacking.insert(place.address_of(name));
             }
+            // Objects share the ids that they refer to, but not their own values.
+            let name =
+                match is_open && place.type_name != self.main && !name.starts_with(place.noun) {
+                    true => &format!("{}_{name}", place.noun),
+                    false => name,
+                };
             Sample::Expression(self.variables.refer(name, place.noun, attribute))
         })
     }

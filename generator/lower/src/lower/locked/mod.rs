@@ -33,6 +33,7 @@ pub mod spelling;
 pub use body::{Body, is_sent, request_location};
 pub use entry::{is_ignored, record};
 pub use index::Index;
+pub use place::Place;
 
 use crate::mapping::Mapping;
 use crate::model::{Action, DataSource, Ephemeral, Provider, Resource};

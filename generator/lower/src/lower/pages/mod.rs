@@ -3,16 +3,15 @@
 //! last, and changes no schema.
 
 mod categories;
+mod descriptions;
 mod nouns;
 mod references;
 mod request_example;
 
 use super::locked::Index;
-use super::schema::description;
-use crate::model::{Fact, Page, Provider, Topic};
+use crate::model::{Page, Provider, Topic};
 use crate::openapi::Api;
 use crate::source::Tree;
-use std::collections::HashSet;
 
 pub fn add(api: &Api, provider: &mut Provider) {
     // A type that the lock keeps has the reasons of an earlier document.
@@ -30,7 +29,8 @@ pub fn add(api: &Api, provider: &mut Provider) {
         nouns::add(api, &index, provider);
         references::add(api, &index, provider, None);
         request_example::add(api, &index, provider);
-        mark_titles(api, provider);
+        descriptions::mark_titles(api, provider);
+        descriptions::complete(api, &index, provider);
         add_links(api, provider);
     }
 }
@@ -46,38 +46,6 @@ pub fn add_references(api: &Api, provider: &mut Provider, type_name: &str) {
 pub fn add_unpublished_references(api: &Api, provider: &mut Provider) {
     if !provider.docs {
         references::add(api, &Index::new(api), provider, None);
-    }
-}
-
-/// Marks the resources, and their data sources, whose description comes from an operation's title such as "Get a hive".
-fn mark_titles(api: &Api, provider: &mut Provider) {
-    const MOST_WORDS: usize = 12;
-    let is_title = |text: &&str| {
-        let is_word =
-            |word: &str| word != "-" && !word.contains(['.', ',', ':', ';', '(', '[', '!', '\n']);
-        text.trim_end_matches('.').split(' ').all(is_word) && text.split(' ').count() <= MOST_WORDS
-    };
-    let summaries = api.operations.iter().map(|one| one.summary.trim());
-    let titles: HashSet<String> = summaries
-        .filter(is_title)
-        .map(description::subject)
-        .collect();
-    let reason = Fact::BorrowedDescription.because("its description is the title of an operation");
-    for (name, resource) in &mut provider.resources {
-        let text = &resource.description;
-        if !text.is_empty()
-            && titles.contains(text)
-            && !Fact::MappedDescription.is_among(&resource.reasons)
-        {
-            resource.reasons.push(reason.clone());
-            if let Some(source) = provider
-                .data_sources
-                .get_mut(name)
-                .filter(|one| one.description == *text)
-            {
-                source.reasons.push(reason.clone());
-            }
-        }
     }
 }
 

@@ -127,6 +127,13 @@ fn markdown(text: &str) -> String {
         }
         let (piece, length) = match rest.as_bytes().first() {
             Some(b'<') if !in_code => tag(rest),
+            // At the start of a line or an item, `>` would begin a quote.
+            Some(b'&')
+                if rest.starts_with("&gt;")
+                    && cleaned.trim_end_matches([' ', '-', '*']).ends_with('\n') =>
+            {
+                None
+            }
             Some(b'&') if !in_code => entity(rest),
             Some(b'`') => {
                 in_code = !in_code;

@@ -109,6 +109,10 @@ impl Reason {
         Fact::Noun.because(format!("the document calls it `{noun}`"))
     }
 
+    pub fn of_page_text(attribute: &str, text: &str) -> Self {
+        Fact::PageText.because(format!("`{attribute}`: {text}"))
+    }
+
     pub fn of_target(address: &str, target: &str) -> Self {
         Fact::RefersTo.because(format!("`{address}` has the schema of `{target}`"))
     }
@@ -173,6 +177,12 @@ impl Resource {
     pub fn set_request_example(&mut self, arguments: &serde_json::Value) {
         self.reasons
             .push(Fact::RequestExample.because(arguments.to_string()));
+    }
+
+    /// The description of a top-level attribute for the page, if the document says more than the schema does.
+    pub fn page_text(&self, attribute: &str) -> Option<&str> {
+        let mut reasons = self.reasons.iter().filter(|one| one.is(Fact::PageText));
+        reasons.find_map(|one| one.because.strip_prefix(&format!("`{attribute}`: ")))
     }
 
     /// The resource type whose schema the document gives for the attribute at `address`.

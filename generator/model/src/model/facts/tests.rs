@@ -114,4 +114,9 @@ fn limits_and_targets_of_a_resource() {
     one.set_request_example(&serde_json::json!({"size": 2}));
     stored(one.reasons[2].clone(), r#"page.example: {"size":2}"#);
     assert_eq!(one.request_example()["size"], 2);
+    one.reasons.push(stored(
+        Reason::of_page_text("size", "In `GB`."),
+        "page.text: `size`: In `GB`.",
+    ));
+    assert_eq!(one.page_text("size"), Some("In `GB`."));
 }

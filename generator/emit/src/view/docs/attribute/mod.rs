@@ -7,12 +7,12 @@ mod tests;
 mod text;
 mod unexplained;
 
-pub use text::append;
+pub use text::{append, blocks};
 
 use super::Documentation;
 use super::markdown::{Block, code};
 use super::prose::line;
-use crate::model::{Attribute, Fact, Operation, Page};
+use crate::model::{Attribute, Fact, Operation, Page, Presence};
 use crate::view::references::parents::Target;
 use crate::view::references::{self, Site};
 use std::collections::{BTreeMap, HashMap};
@@ -93,7 +93,14 @@ impl Owner<'_> {
         let is_in_path =
             is_root && parameters.any(|one| one == site.name) || references::is_in_path(attribute);
         let is_borrowed = attribute.is(Fact::BorrowedDescription);
-        let mut blocks = text::blocks(own_description(attribute), entry.is_known);
+        let resource = self.docs.provider.resources.get(self.type_name);
+        // The path parameters of a data source are not those of the create.
+        let is_resource =
+            resource.is_some_and(|one| one.operations.create.method == self.operation.method);
+        let longer = resource
+            .filter(|_| is_root && (is_resource || !entry.is_argument))
+            .and_then(|one| one.page_text(site.name));
+        let mut blocks = text::blocks(longer.unwrap_or(own_description(attribute)), entry.is_known);
         let parent = self.parents.get(site.name).filter(|_| is_root).copied();
         let target = parent.or_else(|| {
             self.docs
@@ -130,6 +137,17 @@ impl Owner<'_> {
 /// The words of the document or the mapping about the attribute itself.
 pub fn own_description(attribute: &Attribute) -> &str {
     let (text, _) = attribute.description_and_default();
+    if let Some(members) = attribute
+        .kind
+        .object()
+        .filter(|_| text.is_empty() && attribute.inline)
+    {
+        // The page does not show a variant's discriminator.
+        let mut constants = members
+            .values()
+            .filter(|one| one.presence == Presence::Constant);
+        return constants.next().map_or("", |one| &one.description);
+    }
     let is_foreign = attribute.is(Fact::BorrowedDescription) || text == Page::UNDESCRIBED;
     if is_foreign { "" } else { text }
 }

@@ -1,4 +1,4 @@
-//! Lays out an attribute's OpenAPI description as an item of a list. The words stay, except that attribute names take
+//! Lays out an OpenAPI description for a registry page. The words stay, except that attribute names take
 //! the place of property names.
 
 use crate::naming;
@@ -8,8 +8,13 @@ use crate::view::docs::markdown::{Block, Links, code, parse};
 pub fn blocks(description: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<Block> {
     let mut all = parse(description, Links::Resolvable);
     all.iter_mut().for_each(|block| adapt(block, is_known));
-    if let Some(Block::Paragraph(text)) = all.last_mut() {
-        end_sentence(text);
+    // A paragraph before a list or code may lead into it.
+    for block in all.iter_mut().rev() {
+        match block {
+            Block::Paragraph(text) if text.ends_with("**") => {}
+            Block::Paragraph(text) => end_sentence(text),
+            _ => break,
+        }
     }
     all
 }

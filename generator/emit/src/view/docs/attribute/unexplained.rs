@@ -87,7 +87,8 @@ impl Owner<'_> {
             _ => "identifier",
         };
         let noun = self.docs.leads.noun(target);
-        let is_role = !id::OPAQUE.contains(&stem)
+        let is_role = !references::is_in_path(attribute)
+            && !id::OPAQUE.contains(&stem)
             && stems(stem)
                 .iter()
                 .any(|word| !stems(target).contains(word) && !stems(&noun).contains(word));

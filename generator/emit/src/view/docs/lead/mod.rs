@@ -261,9 +261,12 @@ pub fn introduction(shown: &str, description: &str, reasons: &[Reason]) -> Vec<B
     if Fact::BorrowedDescription.is_among(reasons) {
         return Vec::new();
     }
-    let (mut blocks, known) = (parse(description, Links::Resolvable), stems(shown));
+    let (mut blocks, known) = (
+        super::attribute::blocks(description, &|_| false),
+        stems(shown),
+    );
     let is_known = |word: &String| known.contains(word) || is_listed(word, "a all an get the");
-    if let Some(Block::Paragraph(title) | Block::Heading(_, title)) = blocks.first()
+    if let Some(Block::Paragraph(title)) = blocks.first()
         && title.is_ascii()
         && stems(title).iter().all(is_known)
     {

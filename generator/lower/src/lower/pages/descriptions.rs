@@ -1,0 +1,102 @@
+//! Records where a registry page needs another description than the provider's schema has.
+
+use crate::lower::locked::{Index, Place};
+use crate::lower::schema::description;
+use crate::model::{Attribute, Fact, Provider, Reason};
+use crate::naming::fold;
+use crate::openapi::Api;
+use std::collections::HashSet;
+
+/// Marks the resources, and their data sources, whose description comes from an operation's title such as "Get a hive".
+pub fn mark_titles(api: &Api, provider: &mut Provider) {
+    const MOST_WORDS: usize = 12;
+    let is_title = |text: &&str| {
+        let is_word =
+            |word: &str| word != "-" && !word.contains(['.', ',', ':', ';', '(', '[', '!', '\n']);
+        text.trim_end_matches('.').split(' ').all(is_word) && text.split(' ').count() <= MOST_WORDS
+    };
+    let summaries = api.operations.iter().map(|one| one.summary.trim());
+    let titles: HashSet<String> = summaries
+        .filter(is_title)
+        .flat_map(|one| [one.to_owned(), description::subject(one)])
+        .collect();
+    let reason = Fact::BorrowedDescription.because("its description is the title of an operation");
+    for (name, resource) in &mut provider.resources {
+        let text = &resource.description;
+        // That of an association may go on with a note that the page has anyway.
+        let title = text
+            .lines()
+            .next()
+            .filter(|_| Fact::Association.is_among(&resource.reasons));
+        if !text.is_empty()
+            && titles.contains(title.unwrap_or(text))
+            && !Fact::MappedDescription.is_among(&resource.reasons)
+        {
+            resource.reasons.push(reason.clone());
+            if let Some(source) = provider
+                .data_sources
+                .get_mut(name)
+                .filter(|one| one.description == *text)
+            {
+                source.reasons.push(reason.clone());
+            }
+        }
+    }
+}
+
+/// A value may be described in each request and response, and an attribute has only one of those texts.
+pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
+    for resource in provider
+        .resources
+        .values_mut()
+        .filter(|one| one.element.is_none())
+    {
+        let (place, create) = (
+            Place::of_resource(api, index, resource),
+            &resource.operations.create,
+        );
+        let parameters = index
+            .operation(api, create)
+            .map_or(&[][..], |one| &one.parameters);
+        let is_own = |one: &Attribute| {
+            !(one.inline
+                || one.whole
+                || one.has_mapped("description")
+                || one.is(Fact::BorrowedDescription))
+        };
+        for (name, attribute) in resource.attributes.iter().filter(|(_, one)| is_own(one)) {
+            let own = attribute.description_and_default().0;
+            let in_path = parameters
+                .iter()
+                .filter(|one| create.path_parameters.get(&one.name) == Some(name));
+            let text = match attribute.is(Fact::PathParameter) {
+                true => description::first(in_path.map(|one| &one.description)),
+                false => with_remarks(own, &place.of(attribute, true)),
+            };
+            if !text.is_empty() && text != own {
+                resource.reasons.push(Reason::of_page_text(name, &text));
+            }
+        }
+    }
+}
+
+/// Adds what the other bodies say after their first sentence, which defines the value once more.
+fn with_remarks(own: &str, place: &Place<'_>) -> String {
+    let mut text = own.to_owned();
+    let bodies = [&place.create, &place.created, &place.read];
+    for schema in bodies.iter().filter_map(|body| body.schemas.first()) {
+        let other = description::clean(&schema.description);
+        let starts = other.match_indices('.').map(|(at, _)| &other[at + 1..]);
+        let mut rests = starts.filter(|rest| {
+            rest.starts_with([' ', '\n']) && rest.trim_start().starts_with(char::is_uppercase)
+        });
+        let is_new =
+            |rest: &&str| !fold(&text).contains(&fold(rest.split('.').next().unwrap_or_default()));
+        if other != own
+            && let Some(rest) = rests.find(is_new)
+        {
+            text = format!("{text}\n\n{}", rest.trim_start());
+        }
+    }
+    text
+}
