@@ -32,6 +32,8 @@ Examples:
   gen test --spec openapi.yaml --lock generated/terraform-provider-acme --record
   ACME_TOKEN=... gen test --spec openapi.yaml --live http://127.0.0.1:3000 --fix";
 
+const STRICT: &str = "Also exit with 1 for a warning, an unused operation, a skipped or incomplete resource, or a wrong generated example";
+
 /// The default time limit for one test against the mock, in seconds.
 const TIMEOUT: u32 = 30;
 
@@ -39,7 +41,7 @@ const TIMEOUT: u32 = 30;
 const SILENCE: Duration = Duration::from_secs(10);
 
 #[derive(Debug, clap::Args)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, mut_arg("strict", |flag| flag.help(STRICT)))]
 #[command(group = clap::ArgGroup::new("recorded").args(["lock", "live"]).multiple(true))]
 pub struct Arguments {
     /// The resources to test; the provider's prefix is optional [default: all]

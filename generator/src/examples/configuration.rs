@@ -91,7 +91,7 @@ pub fn evaluate(expression: &Expression, core: &Core) -> Result<Json, String> {
             }
         }
         Expression::Traversal(path) => {
-            let names = path.operators.iter().map_while(|step| match step.value() {
+            let names = path.operators.iter().filter_map(|step| match step.value() {
                 TraversalOperator::GetAttr(name) => Some(name.as_str()),
                 _ => None,
             });

@@ -32,14 +32,11 @@ impl Example {
 
 /// The example of each type, and the other Terraform files that the crate in `folder` has by hand.
 pub fn all(model: &Provider, folder: &Path) -> Result<Vec<Example>, Problem> {
-    let mut handwritten = Handwritten::read(folder)?.documentation;
+    let handwritten = Handwritten::read(folder)?.documentation;
     let sdk = Sdk::vendored();
     let views = Crate::new(model, &sdk);
     let mut all = Vec::new();
-    for view in views
-        .examples()
-        .filter(|one| model.docs && !one.path.ends_with(".sh"))
-    {
+    for view in views.examples().filter(|_| model.docs) {
         let mut example = Example {
             path: view.path,
             text: view.text,
@@ -54,11 +51,7 @@ pub fn all(model: &Provider, folder: &Path) -> Result<Vec<Example>, Problem> {
             .get(name)
             .is_some_and(|one| !one.examples.is_empty())
             && (example.is_of_resource() || !model.resources.contains_key(name));
-        if let Some((path, text)) =
-            handwritten.remove_entry(&format!("{HANDWRITTEN}/{}", example.path))
-        {
-            (example.text, example.source) = (text, Some(folder.join(path).display().to_string()));
-        } else if !is_usage {
+        if !is_usage || handwritten.contains_key(&format!("{HANDWRITTEN}/{}", example.path)) {
             continue;
         } else if is_mapped {
             example.source = Some(format!(
@@ -68,5 +61,13 @@ pub fn all(model: &Provider, folder: &Path) -> Result<Vec<Example>, Problem> {
         }
         all.push(example);
     }
+    let own = handwritten
+        .into_iter()
+        .filter(|(path, _)| path.ends_with(".tf") || path.ends_with(".hcl"));
+    all.extend(own.map(|(path, text)| Example {
+        path: path[HANDWRITTEN.len() + 1..].to_owned(),
+        text,
+        source: Some(folder.join(path).display().to_string()),
+    }));
     Ok(all)
 }

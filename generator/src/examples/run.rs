@@ -130,7 +130,7 @@ impl Examples<'_> {
         if !applies {
             return Ok(None);
         }
-        self.set_variables(keyword, name, &mut config)?;
+        self.set_variables(keyword, name, &mut config, core).await?;
         // The object that another kind of block addresses need not exist, so only its request must be valid.
         let is_applied = configuration::is_known(&config)
             && match keyword {
@@ -180,18 +180,24 @@ impl Examples<'_> {
                         .is_some_and(|one| one == name || *one == rest[1..])
                 }) {
                     true => Ok(Some(Verdict::Skipped(name.to_owned()))),
-                    false => Err("the provider has no such type".into()),
+                    false => Err(format!(
+                        "the provider has no such type of `{}`",
+                        block.ident.as_str()
+                    )
+                    .into()),
                 }
             }
             _ => Ok(None),
         }
     }
 
-    fn set_variables(
+    /// The data source of a resource gets the values of an object that is created for it.
+    async fn set_variables(
         &self,
         keyword: &str,
         name: &str,
         config: &mut Json,
+        core: &mut Core,
     ) -> serde_json::Result<()> {
         let attributes = match keyword {
             "data" => &self.model.data_sources[name].arguments,
@@ -201,7 +207,16 @@ impl Examples<'_> {
         };
         let tested = self.cases.resources.get(name).map(|case| &case.create);
         let tested = serde_json::to_string(&tested)?.replace(UNIQUE, "example");
-        fill(config, attributes, &serde_json::from_str(&tested)?);
+        let (mut tested, address): (Json, _) =
+            (serde_json::from_str(&tested)?, format!("{name}.found"));
+        if keyword == "data"
+            && tested.is_object()
+            && !self.untestable.contains(name)
+            && core.apply(&address, tested.clone()).await.is_ok()
+        {
+            tested = core.state(&address).map_or(tested, |object| object.json());
+        }
+        fill(config, attributes, &tested);
         Ok(())
     }
 }
@@ -229,6 +244,7 @@ fn fill(value: &mut Json, attributes: &AttributeMap, tested: &Json) {
             (None, _, member) if *member == unknown() => {
                 *member = tested
                     .get(name)
+                    .filter(|one| !one.is_null())
                     .cloned()
                     .or_else(|| sample(attribute))
                     .unwrap_or_else(unknown);

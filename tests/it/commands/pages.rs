@@ -90,6 +90,18 @@ fn a_value_of_the_mapping_comes_first_even_if_it_looks_like_a_placeholder() {
 }
 
 #[test]
+fn a_value_of_the_mapping_is_neither_respelt_nor_forced_on_a_child() {
+    let mapping = "resources: {cluster: {attributes: {engine: {example: pg}}}}";
+    assert_has(&page(mapping, "kafka_topic"), &[r#"engine = "kafka""#]);
+    let project = Project::new(DOCUMENT);
+    project.write(
+        "mapping.yaml",
+        "resources: {cluster: {attributes: {engine_version: {example: 1.10}}}}",
+    );
+    assert_has(&project.error("model"), &["needs quotes"]);
+}
+
+#[test]
 fn a_parent_has_the_variant_of_its_child_and_a_request_with_fillers_is_ignored() {
     assert_has(
         &page("version: 4", "kafka_topic"),
@@ -98,6 +110,45 @@ fn a_parent_has_the_variant_of_its_child_and_a_request_with_fillers_is_ignored()
             "{ cluster_id = acme_cluster.example.id retention = var.retention }",
         ],
     );
+}
+
+#[test]
+fn an_example_has_what_a_description_requires_of_its_values() {
+    for (text, is_set) in [
+        ("Required when engine is `pg`.", true),
+        ("This is required for Redis.", false),
+        ("Required unless `seal` is set.", true),
+        ("Required if `engineVersion` is not set.", false),
+    ] {
+        let page = file(
+            &DOCUMENT.replace("Only for Redis.", text),
+            "version: 4",
+            "docs/resources/cluster.md",
+        );
+        assert_eq!(page.contains("eviction = "), is_set, "{text}");
+    }
+}
+
+#[test]
+fn a_path_that_takes_a_name_gets_one_and_elements_keep_their_description() {
+    let parameter = "kafka_topics:\n    parameters: &named [{name: cluster, in: path, required: true, schema: {type: string}, description: Cluster name.}]";
+    let document = DOCUMENT
+        .replace("{cluster_id}", "{cluster}")
+        .replace("kafka_topics:", parameter)
+        .replace(
+            "kafka_topics/{id}:",
+            "kafka_topics/{id}:\n    parameters: *named",
+        )
+        .replace("items: {", "items: {description: Set only one member., ");
+    let page = |name| {
+        file(
+            &document,
+            "version: 4",
+            &format!("docs/resources/{name}.md"),
+        )
+    };
+    assert_has(&page("kafka_topic"), &["= acme_cluster.example.name"]);
+    assert_has(&page("cluster"), &["Who may connect. Set only one member."]);
 }
 
 #[test]
@@ -146,7 +197,10 @@ fn a_union_shows_the_variant_of_the_request_or_of_the_child() {
 fn the_mock_refuses_an_example_that_is_only_valid_for_terraform() {
     let project = Project::new(DOCUMENT);
     let path = "examples/resources/acme_kafka_topic/resource.tf";
-    assert_eq!(project.json("test")["examples"][path], "applied");
+    assert_has(
+        &project.text("test"),
+        &["4 applied, 0 only validated, 0 wrong"],
+    );
     project.write(
         "openapi.yaml",
         &DOCUMENT.replace(
@@ -196,7 +250,7 @@ fn a_wrong_handwritten_example_fails_with_its_line() {
             "`rules` is not a block",
         ),
         (
-            cluster("engine = acme_cluster.b.motor"),
+            cluster("engine = acme_cluster.b[0].motor"),
             "has no attribute `motor`",
         ),
         (cluster("engine = = 1"), "line 4"),

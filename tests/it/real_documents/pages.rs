@@ -23,9 +23,10 @@ const SPECS: [&str; 9] = [
     "unleash/openapi.json",
 ];
 
-/// The most pages with each defect; none with any other. Six have a cron expression that looks like a list, one a list
-/// in the description of a security scheme, and one an id for which the document's own example is `my-gateway`.
-const TOLERATED: [(Defect, usize); 2] = [(Defect::Flattened, 7), (Defect::FalseSample, 1)];
+/// The most pages with each defect; none with any other. Six have a cron expression that looks like a list, four a list
+/// that CommonMark runs together, one a list in the description of a security scheme, and one an id for which
+/// the document's own example is `my-gateway`.
+const TOLERATED: [(Defect, usize); 2] = [(Defect::Flattened, 11), (Defect::FalseSample, 1)];
 
 /// Some of `specs`, and all of `labelled`, unpacked into `folder`.
 fn documents(folder: &Path) -> Vec<PathBuf> {

@@ -35,8 +35,10 @@ pub fn from_json(json: &Json, ty: &Type) -> Result<Value, String> {
             Ok(Value::Dynamic(Box::new((ty, value))))
         }
         (Type::Bool, Json::Bool(value)) => Ok(Value::Bool(*value)),
-        (Type::Bool, Json::String(text)) if text == "true" => Ok(Value::Bool(true)),
-        (Type::Bool, Json::String(text)) if text == "false" => Ok(Value::Bool(false)),
+        (Type::Bool, Json::String(text)) if text == "true" || text == "1" => Ok(Value::Bool(true)),
+        (Type::Bool, Json::String(text)) if text == "false" || text == "0" => {
+            Ok(Value::Bool(false))
+        }
         (Type::Number, Json::Number(number)) => decimal(&number.to_string()),
         (Type::Number, Json::String(text)) => decimal(text).or_else(|_| mismatch()),
         (Type::String, Json::String(text)) => Ok(Value::text(text)),

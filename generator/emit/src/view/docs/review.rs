@@ -55,9 +55,13 @@ pub fn review_pages(
                 findings.push(docs.finding(name, Flaw::SharedDescription, Vec::new()));
             }
         }
-        let select = |test: &dyn Fn(&Attribute) -> bool| {
-            let all = arguments(&resource.attributes).filter(|(_, one)| test(one));
+        let select = |test: &dyn Fn(&str, &Attribute) -> bool| {
+            let all = arguments(&resource.attributes).filter(|(name, one)| test(name, one));
             Vec::from_iter(all.map(|(name, _)| name.clone()))
+        };
+        let is_reference = |name: &str, one: &Attribute| {
+            let has_target = resource.referenced_by(&format!("{name}.id")).is_some();
+            one.kind.object().is_some() && (has_target || has_reference_shape(one))
         };
         let lacking = if has_own_example(name) {
             Vec::new()
@@ -66,17 +70,14 @@ pub fn review_pages(
         };
         let of_arguments = [
             (Flaw::ExampleNeedsValue, lacking),
-            (
-                Flaw::ReferenceAsObject,
-                select(&|one| one.kind.object().is_some() && has_reference_shape(one)),
-            ),
+            (Flaw::ReferenceAsObject, select(&is_reference)),
             (
                 Flaw::SharedDescription,
-                select(&|one| is_shared(own_description(one)) && !one.has_mapped("description")),
+                select(&|_, one| is_shared(own_description(one)) && !one.has_mapped("description")),
             ),
             (
                 Flaw::NoDescription,
-                select(&|one| own_description(one).is_empty()),
+                select(&|_, one| own_description(one).is_empty()),
             ),
         ];
         let found = of_arguments.into_iter().filter(|(_, all)| !all.is_empty());

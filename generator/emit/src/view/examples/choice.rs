@@ -1,8 +1,9 @@
 //! Chooses the optional arguments that a documentation example sets besides the required ones.
 
 use super::literals;
-use super::sample::{Member, allowed, documented, members_with};
+use super::sample::{Member, Sample, allowed, documented, members_with};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Sent, Validator};
+use crate::naming::fold;
 use crate::view::references::is_id;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -25,10 +26,13 @@ pub fn members(
     let stated = attributes.iter().filter(|(_, one)| has_stated_value(one));
     let is_pair = attributes.contains_key("key") || attributes.contains_key("name");
     let essential = optional.iter().filter(|(name, one)| {
-        key == Some(name) && !is_id(name, one)
+        key == Some(name)
+            && (!is_id(name, one)
+                || name
+                    .strip_suffix("_id")
+                    .is_some_and(|other| !noun.contains(other)))
             || is_pair && matches!(*name, "key" | "value") && attributes.contains_key("value")
             || !is_pair && *name == "enabled" && one.kind == Kind::Boolean
-            || is_said_to_be_required(one)
     });
     let names = optional
         .iter()
@@ -37,25 +41,43 @@ pub fn members(
     let named = names
         .min_by_key(|(name, _)| *name != "name")
         .filter(|_| requested.is_empty() || key.is_some())
+        // A key that is called like the object is its name.
+        .filter(|_| !key.is_some_and(|key| noun.ends_with(key) && key != "key"))
         .into_iter();
     let mut wanted = Vec::from_iter(stated.map(|(name, _)| name.as_str()));
     wanted.extend(&requested);
     wanted.extend(named.chain(essential).map(|(name, _)| *name));
-    let members = members_with(attributes, &wanted, 0);
-    if members
+    let mut members = with_described(attributes, &optional, wanted.clone());
+    if !members
         .iter()
         .any(|one| is_content(&attributes[one.name.as_str()]))
     {
-        return members;
+        let mut best = optional.clone();
+        best.sort_by_key(|(name, one)| rank(name, one));
+        let good = best
+            .iter()
+            .enumerate()
+            .filter(|(at, (name, one))| *at == 0 || rank(name, one) < 3);
+        wanted.extend(good.take(MOST_FILLED).map(|(_, (name, _))| *name));
+        members = with_described(attributes, &optional, wanted);
     }
-    let mut best = optional;
-    best.sort_by_key(|(name, one)| rank(name, one));
-    let good = best
-        .iter()
-        .enumerate()
-        .filter(|(at, (name, one))| *at == 0 || rank(name, one) < 3);
-    wanted.extend(good.take(MOST_FILLED).map(|(_, (name, _))| *name));
-    members_with(attributes, &wanted, 0)
+    members
+}
+
+/// The `wanted` members, and the `optional` ones whose descriptions require them beside those.
+fn with_described<'a>(
+    attributes: &AttributeMap,
+    optional: &[(&'a str, &Attribute)],
+    mut wanted: Vec<&'a str>,
+) -> Vec<Member> {
+    let mut members = members_with(attributes, &wanted, 0);
+    for (name, one) in optional {
+        if is_said_to_be_required(one, attributes, &members) {
+            wanted.push(name);
+            members = members_with(attributes, &wanted, 0);
+        }
+    }
+    members
 }
 
 fn has_stated_value(attribute: &Attribute) -> bool {
@@ -99,22 +121,42 @@ fn is_default(attribute: &Attribute) -> bool {
         || text.is_some() && attribute.description_and_default().1 == text.as_deref()
 }
 
-/// Whether the description calls the argument required. A schema that also serves the update may not declare that.
-fn is_said_to_be_required(attribute: &Attribute) -> bool {
-    let mut sentences = attribute
-        .description
-        .split(['.', ';', '\n'])
-        .map(|one| one.trim_matches([' ', '*', '_', '(', ')']));
-    sentences.any(|one| {
-        let rest = one
-            .strip_prefix("Required")
-            .or(one.strip_prefix("required"));
-        rest.is_some_and(|rest| {
-            rest.is_empty()
-                || [" when creating", " on creat", " for creat"]
-                    .iter()
-                    .any(|when| rest.starts_with(when))
-        })
+/// Whether the description calls the argument required: always, on creation, or under a condition that `chosen` meets.
+fn is_said_to_be_required(
+    attribute: &Attribute,
+    siblings: &AttributeMap,
+    chosen: &[Member],
+) -> bool {
+    let text = attribute.description.to_ascii_lowercase();
+    let sentences = text
+        .split(['.', ';', '\n', '('])
+        .map(|one| one.trim_matches([' ', '*', '_', ')']));
+    let mut conditions = sentences.filter_map(|one| {
+        one.strip_prefix("required")
+            .or_else(|| Some(one.split_once(" is required")?.1).filter(|rest| !rest.is_empty()))
+    });
+    conditions.any(|condition| {
+        let words = Vec::from_iter(condition.split([' ', ',', '=']).map(fold));
+        let mentions = |term: &str| !fold(term).is_empty() && words.contains(&fold(term));
+        let mut values = chosen
+            .iter()
+            .filter(|one| allowed(&siblings[one.name.as_str()]).is_some() || mentions(&one.name));
+        match mentions("unless") || mentions("not") {
+            true => {
+                siblings.keys().any(|name| mentions(name))
+                    && !chosen.iter().any(|one| mentions(&one.name))
+            }
+            false => {
+                condition.is_empty()
+                    || words.get(2).is_some_and(|word| word.starts_with("creat"))
+                    || values.any(|one| {
+                        one.value
+                            .as_ref()
+                            .and_then(Sample::single)
+                            .is_some_and(|value| mentions(&value))
+                    })
+            }
+        }
     })
 }
 
@@ -134,10 +176,10 @@ fn has_usable_example(name: &str, attribute: &Attribute) -> bool {
 /// Ranks an argument: the lower, the more self-explanatory its value.
 fn rank(name: &str, attribute: &Attribute) -> u8 {
     match &attribute.kind {
-        _ if attribute.sensitive => 7,
+        _ if attribute.sensitive || matches!(name, "state" | "status") => 7,
         _ if is_id(name, attribute) => 5,
         _ if has_usable_example(name, attribute) || name == "description" => 0,
-        Kind::Boolean if name == "enabled" => 1,
+        Kind::Boolean if name.ends_with("enabled") => 1,
         _ if allowed(attribute).is_some() => 2,
         Kind::Boolean => 3,
         kind if kind.object().is_some() => 4,

@@ -187,8 +187,8 @@ impl Configuration<'_> {
     /// Adds a resource, after those that it refers to.
     fn declare(&mut self, type_name: &str) {
         let resource = &self.usage.provider.resources[type_name];
-        let request = self.request(type_name);
-        let attributes = &literals::with_request(&resource.attributes, &request);
+        let (attributes, request) = self.with_request(type_name);
+        let attributes = &attributes;
         let subject = Subject {
             attributes,
             ..Subject::of_resource(type_name, resource)
@@ -209,16 +209,24 @@ impl Configuration<'_> {
         self.finished.insert(type_name.to_owned(), true);
     }
 
-    /// The document's request example, unless the main type needs another variant of this one.
-    fn request(&self, type_name: &str) -> Json {
+    /// A resource's attributes and its request example, unless the main type needs another variant of it.
+    fn with_request(&self, type_name: &str) -> (Attributes, Json) {
         let resource = &self.usage.provider.resources[type_name];
-        let request = resource.request_example();
-        match variant::mentioned(self.main, type_name, &resource.attributes) {
-            Some((name, value)) if request[name] != value && !request[name].is_object() => {
-                json!({name: value})
+        let (mut attributes, mut request) =
+            (resource.attributes.clone(), resource.request_example());
+        if let Some((name, value)) = variant::mentioned(self.main, type_name, &resource.attributes)
+        {
+            // This also overrules the mapping, whose value is for the parent's own page.
+            if let Some(selector) = attributes.get_mut(name) {
+                selector.example = value
+                    .as_str()
+                    .map(|one| model::Literal::String(one.to_owned()));
             }
-            _ => request,
+            if request[name] != value && !request[name].is_object() {
+                request = json!({name: value});
+            }
         }
+        (literals::with_request(&attributes, &request), request)
     }
 
     /// Gives the `members` of a block their final values, and declares its parents.

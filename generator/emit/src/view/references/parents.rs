@@ -6,6 +6,7 @@ use crate::model::{
     Resource,
 };
 use std::collections::BTreeMap;
+use tfsdk_conventions::id;
 
 /// A resource's type name and one of its attributes.
 pub type Target<'a> = (&'a str, &'a str);
@@ -206,7 +207,12 @@ impl<'a> Parents<'a> {
         let all = self.ancestors(subject.type_name, subject.operation, !subject.owns_path);
         let keys = all.into_iter().filter_map(|mut one| {
             let (own, theirs) = one.attributes.pop()?;
-            Some((own, (one.type_name, theirs)))
+            // The child's path may take the name of a parent that is itself addressed by its id.
+            let name = super::implied_key(subject.attributes.get(own)?)
+                .filter(|_| id::OPAQUE.contains(&theirs));
+            let mut all = self.provider.resources[one.type_name].attributes.keys();
+            let name = all.find(|one| Some(one.as_str()) == name);
+            Some((own, (one.type_name, name.map_or(theirs, String::as_str))))
         });
         keys.filter(|(name, target)| self.fits(subject, name, *target))
             .collect()

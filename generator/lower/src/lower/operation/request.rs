@@ -165,7 +165,12 @@ pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
             let is_file = call.wraps.is_empty() && files.contains(&&attribute.wire);
             let described = attribute.description.ends_with(BYTES);
             if (whole || is_file) && attribute.sent != Sent::Never && !described {
-                let text = format!("{} {BYTES}", attribute.description);
+                let is_open = attribute.description.ends_with(char::is_alphanumeric);
+                let text = format!(
+                    "{}{} {BYTES}",
+                    attribute.description,
+                    if is_open { "." } else { "" }
+                );
                 attribute.description = text.trim().to_owned();
             }
         }

@@ -2,7 +2,8 @@
 
 use crate::lower::schema::values::literal;
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, Literal, Presence};
+use crate::model::{Attribute, Kind, Literal, Presence};
+use crate::source::Tree;
 
 /// The entry's example as a value of the attribute.
 ///
@@ -23,6 +24,9 @@ pub fn stated(
     }
     if attribute.kind.object().is_some() {
         return Err("the example of an object is built from those of its members");
+    }
+    if attribute.kind == Kind::String && matches!(value, Tree::Number(_)) {
+        return Err("it is a string, so the value needs quotes");
     }
     let example = literal(value, &attribute.kind).ok_or("the value has another type")?;
     match attribute

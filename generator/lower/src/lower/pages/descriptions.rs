@@ -2,7 +2,7 @@
 
 use crate::lower::locked::{Index, Place};
 use crate::lower::schema::description;
-use crate::model::{Attribute, Fact, Provider, Reason};
+use crate::model::{Attribute, Fact, Kind, Provider, Reason};
 use crate::naming::fold;
 use crate::openapi::Api;
 use std::collections::HashSet;
@@ -60,6 +60,7 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
             .map_or(&[][..], |one| &one.parameters);
         let is_own = |one: &Attribute| {
             !(one.inline
+                || !one.sent_at.is_empty()
                 || one.whole
                 || one.has_mapped("description")
                 || one.is(Fact::BorrowedDescription))
@@ -71,7 +72,7 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
                 .filter(|one| create.path_parameters.get(&one.name) == Some(name));
             let text = match attribute.is(Fact::PathParameter) {
                 true => description::first(in_path.map(|one| &one.description)),
-                false => with_remarks(own, &place.of(attribute, true)),
+                false => with_remarks(own, attribute, &place.of(attribute, true)),
             };
             if !text.is_empty() && text != own {
                 resource.reasons.push(Reason::of_page_text(name, &text));
@@ -80,8 +81,9 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
     }
 }
 
-/// Adds what the other bodies say after their first sentence, which defines the value once more.
-fn with_remarks(own: &str, place: &Place<'_>) -> String {
+/// Adds what the other bodies say after their first sentence, which defines the value once more, and the
+/// description of its elements.
+fn with_remarks(own: &str, attribute: &Attribute, place: &Place<'_>) -> String {
     let mut text = own.to_owned();
     let bodies = [&place.create, &place.created, &place.read];
     for schema in bodies.iter().filter_map(|body| body.schemas.first()) {
@@ -98,5 +100,12 @@ fn with_remarks(own: &str, place: &Place<'_>) -> String {
             text = format!("{text}\n\n{}", rest.trim_start());
         }
     }
-    text
+    let element = attribute
+        .kind
+        .object()
+        .map(|_| place.inside(&attribute.kind).description());
+    match element.filter(|one| !matches!(attribute.kind, Kind::Object(_)) && !text.contains(one)) {
+        Some(element) => format!("{text}\n\n{element}").trim_start().to_owned(),
+        None => text,
+    }
 }

@@ -6,7 +6,7 @@ mod vocabulary;
 
 pub use grammar::{plural, stems};
 
-use super::markdown::{Block, Links, parse};
+use super::markdown::{Block, Links, parse, print};
 use super::prose::{code, plain, series};
 use crate::model::{
     DataSource, Fact, Lookup, Operation, Page, Presence, Provider, Reason, Resource, Validator,
@@ -198,12 +198,17 @@ impl<'a> Leads<'a> {
         Some(self.provider.resources.get_key_value(&name)?.0)
     }
 
-    /// The first section of the document's description. Further sections are the API's manual.
+    /// The first section of the document's description, or the start of a long one. The rest is the API's manual.
     pub fn product(&self) -> Vec<Block> {
+        const LONGEST: usize = 1_000;
         let is_heading = |one: &Block| matches!(one, Block::Heading(..));
         let blocks = parse(&self.provider.description, Links::Resolvable);
         let section = blocks.into_iter().skip_while(is_heading);
-        section.take_while(|one| !is_heading(one)).collect()
+        let mut section = Vec::from_iter(section.take_while(|one| !is_heading(one)));
+        if print(&section).len() > LONGEST {
+            section.truncate(1);
+        }
+        section
     }
 
     fn short<'n>(&self, type_name: &'n str) -> &'n str {
