@@ -65,10 +65,11 @@ impl Examples<'_> {
             let outcome = self
                 .block(block, &mut core, verdict == Verdict::Applied)
                 .await;
+            // The values that a data source sends are those of the test, not of the example.
             let invalid = mock
                 .requests()
                 .into_iter()
-                .find(|one| !one.violations.is_empty());
+                .find(|one| !one.violations.is_empty() && !block.has_ident("data"));
             let invalid = invalid
                 .map(|one| format!("{} {}: {}", one.method, one.path, one.violations.join("; ")));
             let line = example.text[..block.span().map_or(0, |span| span.start)]
@@ -131,7 +132,7 @@ impl Examples<'_> {
             return Ok(None);
         }
         self.set_variables(keyword, name, &mut config, core).await?;
-        // The object that another kind of block addresses need not exist, so only its request must be valid.
+        // The object that another kind of block addresses need not exist.
         let is_applied = configuration::is_known(&config)
             && match keyword {
                 "data" => core.read_data_source(name, config).await.is_ok(),

@@ -21,7 +21,7 @@ use std::rc::Rc;
 
 /// Keys that are not checked: they take effect outside the lowering of their type, or they name an operation or a type
 /// to pin it against changes in the document.
-const UNCHECKED: [&str; 14] = [
+const UNCHECKED: [&str; 15] = [
     "at",
     "call",
     "list",
@@ -29,6 +29,7 @@ const UNCHECKED: [&str; 14] = [
     "element",
     "description",
     "docs",
+    "example",
     "examples",
     "import",
     "identity",

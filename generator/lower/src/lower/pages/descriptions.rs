@@ -2,7 +2,7 @@
 
 use crate::lower::locked::{Index, Place};
 use crate::lower::schema::description;
-use crate::model::{Attribute, Fact, Kind, Provider, Reason};
+use crate::model::{Attribute, Fact, Kind, Operation, Provider, Reason};
 use crate::naming::fold;
 use crate::openapi::Api;
 use std::collections::HashSet;
@@ -51,13 +51,10 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
         .values_mut()
         .filter(|one| one.element.is_none())
     {
-        let (place, create) = (
+        let (place, operations) = (
             Place::of_resource(api, index, resource),
-            &resource.operations.create,
+            &resource.operations,
         );
-        let parameters = index
-            .operation(api, create)
-            .map_or(&[][..], |one| &one.parameters);
         let is_own = |one: &Attribute| {
             !(one.inline
                 || !one.sent_at.is_empty()
@@ -67,11 +64,21 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
         };
         for (name, attribute) in resource.attributes.iter().filter(|(_, one)| is_own(one)) {
             let own = attribute.description_and_default().0;
-            let in_path = parameters
-                .iter()
-                .filter(|one| create.path_parameters.get(&one.name) == Some(name));
+            let in_path = |call: &Operation| {
+                let all = index.operation(api, call)?.parameters.iter();
+                let own = all.filter(|one| call.path_parameters.get(&one.name) == Some(name));
+                Some(description::first(own.map(|one| &one.description)))
+                    .filter(|text| !text.is_empty())
+            };
             let text = match attribute.is(Fact::PathParameter) {
-                true => description::first(in_path.map(|one| &one.description)),
+                true => {
+                    let mut others = operations.read.iter().chain(&operations.delete);
+                    let added = others.find_map(|call| own.strip_prefix(&in_path(call)?));
+                    in_path(&operations.create)
+                        .zip(added)
+                        .map(|(text, added)| text + added)
+                        .unwrap_or_default()
+                }
                 false => with_remarks(own, attribute, &place.of(attribute, true)),
             };
             if !text.is_empty() && text != own {
@@ -92,8 +99,14 @@ fn with_remarks(own: &str, attribute: &Attribute, place: &Place<'_>) -> String {
         let mut rests = starts.filter(|rest| {
             rest.starts_with([' ', '\n']) && rest.trim_start().starts_with(char::is_uppercase)
         });
-        let is_new =
-            |rest: &&str| !fold(&text).contains(&fold(rest.split('.').next().unwrap_or_default()));
+        let is_new = |rest: &&str| {
+            !fold(&text).contains(&fold(
+                rest.trim_start()
+                    .split(['.', '\n'])
+                    .next()
+                    .unwrap_or_default(),
+            ))
+        };
         if other != own
             && let Some(rest) = rests.find(is_new)
         {
