@@ -9,29 +9,26 @@ use axum::{Json, Router};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 const ZONES: &str = "/api/v1/servers/localhost/zones";
 
 type Zones = Arc<Mutex<BTreeMap<String, Value>>>;
-/// How often each method was called.
-pub type Calls = BTreeMap<String, usize>;
 
 /// A running server; it ends with the process.
 pub struct Api {
     address: SocketAddr,
-    calls: Arc<Mutex<Calls>>,
+    requests: Arc<AtomicUsize>,
 }
 
 impl Api {
     /// Listens at a free port of this machine.
     pub fn start() -> Result<Self> {
-        let calls = Arc::<Mutex<Calls>>::default();
-        let counted = calls.clone();
+        let requests = Arc::<AtomicUsize>::default();
+        let counted = requests.clone();
         let count = move |request: Request, next: Next| {
-            let method = request.method().as_str().to_owned();
-            let mut calls = counted.lock().unwrap_or_else(PoisonError::into_inner);
-            *calls.entry(method).or_default() += 1;
+            counted.fetch_add(1, Ordering::Relaxed);
             next.run(request)
         };
         let runtime = tokio::runtime::Builder::new_current_thread()
@@ -48,7 +45,7 @@ impl Api {
             .layer(from_fn(count))
             .with_state(Zones::default());
         std::thread::spawn(move || runtime.block_on(axum::serve(listener, router).into_future()));
-        Ok(Self { address, calls })
+        Ok(Self { address, requests })
     }
 
     /// Where it is, without the path.
@@ -56,9 +53,9 @@ impl Api {
         format!("http://{}", self.address)
     }
 
-    /// How often each method was called since this was last asked.
-    pub fn calls(&self) -> Calls {
-        std::mem::take(&mut *self.calls.lock().unwrap_or_else(PoisonError::into_inner))
+    /// How many requests came since this was last asked.
+    pub fn requests(&self) -> usize {
+        self.requests.swap(0, Ordering::Relaxed)
     }
 }
 

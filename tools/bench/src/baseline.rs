@@ -2,14 +2,13 @@
 
 use crate::api::Api;
 use crate::process::{Cost, measure as run, medians};
-use crate::workspace::{Workspace, zones};
+use crate::workspace::{OBJECTS, Workspace};
 use anyhow::Result;
 use std::path::{Path, PathBuf};
 
 const DOCUMENTS: [&str; 4] = ["cloudflare", "github", "kubernetes-swagger2", "stripe"];
 const PROVIDER: &str = "terraform-provider-powerdns";
 const RUNS: usize = 5;
-const OBJECTS: usize = 200;
 const STEPS: [(&str, &[&str]); 3] = [
     ("create", &["terraform", "apply", "-auto-approve"]),
     ("refresh", &["terraform", "plan", "-detailed-exitcode"]),
@@ -61,17 +60,17 @@ pub fn generation(root: &Path, baseline: &Path) -> Result<()> {
 
 /// The provider's processor time and requests in each step.
 pub fn lifecycle(root: &Path, baseline: &Path) -> Result<()> {
+    let built = crate::build::provider(root, PROVIDER)?;
     let providers = [
-        (Workspace::of(baseline.join(PROVIDER))?, Api::start()?),
-        (Workspace::new(root)?, Api::start()?),
+        (Workspace::new(&baseline.join(PROVIDER))?, Api::start()?),
+        (Workspace::new(&built)?, Api::start()?),
     ];
     println!("| Step of {OBJECTS} objects | Baseline | This build | Ratio |");
     println!("| --- | ---: | ---: | ---: |");
     for (step, command) in STEPS {
         let measure = |(workspace, api): &(Workspace, Api)| -> Result<(f64, usize)> {
-            let text = zones(&api.endpoint()).replace("= 1000", &format!("= {OBJECTS}"));
-            let (_, share) = workspace.shared(1, "objects", &text, command)?;
-            Ok((share.provider, api.calls().values().sum()))
+            let share = workspace.run(&api.endpoint(), command)?;
+            Ok((share.provider, api.requests()))
         };
         let (old, new) = (measure(&providers[0])?, measure(&providers[1])?);
         let cell = |(cpu, requests): (f64, usize)| format!("{cpu:.3} s, {requests} requests");

@@ -24,8 +24,6 @@ pub struct Share {
     pub starts: usize,
     /// Its processor seconds.
     pub provider: f64,
-    /// Those of the programs that stood in for it, which are nobody's.
-    pub stand_in: f64,
     /// The largest resident set of any of its processes, in megabytes.
     pub memory: f64,
 }
@@ -64,12 +62,11 @@ impl StandIn {
         let mut share = Share::default();
         for line in notes.lines() {
             let figures: Vec<f64> = line.split(' ').map(str::parse).collect::<Result<_, _>>()?;
-            let [provider, stand_in, memory] = figures[..] else {
-                anyhow::bail!("a note has three figures");
+            let [provider, memory] = figures[..] else {
+                anyhow::bail!("a note has two figures");
             };
             share.starts += 1;
             share.provider += provider;
-            share.stand_in += stand_in;
             share.memory = share.memory.max(memory);
         }
         Ok(share)
@@ -91,12 +88,7 @@ fn run(provider: &Path) -> Result<ExitCode> {
         .create(true)
         .open(notes)?;
     let used = getrusage(UsageWho::RUSAGE_CHILDREN)?;
-    let line = format!(
-        "{} {} {}\n",
-        seconds(used),
-        seconds(getrusage(UsageWho::RUSAGE_SELF)?),
-        used.max_rss() as f64 / 1024.0
-    );
+    let line = format!("{} {}\n", seconds(used), used.max_rss() as f64 / 1024.0);
     notes.write_all(line.as_bytes())?;
     Ok(match status.success() {
         true => ExitCode::SUCCESS,
