@@ -45,7 +45,7 @@ fn by_operation(model: &Provider) -> Map<String, Value> {
         let moves = [of_parameters(resource), of_object(&resource.attributes)].concat();
         let create = &resource.operations.create;
         if !moves.is_empty() {
-            all.insert(mock_steps::name(create), moves.into());
+            all.insert(create.call(), moves.into());
         }
     }
     all

@@ -38,19 +38,15 @@ fn of_resource(resource: &Resource) -> Vec<(String, Value)> {
         let call = call.filter(|_| is_described(fact))?;
         let description = json!({
             "step": step,
-            "create": name(&operations.create),
-            "read": name(source_call),
+            "create": operations.create.call(),
+            "read": source_call.call(),
             "object": source_call.unwraps,
             "values": values(resource, call),
             "keys": keys(resource, call, step == "create"),
         });
-        Some((name(call), description))
+        Some((call.call(), description))
     });
     steps.collect()
-}
-
-pub fn name(call: &Operation) -> String {
-    format!("{} {}", call.method.as_str(), call.path)
 }
 
 pub fn pointer(place: &str) -> String {

@@ -10,9 +10,9 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
     let resource = &resource.with_distinct_parameters();
     let operations = &resource.operations;
     let optional = |operation: &Option<model::Operation>| operation.as_ref().map(self::operation);
-    let all = [Some(&operations.create), operations.read.as_ref()]
+    let all = operations
+        .steps()
         .into_iter()
-        .chain([operations.update.as_ref(), operations.delete.as_ref()])
         .chain([operations.list.as_ref()])
         .chain(operations.then.iter().map(|then| Some(&then.call)))
         .chain([resource.find.as_ref()]);

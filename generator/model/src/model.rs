@@ -245,7 +245,37 @@ pub struct Operations {
     pub then: Vec<Then>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+impl Operations {
+    /// The read, unless it looks for the object in a list.
+    #[doc(hidden)]
+    pub fn direct_read(&self) -> Option<&Operation> {
+        self.read.as_ref().filter(|read| read.among.is_empty())
+    }
+
+    /// Create, read, update and delete.
+    #[doc(hidden)]
+    pub fn steps(&self) -> [Option<&Operation>; 4] {
+        [
+            Some(&self.create),
+            self.read.as_ref(),
+            self.update.as_ref(),
+            self.delete.as_ref(),
+        ]
+    }
+
+    #[doc(hidden)]
+    pub fn steps_mut(&mut self) -> [Option<&mut Operation>; 4] {
+        [
+            Some(&mut self.create),
+            self.read.as_mut(),
+            self.update.as_mut(),
+            self.delete.as_mut(),
+        ]
+    }
+}
+
+/// The default is an optional string.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Attribute {
     /// The API's name of the property, or a JSON pointer to it (starting with `/`).
@@ -298,36 +328,6 @@ pub struct Attribute {
     pub reasons: Reasons,
 }
 
-/// An optional string.
-impl Default for Attribute {
-    fn default() -> Self {
-        Self {
-            wire: String::new(),
-            kind: Kind::String,
-            presence: Presence::Optional,
-            plan: PlanRule::AsConfigured,
-            replaces: false,
-            sent: Sent::Always,
-            returned: Returned::Always,
-            sensitive: false,
-            write_only: false,
-            reset: None,
-            inline: false,
-            whole: false,
-            sent_at: String::new(),
-            replaces_when: Vec::new(),
-            clear: Clear::ByBody,
-            equality: Equality::Exact,
-            default: None,
-            validators: Vec::new(),
-            example: None,
-            description: String::new(),
-            deprecated: String::new(),
-            reasons: Default::default(),
-        }
-    }
-}
-
 impl Attribute {
     /// Whether a data source has it.
     pub fn is_readable(&self) -> bool {
@@ -353,9 +353,10 @@ fn is_false(value: &bool) -> bool {
 }
 
 /// The type of an attribute or element.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
+    #[default]
     String,
     Integer,
     Number,
@@ -412,13 +413,27 @@ impl Kind {
             _ => None,
         }
     }
+
+    /// The attributes of [`Self::object`], if there is one.
+    #[doc(hidden)]
+    pub fn members(&self) -> impl Iterator<Item = &Attribute> {
+        self.object().into_iter().flat_map(|all| all.values())
+    }
+
+    /// Whether a member at any depth passes `test`.
+    #[doc(hidden)]
+    pub fn contains(&self, test: fn(&Attribute) -> bool) -> bool {
+        self.members()
+            .any(|one| test(one) || one.kind.contains(test))
+    }
 }
 
 /// Who sets an attribute.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Presence {
     Required,
+    #[default]
     Optional,
     Computed,
     OptionalComputed,

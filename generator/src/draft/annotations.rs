@@ -24,10 +24,7 @@ impl<'a> Annotations<'a> {
     }
 
     pub fn root(&self) -> Position {
-        Position {
-            file: self.api.file,
-            pointer: Pointer::root(),
-        }
+        Position::root(self.api.file)
     }
 
     /// Converts the extension `name` at `at`. It counts as carried over if `convert` understands its value.
@@ -120,10 +117,7 @@ fn all(api: &Api, prefix: &str) -> Vec<Annotation> {
         if file.tree.get("overlay").is_some() {
             continue;
         }
-        let root = Position {
-            file: number,
-            pointer: Pointer::root(),
-        };
+        let root = Position::root(number);
         let is_nested = |node: &Tree| matches!(node, Tree::Object(_) | Tree::Array(_));
         let mut open = vec![(root, &file.tree)];
         while let Some((owner, node)) = open.pop() {

@@ -137,7 +137,7 @@ fn schema(
                 .text(&alias),
         }
     }
-    for ignored in schema.get("ignores").map_or(&[][..], Tree::elements) {
+    for ignored in schema.list("ignores") {
         let ignored = address(ignored.as_str().unwrap_or_default());
         entry
             .entry("attributes")

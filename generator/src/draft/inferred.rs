@@ -4,7 +4,7 @@
 use super::Draft;
 use super::node::Node;
 use crate::infer;
-use crate::model::Fact;
+use crate::model::{Doubt, Fact};
 use crate::report::{Analysis, Coverage, Status};
 use crate::source::quote::{flow, scalar};
 use std::collections::BTreeMap;
@@ -22,12 +22,8 @@ pub fn resources(draft: &mut Draft, analysis: &Analysis) {
             .text(&resource.at);
     }
     for (name, candidate) in &analysis.model.candidates {
-        let doubts: Vec<_> = candidate
-            .doubts
-            .iter()
-            .map(|doubt| doubt.because.as_str())
-            .collect();
-        let why = format!("Not generated unless listed: {}.", doubts.join("; "));
+        let doubts = Doubt::summary(&candidate.doubts);
+        let why = format!("Not generated unless listed: {doubts}.");
         resources
             .entry(name)
             .introduce(&why)

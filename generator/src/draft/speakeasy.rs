@@ -250,7 +250,7 @@ fn wait(polling: &Tree) -> Option<String> {
     let mut parts = Vec::new();
     for (criteria, key) in [("successCriteria", "done"), ("failureCriteria", "fail")] {
         let mut states = Vec::new();
-        for criterion in poll.get(criteria).map_or(&[][..], Tree::elements) {
+        for criterion in poll.list(criteria) {
             let (left, state) = criterion.get("condition")?.as_str()?.split_once("==")?;
             if left.trim() != "$statusCode" {
                 let names = left

@@ -49,7 +49,7 @@ fn reasons_are_only_printed() {
 }
 
 /// The files that copy an explanation into a message or into another explanation.
-const PRINTERS: [&str; 14] = [
+const PRINTERS: [&str; 13] = [
     "emit/src/view/docs/page.rs",
     "live/src/derive/update.rs",
     "live/src/experiment/dialect.rs",
@@ -60,9 +60,8 @@ const PRINTERS: [&str; 14] = [
     "lower/src/lower/attribute/tree.rs",
     "lower/src/lower/lint/mod.rs",
     "lower/src/lower/overrides/rules/mod.rs",
-    "lower/src/report/coverage/text.rs",
-    "lower/src/report/explain.rs",
     "lower/src/report/explain/",
+    "model/src/model/confidence.rs",
     "src/draft/inferred.rs",
 ];
 

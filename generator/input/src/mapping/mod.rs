@@ -188,7 +188,7 @@ pub struct ConnectionMapping {
 }
 
 /// One entry of `resources`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct ResourceMapping {
     pub position: Position,
     /// The path of the collection, or of the singleton.
@@ -240,35 +240,7 @@ impl ResourceMapping {
     pub fn at(position: &Position) -> Self {
         Self {
             position: position.clone(),
-            at: None,
-            create: None,
-            read: None,
-            update: None,
-            delete: None,
-            list: None,
-            data_sources: DataSourcesMapping::default(),
-            is_data_source: false,
-            relations: Vec::new(),
-            page: PageMapping::default(),
-            deprecated: None,
-            then: Vec::new(),
-            parts: PartsMapping::default(),
-            on_destroy: None,
-            protect: false,
-            gone: Vec::new(),
-            soft_delete: None,
-            identity: IdentityMapping::default(),
-            state: StateMapping::default(),
-            layout: LayoutMapping::default(),
-            element: None,
-            envelope: None,
-            etag: None,
-            skip: Vec::new(),
-            parameters: Vec::new(),
-            variants: None,
-            waiting: WaitingMapping::default(),
-            attributes: BTreeMap::new(),
-            hooks: Vec::new(),
+            ..Self::default()
         }
     }
 }
@@ -282,16 +254,13 @@ impl Mapping {
         entry: &crate::source::Tree,
         file: usize,
     ) -> bool {
-        use crate::source::{Pointer, Tree};
+        use crate::source::Tree;
         let around = |key: &str, inner| Tree::Object([(key.into(), inner)].into_iter().collect());
         let (tree, sink) = (
             around(section, around(name, entry.clone())),
             &mut Default::default(),
         );
-        let root = Position {
-            file,
-            pointer: Pointer::root(),
-        };
+        let root = Position::root(file);
         read::Reader { sink }.mapping(&tree, &root, self);
         !sink.has_errors()
     }

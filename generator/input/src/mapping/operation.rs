@@ -13,7 +13,7 @@ use crate::source::Position;
 use std::collections::BTreeMap;
 
 /// `DELETE /a/{id}`, an `operationId`, or an object with `call` and more.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct OperationMapping {
     pub position: Position,
     pub call: Option<String>,
@@ -40,19 +40,7 @@ impl OperationMapping {
     pub fn at(position: &Position) -> Self {
         Self {
             position: position.clone(),
-            call: None,
-            list: None,
-            same: BTreeMap::new(),
-            query: BTreeMap::new(),
-            headers: BTreeMap::new(),
-            cookies: BTreeMap::new(),
-            wrap: None,
-            unwrap: None,
-            undocumented: false,
-            body: None,
-            pagination: None,
-            mask: None,
-            gone: Vec::new(),
+            ..Self::default()
         }
     }
 }

@@ -170,9 +170,7 @@ impl Reader<'_> {
                 "parameters" => resource.parameters = self.strings(value, &place, PARAMETER),
                 "skip" => {
                     let wanted = "a list of `update` and `delete`";
-                    let elements = self.elements_of(value, &place, wanted);
-                    for (index, element) in elements.iter().enumerate() {
-                        let place = place.child(&index.to_string());
+                    for (element, place) in self.elements_of(value, &place, wanted) {
                         let all = [Step::Update, Step::Delete];
                         let step = self.keyword(element, &place, ["update", "delete"], all);
                         resource.skip.extend(step);
@@ -400,12 +398,9 @@ impl Reader<'_> {
     pub(super) fn texts(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, String> {
         let mut texts = BTreeMap::new();
         for (name, value) in self.entries_of(tree, at, "a map from names to strings") {
-            match value {
-                Tree::String(text) | Tree::Number(text) => {
-                    texts.insert(name.to_string(), text.to_string());
-                }
-                Tree::Boolean(value) => drop(texts.insert(name.to_string(), value.to_string())),
-                other => self.reject(&at.child(name), other, "a string"),
+            match value.scalar_text() {
+                Some(text) => drop(texts.insert(name.to_string(), text)),
+                None => self.reject(&at.child(name), value, "a string"),
             }
         }
         texts

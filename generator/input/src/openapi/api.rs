@@ -380,6 +380,23 @@ impl Operation {
             _ => None,
         }
     }
+
+    /// The first parameter of this name, in any location.
+    #[doc(hidden)]
+    pub fn parameter(&self, name: &str) -> Option<&Parameter> {
+        self.parameters.iter().find(|one| one.name == name)
+    }
+
+    #[doc(hidden)]
+    pub fn parameter_in(&self, location: Location, name: &str) -> Option<&Parameter> {
+        self.parameters_in(location).find(|one| one.name == name)
+    }
+
+    #[doc(hidden)]
+    pub fn parameters_in(&self, location: Location) -> impl Iterator<Item = &Parameter> {
+        let all = self.parameters.iter();
+        all.filter(move |one| one.location == location)
+    }
 }
 
 /// Where a parameter is sent.

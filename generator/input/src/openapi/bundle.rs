@@ -270,10 +270,8 @@ impl Bundler<'_> {
                     })
                     .collect(),
                 "allOf" | "oneOf" | "anyOf" | "prefixItems" => value
-                    .elements()
-                    .iter()
-                    .enumerate()
-                    .map(|(index, branch)| self.schema(&here.child(&index.to_string()), branch))
+                    .elements_at(&here)
+                    .map(|(branch, at)| self.schema(&at, branch))
                     .collect(),
                 "items"
                 | "additionalProperties"

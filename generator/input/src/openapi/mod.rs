@@ -33,7 +33,7 @@ pub use schema::scalar::Scalars;
 pub use schema::{Additional, Object, Property, Schema, Shape};
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::source::{Position, Sources};
+use crate::source::Sources;
 use std::collections::BTreeMap;
 
 /// Reads the document in `sources` that has the number `file`.
@@ -108,12 +108,5 @@ fn lint_syntax(sources: &Sources, file: usize, sink: &mut Sink) {
         .help("remove one of the two")
     }) {
         sink.push(message);
-    }
-}
-
-fn root_of(file: usize) -> Position {
-    Position {
-        file,
-        ..Position::default()
     }
 }

@@ -31,7 +31,7 @@ const BODILESS: [&str; 3] = ["head", "options", "trace"];
 /// Appends the operations of the current document, `api.file`, to `api`. Invalid ones are reported and skipped.
 pub fn read(api: &mut Api, sink: &mut Sink) {
     let source = api.sources.file(api.file);
-    let paths = super::root_of(api.file).child("paths");
+    let paths = Position::root(api.file).child("paths");
     let mut operations = Vec::new();
     let mut bodiless = Vec::new();
     for (path, _) in source
@@ -182,10 +182,8 @@ fn has_whole_parameters(path: &str) -> bool {
 }
 
 fn declared(operation: &Operation) -> impl Iterator<Item = &str> {
-    let parameters = operation.parameters.iter();
-    parameters
-        .filter(|parameter| parameter.location == Location::Path)
-        .map(|parameter| parameter.name.as_str())
+    let parameters = operation.parameters_in(Location::Path);
+    parameters.map(|parameter| parameter.name.as_str())
 }
 
 /// Reports parameters that the path has and the operation does not declare.

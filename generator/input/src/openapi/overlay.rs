@@ -45,7 +45,7 @@ pub fn apply(sources: &Sources, documents: &[usize], overlays: &[usize], sink: &
 
 fn apply_overlay(sources: &Sources, documents: &mut [Document], overlay: usize, sink: &mut Sink) {
     let source = sources.file(overlay);
-    let root = super::root_of(overlay);
+    let root = Position::root(overlay);
     let version = match source.tree.get("overlay") {
         Some(Tree::String(text) | Tree::Number(text)) => text.as_ref(),
         _ => "",

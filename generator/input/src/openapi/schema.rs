@@ -155,6 +155,28 @@ impl Schema {
         let found = all.binary_search_by(|property| property.name.as_str().cmp(name));
         found.ok().map(|index| &all[index])
     }
+
+    /// The variants of a union, or those beside an object's own properties.
+    #[doc(hidden)]
+    pub fn choice(&self) -> Option<&Choice> {
+        match &self.shape {
+            Shape::Union(choice) => Some(choice),
+            Shape::Object(object) => object.choice.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// The schema of an array's elements, or of an object's additional properties.
+    #[doc(hidden)]
+    pub fn element(&self) -> Option<&Position> {
+        match &self.shape {
+            Shape::Array(element) => element.as_ref(),
+            Shape::Object(object) if let Additional::Schema(value) = &object.additional => {
+                Some(value)
+            }
+            _ => None,
+        }
+    }
 }
 
 /// Converts the schema at `position`, or copies it from the cache. Warnings go to `api.found`. `stack` is the stack
@@ -286,11 +308,7 @@ pub(super) fn own_keywords(position: &Position, node: &Tree) -> Schema {
     // `const` is narrower than `enum`, so it wins.
     let mut values: Vec<Tree> = match node.get("const") {
         Some(constant) => vec![constant.clone()],
-        None => node
-            .get("enum")
-            .map(Tree::elements)
-            .unwrap_or_default()
-            .to_vec(),
+        None => node.list("enum").to_vec(),
     };
     let null_value = values.contains(&Tree::Null);
     values.retain(|value| *value != Tree::Null);

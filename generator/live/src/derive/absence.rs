@@ -28,11 +28,7 @@ pub fn gone(facts: &Facts) -> Vec<Need> {
     {
         return Vec::new();
     }
-    let evidence = format!(
-        "{} {} returns {status} for a deleted object",
-        read.method.as_str(),
-        read.path
-    );
+    let evidence = format!("{} returns {status} for a deleted object", read.call());
     let fix = |keys: &[&str], body: Json| {
         Fix::new(
             keys,

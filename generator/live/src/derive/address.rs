@@ -2,7 +2,6 @@
 
 use super::{Facts, Fix, Need, overlay};
 use crate::body::{self, as_pointer, is_opaque, members, normalised};
-use crate::plan::method_and_path;
 use crate::table::Created;
 use crate::table::trace;
 use gen_model::model::{Kind, Operation, Presence, Sent, Told};
@@ -36,11 +35,7 @@ pub fn envelopes(facts: &Facts) -> Vec<Need> {
         .as_ref()
         .filter(|one| one.response.status != 202);
     let responses = [
-        (
-            "read",
-            operations.read.as_ref().filter(|one| one.among.is_empty()),
-            table.first_read(),
-        ),
+        ("read", operations.direct_read(), table.first_read()),
         (
             "create",
             Some(&operations.create),
@@ -72,12 +67,9 @@ pub fn envelopes(facts: &Facts) -> Vec<Need> {
     let evidence = |operation: &Operation, pointer: &str| match pointer {
         "" => format!(
             "{} returns the object without an envelope",
-            method_and_path(operation)
+            operation.call()
         ),
-        _ => format!(
-            "{} returns the object in `{pointer}`",
-            method_and_path(operation)
-        ),
+        _ => format!("{} returns the object in `{pointer}`", operation.call()),
     };
     let is_shared = observed.len() > 1
         && observed
@@ -111,7 +103,7 @@ pub fn wraps(facts: &Facts) -> Vec<Need> {
         );
         let evidence = format!(
             "{} works only with the object inside `{wrap}`",
-            method_and_path(operation)
+            operation.call()
         );
         Some(
             Fix::new(&[key, "wrap"], wrap, &evidence)
@@ -150,10 +142,7 @@ pub fn documented_wrap(facts: &Facts) -> Vec<Need> {
     });
     let need = envelope.map(|(_, outer)| {
         let wrap = outer.request_property();
-        let evidence = format!(
-            "only {} has the object inside `{wrap}`",
-            method_and_path(create)
-        );
+        let evidence = format!("only {} has the object inside `{wrap}`", create.call());
         Fix::new(&["create", "wrap"], wrap, &evidence).into()
     });
     Vec::from_iter(need)
@@ -188,10 +177,7 @@ pub fn list(facts: &Facts) -> Vec<Need> {
         .pointer(&as_pointer(&list.unwraps))
         .is_some_and(Json::is_array);
     if let Some(pointer) = pointer.filter(|_| !is_found) {
-        let evidence = format!(
-            "{} returns the objects in `{pointer}`",
-            method_and_path(list)
-        );
+        let evidence = format!("{} returns the objects in `{pointer}`", list.call());
         needs.push(Need(unwrap_fixes(&["list"], &pointer, &evidence)));
     }
     if let Some(way) = listing
@@ -199,10 +185,7 @@ pub fn list(facts: &Facts) -> Vec<Need> {
         .as_ref()
         .filter(|_| list.paging.is_none())
     {
-        let evidence = format!(
-            "{} returns one page of the objects at a time",
-            method_and_path(list)
-        );
+        let evidence = format!("{} returns one page of the objects at a time", list.call());
         let fix = Fix::new(&["list", "pagination"], way.clone(), &evidence);
         needs.push(overlay::with_pagination(facts, fix, list, page, way).into());
     }
@@ -258,7 +241,7 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
         Fix::new(
             &["id"],
             source,
-            &format!("{} finds the object by {place}", method_and_path(read)),
+            &format!("{} finds the object by {place}", read.call()),
         )
     };
     let (mut fixes, mut last) = (Vec::new(), Vec::new());
@@ -308,7 +291,7 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
         .as_ref()
         .zip(facts.test_plan.name.as_ref());
     if let Some((list, name)) = listed.filter(|_| fixes.is_empty()) {
-        let find = json!({"list": method_and_path(list), "where": {facts.test_plan.wire_keys(name).join("."): name}});
+        let find = json!({"list": list.call(), "where": {facts.test_plan.wire_keys(name).join("."): name}});
         fixes.push(Fix::new(
             &["find"],
             find,

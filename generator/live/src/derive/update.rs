@@ -4,7 +4,6 @@
 
 use super::{Facts, Fix, Need};
 use crate::body;
-use crate::plan::method_and_path;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Response, Style};
@@ -143,7 +142,7 @@ pub fn operations(facts: &Facts) -> Vec<Need> {
             .update
             .iter()
             .chain(operations.then.iter().map(|one| &one.call));
-        all.any(|one| call == method_and_path(one))
+        all.any(|one| call == one.call())
     };
     let mut calls = BTreeMap::<&str, Vec<&str>>::new();
     for (path, argument) in &facts.table.arguments {

@@ -5,7 +5,7 @@ use super::Experiment;
 use super::requests::Variant;
 use crate::body;
 use crate::fixture::asked_for;
-use crate::plan::{candidates, choices, is_harmless, method_and_path, renamed, unsorted};
+use crate::plan::{candidates, choices, is_harmless, renamed, unsorted};
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Style, Write};
 use gen_model::model::{Kind, Operation};
@@ -70,7 +70,7 @@ impl Experiment<'_> {
     fn unmodelled_call(&self, operation: Option<&Operation>) -> Option<String> {
         let then = &self.test_plan.resource.operations.then;
         let is_new = |other: &&Operation| then.iter().all(|one| one.call != **other);
-        operation.filter(is_new).map(method_and_path)
+        operation.filter(is_new).map(|one| one.call())
     }
 
     /// A value that the subject does not have.

@@ -23,7 +23,7 @@ pub use values::{Adjustments, Sampler, is_setting};
 
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
-    Attribute, AttributeMap, Kind, OnDestroy, Operation, Presence, Provider, Resource, Sent,
+    Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent,
 };
 use gen_search::tree::Steps;
 use serde_json::Value as Json;
@@ -330,10 +330,7 @@ impl TestPlan {
 /// The attribute in the last segment of the object's URL.
 fn own_parameter(resource: &Resource) -> Option<&str> {
     let operations = &resource.operations;
-    let read = operations
-        .read
-        .as_ref()
-        .filter(|read| read.among.is_empty());
+    let read = operations.direct_read();
     let operation = read
         .or(operations.delete.as_ref())
         .or(Some(&operations.create).filter(|_| operations.read.is_none()))
@@ -385,11 +382,6 @@ pub fn import_id(resource: &Resource, state: &Json) -> String {
         ..Default::default()
     }
     .import_id(state)
-}
-
-/// `POST /pets`, as a mapping names the operation.
-pub fn method_and_path(operation: &Operation) -> String {
-    format!("{} {}", operation.method.as_str(), operation.path)
 }
 
 /// Whether the mapping sets one of these keys for the attribute.

@@ -5,7 +5,7 @@ use crate::body;
 use crate::derive::{self, Fix};
 use crate::fixture::unknown_properties;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
-use crate::plan::{TestPlan, arguments, method_and_path};
+use crate::plan::{TestPlan, arguments};
 use crate::searches::uses;
 use crate::table::Table;
 use crate::table::blame::named_arguments;
@@ -142,7 +142,7 @@ impl Proposals<'_> {
             .name
             .as_ref()
             .is_some_and(|name| resource.import.last() == Some(name));
-        let upsert = is_named.then(|| method_and_path(create));
+        let upsert = is_named.then(|| create.call());
         let fix = |call: String| {
             Fix::new(
                 &["update"],

@@ -1,7 +1,7 @@
 //! Validates the attributes that a resource presents as Terraform blocks, and those that it derives from a template.
 
 use super::findings::{Fault, Findings, fault};
-use super::{is_scalar, operation};
+use super::is_scalar;
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Kind, Nesting, Presence, Resource, import_names};
 use crate::naming;
@@ -170,7 +170,7 @@ fn check_derived(resource: &Resource, name: &str, template: &str) -> Result<(), 
     }
     let invalid = |why| fault(format!("the template is invalid, because {why}"));
     for source in import_names(template).map_err(invalid)? {
-        let why = match operation::at(source, &resource.attributes) {
+        let why = match resource.attributes.find_single(source) {
             None => {
                 let near = nearest(resource.attributes.keys(), source);
                 let why = format!("there is no attribute `{source}`, or it is inside a collection");

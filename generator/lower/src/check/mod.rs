@@ -151,7 +151,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
         }
     }
     for key in &resource.import {
-        let what = match operation::at(key, &resource.attributes) {
+        let what = match resource.attributes.find_single(key) {
             None => "import needs this attribute, but it does not exist",
             Some(attribute) if attribute.write_only => {
                 "import needs it, but write-only attributes are not stored"

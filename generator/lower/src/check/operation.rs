@@ -3,9 +3,7 @@
 
 use super::findings::{Findings, type_words};
 use super::placeholder_path::{Unresolved, selected};
-use crate::model::{
-    Argument, Attribute, AttributeMap, Body, Kind, Operation, mentioned, set_of_element,
-};
+use crate::model::{Argument, AttributeMap, Body, Kind, Operation, mentioned, set_of_element};
 use tfsdk_conventions::placeholder;
 
 /// Adds to `findings` each reference of `operation` that does not resolve in `attributes`. `owner` is the type's name,
@@ -17,7 +15,7 @@ pub(super) fn check(
     attributes: &AttributeMap,
     findings: &mut Findings,
 ) {
-    let call = format!("{} {}", operation.method.as_str(), operation.path);
+    let call = operation.call();
     if !operation.path.starts_with('/') {
         findings.add(
             owner,
@@ -48,16 +46,8 @@ pub(super) fn check(
             );
         }
     }
-    for argument in operation.arguments() {
-        match argument {
-            Argument::Constant(_) => {}
-            Argument::Attribute(name)
-            | Argument::Styled {
-                attribute: name, ..
-            } => {
-                require_attribute((owner, key), &call, name, attributes, findings);
-            }
-        }
+    for name in operation.arguments().filter_map(Argument::attribute) {
+        require_attribute((owner, key), &call, name, attributes, findings);
     }
     for name in &operation.always {
         require_attribute((owner, key), &call, name, attributes, findings);
@@ -155,17 +145,6 @@ fn require_attribute(
         }
     }
     found.ok()
-}
-
-/// The attribute at the dotted path `name`.
-pub(super) fn at<'a>(name: &str, attributes: &'a AttributeMap) -> Option<&'a Attribute> {
-    match name.split_once('.') {
-        None => attributes.get(name),
-        Some((first, rest)) => match &attributes.get(first)?.kind {
-            Kind::Object(inner) => at(rest, inner),
-            _ => None,
-        },
-    }
 }
 
 /// The parameters of a path; `None` if its braces do not match.

@@ -1,7 +1,7 @@
 //! Validates a resource's import formats, resource identity, state upgrades and former names.
 
 use super::findings::{Fault, Findings, fault};
-use super::{is_scalar, operation};
+use super::is_scalar;
 use crate::diagnostic::nearest;
 use crate::model::{LAST_VERSION, Presence, Resource, import_names};
 use crate::naming;
@@ -60,7 +60,7 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
 fn identity(resource: &Resource) -> Result<(), Fault> {
     let names: Vec<&str> = resource.state.identity.iter().map(String::as_str).collect();
     for (index, name) in names.iter().enumerate() {
-        match operation::at(name, &resource.attributes) {
+        match resource.attributes.find_single(name) {
             _ if names[..index].contains(name) => {
                 return Err(fault(format!("it names `{name}` twice")));
             }
@@ -81,7 +81,7 @@ fn identity(resource: &Resource) -> Result<(), Fault> {
 /// Checks that these attributes are enough to read the object.
 fn identifies(names: &[&str], resource: &Resource) -> Result<(), Fault> {
     for name in names {
-        let Some(one) = operation::at(name, &resource.attributes) else {
+        let Some(one) = resource.attributes.find_single(name) else {
             let near = nearest(resource.attributes.keys(), name);
             let fix = near.map(|near| format!("did you mean `{near}`?"));
             return Err((format!("there is no attribute `{name}`"), fix));

@@ -146,12 +146,7 @@ fn chain<'a>(attributes: &'a AttributeMap, path: &str) -> Vec<&'a Attribute> {
 /// Whether a change at `path` may replace the object.
 pub(super) fn replaces(attributes: &AttributeMap, path: &str) -> bool {
     fn has_any(one: &Attribute) -> bool {
-        one.replaces
-            || !one.replaces_when.is_empty()
-            || one
-                .kind
-                .object()
-                .is_some_and(|all| all.values().any(has_any))
+        one.replaces || !one.replaces_when.is_empty() || one.kind.members().any(has_any)
     }
     let own = simulate::find(attributes, path)
         .ok()
@@ -162,12 +157,7 @@ pub(super) fn replaces(attributes: &AttributeMap, path: &str) -> bool {
 /// Whether a refresh gives the state all of the value at `path`.
 pub(super) fn is_read(attributes: &AttributeMap, path: &str) -> bool {
     fn has_all(one: &Attribute) -> bool {
-        one.presence == Presence::Constant
-            || one.is_readable()
-                && one
-                    .kind
-                    .object()
-                    .is_none_or(|all| all.values().all(has_all))
+        one.presence == Presence::Constant || one.is_readable() && one.kind.members().all(has_all)
     }
     let chain = chain(attributes, path);
     chain.iter().all(|one| one.is_readable()) && chain.last().is_some_and(|one| has_all(one))

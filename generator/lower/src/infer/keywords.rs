@@ -25,11 +25,7 @@ pub fn map_value(api: &Api, schema: &Rc<Schema>) -> Option<Rc<Schema>> {
 /// The scalar `enum` values, as strings.
 pub fn enum_values(api: &Api, schema: &Position) -> Vec<String> {
     let schema = api.schema(schema);
-    let values = schema.values.iter().filter_map(|value| match value {
-        Tree::String(text) | Tree::Number(text) => Some(text.to_string()),
-        Tree::Boolean(value) => Some(value.to_string()),
-        _ => None,
-    });
+    let values = schema.values.iter().filter_map(Tree::scalar_text);
     values.collect()
 }
 

@@ -342,8 +342,7 @@ impl ListOperation<'_> {
     }
 
     fn schema(&self, parameter: &str) -> Option<Rc<Schema>> {
-        let mut parameters = self.operation.parameters.iter();
-        let found = parameters.find(|list| list.name == parameter);
+        let found = self.operation.parameter(parameter);
         found?.schema.as_ref().map(|schema| self.api.schema(schema))
     }
 

@@ -25,10 +25,9 @@ pub fn key(path: &str) -> String {
 pub fn parameters(path: &str) -> Vec<String> {
     let mut rest = path.split('#').next().unwrap_or(path);
     let mut names = Vec::new();
-    while let Some((_, after)) = rest.split_once('{') {
-        let Some((name, tail)) = after.split_once('}') else {
-            break;
-        };
+    while let Some((_, after)) = rest.split_once('{')
+        && let Some((name, tail)) = after.split_once('}')
+    {
         names.push(catch_all(name).0.to_owned());
         rest = tail;
     }

@@ -70,7 +70,7 @@ use crate::mapping::version::{Rule, Version};
 use crate::model::{Known, Provider};
 use crate::naming;
 use crate::openapi::Api;
-use crate::source::{Pointer, Position};
+use crate::source::Position;
 use std::rc::Rc;
 
 pub(crate) use self::assembly::import_lists::add as add_import_lists;
@@ -274,10 +274,7 @@ pub(crate) fn name_in(
     .into_iter()
     .find(|name| !name.is_empty());
     found.unwrap_or_else(|| {
-        let title = Position {
-            file: api.file,
-            pointer: Pointer::root().child("info").child("title"),
-        };
+        let title = Position::root(api.file).child("info").child("title");
         sink.push(
             Diagnostic::error(
                 Code::Unnamed,

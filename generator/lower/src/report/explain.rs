@@ -10,7 +10,7 @@ use super::Analysis;
 use super::entity::{Entity, Member};
 use super::summary::Summary;
 use crate::diagnostic::{line_and_column, nearest};
-use crate::model::Lookup;
+use crate::model::{Doubt, Lookup};
 use crate::source::{Place, Position, Sources};
 use serde::Serialize;
 use tfsdk_conventions::suggestion::Suggestion;
@@ -133,13 +133,9 @@ fn entity<'a>(
         .unwrap_or(subject);
     let name = analysis.short(name);
     if let Some(candidate) = analysis.model.candidates.get(name) {
-        let doubts: Vec<_> = candidate
-            .doubts
-            .iter()
-            .map(|doubt| doubt.because.as_str())
-            .collect();
+        let doubts = Doubt::summary(&candidate.doubts);
         return Err(Unknown {
-            message: format!("`{name}` is not generated: {}", doubts.join("; ")),
+            message: format!("`{name}` is not generated: {doubts}"),
             help: format!(
                 "to generate it, write {} in the mapping",
                 Suggestion::resource(name).set("at", candidate.at.as_str())

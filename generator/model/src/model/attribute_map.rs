@@ -1,6 +1,6 @@
 //! Attributes by name in a sorted vector: most objects have few, so the nodes of a B-tree would be mostly empty.
 
-use super::Attribute;
+use super::{Attribute, Kind};
 use litemap::LiteMap;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::{Deref, DerefMut, Index};
@@ -33,6 +33,18 @@ impl AttributeMap {
 
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut Attribute> {
         self.0.iter_mut().map(|(_, attribute)| attribute)
+    }
+
+    /// Like [`Self::find`], through single objects only, not collections.
+    #[doc(hidden)]
+    pub fn find_single(&self, address: &str) -> Option<&Attribute> {
+        match address.split_once('.') {
+            None => self.get(address),
+            Some((first, rest)) => match &self.get(first)?.kind {
+                Kind::Object(inner) => inner.find_single(rest),
+                _ => None,
+            },
+        }
     }
 }
 

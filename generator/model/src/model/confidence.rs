@@ -44,6 +44,14 @@ pub struct Doubt {
     pub alternatives: Vec<String>,
 }
 
+impl Doubt {
+    /// The explanations of `doubts`, on one line.
+    #[doc(hidden)]
+    pub fn summary(doubts: &[Self]) -> String {
+        Vec::from_iter(doubts.iter().map(|doubt| doubt.because.as_str())).join("; ")
+    }
+}
+
 /// A resource below the threshold of confidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

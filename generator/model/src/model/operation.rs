@@ -93,6 +93,18 @@ impl Operation {
         let several = [&mut self.query, &mut self.headers, &mut self.cookies];
         several.into_iter().flat_map(BTreeMap::values_mut)
     }
+
+    /// Whether its pagination sets `parameter`.
+    #[doc(hidden)]
+    pub fn pages_by(&self, parameter: &str) -> bool {
+        self.paging.as_ref().is_some_and(|one| one.uses(parameter))
+    }
+
+    /// `POST /pets`, as a mapping names the operation.
+    #[doc(hidden)]
+    pub fn call(&self) -> String {
+        format!("{} {}", self.method.as_str(), self.path)
+    }
 }
 
 impl super::Resource {

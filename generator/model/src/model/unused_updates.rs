@@ -78,10 +78,7 @@ fn unused<'a>(
     writes: &BTreeMap<String, Vec<&'a Skipped>>,
 ) -> Option<Vec<&'a str>> {
     let operations = &resource.operations;
-    let read = operations
-        .read
-        .as_ref()
-        .filter(|read| read.among.is_empty());
+    let read = operations.direct_read();
     let item = read
         .or(operations.delete.as_ref())
         .filter(|_| resource.element.is_none())?;

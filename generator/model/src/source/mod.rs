@@ -49,6 +49,14 @@ impl Position {
             pointer: self.pointer.child(segment),
         }
     }
+
+    #[doc(hidden)]
+    pub fn root(file: usize) -> Self {
+        Self {
+            file,
+            pointer: Pointer::root(),
+        }
+    }
 }
 
 /// `value` as YAML text. An enum with a value is a map with one key, as it is in JSON.

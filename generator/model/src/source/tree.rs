@@ -3,7 +3,7 @@
 mod edit;
 pub(super) mod index;
 
-use super::Pointer;
+use super::{Pointer, Position};
 use std::sync::Arc;
 
 /// A shared string. Short ones occur thousands of times in a document, and once in memory.
@@ -157,6 +157,29 @@ impl Tree {
                 out.push('}');
             }
         }
+    }
+
+    /// A string, number or boolean as text.
+    #[doc(hidden)]
+    pub fn scalar_text(&self) -> Option<String> {
+        match self {
+            Tree::String(text) | Tree::Number(text) => Some(text.to_string()),
+            Tree::Boolean(value) => Some(value.to_string()),
+            _ => None,
+        }
+    }
+
+    /// The elements with their positions, for a list at `at`.
+    #[doc(hidden)]
+    pub fn elements_at(&self, at: &Position) -> impl Iterator<Item = (&Tree, Position)> {
+        let all = self.elements().iter().enumerate();
+        all.map(|(index, one)| (one, at.child(&index.to_string())))
+    }
+
+    /// The elements of the member `key`; none if it is absent or not a list.
+    #[doc(hidden)]
+    pub fn list(&self, key: &str) -> &[Tree] {
+        self.get(key).map(Tree::elements).unwrap_or_default()
     }
 }
 

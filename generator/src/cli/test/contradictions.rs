@@ -2,7 +2,7 @@
 //! document, so only a live test can judge those.
 
 use super::Reports;
-use crate::model::{AttributeMap, Fact, Resource};
+use crate::model::{Attribute, Fact, Resource};
 use crate::report::Analysis;
 use crate::source::Tree;
 use openapi_mock::Lack;
@@ -25,7 +25,8 @@ pub fn of(analysis: &Analysis) -> MappingKeys {
     }
     let of_resource = |(name, resource): (&String, &Resource)| {
         let mut keys = shared.clone();
-        keys.extend(has_corrected_schema(&resource.attributes).then(|| CORRECTIONS.to_owned()));
+        let is_corrected = resource.attributes.values().any(has_corrected_schema);
+        keys.extend(is_corrected.then(|| CORRECTIONS.to_owned()));
         if let Some(own) = analysis.mapping.resources.get(analysis.short(name))
             && let Some(entry) = sources.file(own.position.file).at(&own.position.pointer)
         {
@@ -36,16 +37,11 @@ pub fn of(analysis: &Analysis) -> MappingKeys {
     analysis.model.resources.iter().map(of_resource).collect()
 }
 
-fn has_corrected_schema(attributes: &AttributeMap) -> bool {
-    attributes.values().any(|one| {
-        one.is(Fact::MappedSchema)
-            || one.is(Fact::MappedReference)
-            || one.is(Fact::MappedNull)
-            || one
-                .kind
-                .object()
-                .is_some_and(|members| has_corrected_schema(members))
-    })
+fn has_corrected_schema(one: &Attribute) -> bool {
+    one.is(Fact::MappedSchema)
+        || one.is(Fact::MappedReference)
+        || one.is(Fact::MappedNull)
+        || one.kind.members().any(has_corrected_schema)
 }
 
 fn collect(entry: &Tree, keys: &mut BTreeSet<String>) {

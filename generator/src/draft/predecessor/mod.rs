@@ -281,7 +281,7 @@ fn introduce(entry: &mut Node, found: &Match<'_>, runner_up: Option<String>) {
 }
 
 fn call(operation: &model::Operation, analysis: &Analysis) -> String {
-    let plain = || format!("{} {}", operation.method.as_str(), operation.path);
+    let plain = || operation.call();
     analysis
         .documented(operation)
         .map_or_else(plain, |one| one.call())

@@ -162,19 +162,10 @@ impl<'a> Successor<'a> {
 
     fn parameters(&self) -> Vec<Parameter> {
         let calls = &self.new.operations;
-        let call = calls
-            .read
-            .as_ref()
-            .filter(|read| read.among.is_empty())
-            .or(calls.delete.as_ref());
+        let call = calls.direct_read().or(calls.delete.as_ref());
         let call = call.unwrap_or(&calls.create);
         let default = |name: &str| {
-            let parameter = self
-                .analysis
-                .documented(call)?
-                .parameters
-                .iter()
-                .find(|one| one.name == name)?;
+            let parameter = self.analysis.documented(call)?.parameter(name)?;
             let schema = self.analysis.api.schema(parameter.schema.as_ref()?);
             Some(schema.default.as_ref()?.as_str()?.to_owned())
         };

@@ -5,7 +5,7 @@ use crate::draft::Draft;
 use crate::draft::annotations::{Annotation, Annotations, Effect};
 use crate::draft::node::Node;
 use crate::model::{Attribute, AttributeMap, Kind, Operation, Presence};
-use crate::openapi::{Additional, Api, Schema, Shape};
+use crate::openapi::{Api, Schema};
 use crate::report::Analysis;
 use crate::source::quote::flow;
 use crate::source::{Pointer, Position, Tree};
@@ -222,7 +222,7 @@ fn annotations(api: &Api, places: &[&Position]) -> Vec<(Position, Tree)> {
             .iter()
             .filter(|(key, _)| key.starts_with(FAMILY));
         found.extend(own.map(|(key, value)| (place.child(key), value.clone())));
-        let members = node.get("allOf").map_or(0, |all| all.elements().len());
+        let members = node.list("allOf").len();
         open.extend((0..members).map(|index| place.child("allOf").child(&index.to_string())));
         let local = node
             .get("$ref")
@@ -243,15 +243,7 @@ fn objects(api: &Api, schemas: &[Rc<Schema>]) -> Vec<Rc<Schema>> {
         if !seen.insert(schema.position.clone()) {
             continue;
         }
-        let (inner, choice) = match &schema.shape {
-            Shape::Array(element) => (element.as_ref(), None),
-            Shape::Object(object) => match &object.additional {
-                Additional::Schema(value) => (Some(value), object.choice.as_ref()),
-                _ => (None, object.choice.as_ref()),
-            },
-            Shape::Union(choice) => (None, Some(choice)),
-            _ => (None, None),
-        };
+        let (inner, choice) = (schema.element(), schema.choice());
         let branches = choice.into_iter().flat_map(|choice| &choice.branches);
         let inner = branches.map(|branch| &branch.position).chain(inner);
         open.extend(inner.map(|position| api.schema(position)));

@@ -44,13 +44,8 @@ impl<'a> Value<'a> {
     }
 
     pub fn elements(&self) -> Vec<Self> {
-        let elements = self.tree.elements().iter().enumerate();
-        elements
-            .map(|(index, tree)| Self {
-                tree,
-                at: self.at.child(&index.to_string()),
-            })
-            .collect()
+        let elements = self.tree.elements_at(&self.at);
+        elements.map(|(tree, at)| Self { tree, at }).collect()
     }
 
     pub fn text(&self) -> Option<&'a str> {
@@ -138,10 +133,7 @@ impl<'a> Config<'a> {
     pub fn read(tree: &'a Tree, file: usize) -> Checked<Self> {
         let root = Value {
             tree,
-            at: Position {
-                file,
-                ..Position::default()
-            },
+            at: Position::root(file),
         };
         let example = "resources: {pets: {methods: {create: post /pets}}}";
         if !root.get("resources").is_set() {

@@ -8,10 +8,7 @@ const PROPERTY: &str = "x-stainless-pagination-property";
 
 /// Whether the operation has the scheme's parameters and response properties.
 pub fn fits(scheme: &Value<'_>, api: &Api, operation: &Operation) -> bool {
-    let has_parameter = |name: &str| {
-        let mut parameters = operation.parameters.iter();
-        parameters.any(|one| one.name == name && one.location == Location::Query)
-    };
+    let has_parameter = |name: &str| operation.parameter_in(Location::Query, name).is_some();
     let Some(response) = operation.success().map(|position| api.schema(position)) else {
         return false;
     };

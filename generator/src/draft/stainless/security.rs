@@ -70,7 +70,7 @@ fn requirements(config: &Value<'_>, document: &Tree) -> Vec<Json> {
 
 /// The schemes in the `security` of `node`.
 fn required(node: &Tree) -> Vec<&str> {
-    let alternatives = node.get("security").into_iter().flat_map(Tree::elements);
+    let alternatives = node.list("security").iter();
     alternatives
         .flat_map(Tree::members)
         .map(|(name, _)| &**name)

@@ -46,10 +46,9 @@ impl Reader<'_> {
             }
             let values = if key == "from" { &mut from } else { &mut to };
             for (one, place) in one_or_more(value, &place) {
-                match one {
-                    Tree::String(text) | Tree::Number(text) => values.push(text.to_string()),
-                    Tree::Boolean(flag) => values.push(flag.to_string()),
-                    _ => self.reject(&place, one, "a string, a number, a boolean or `any`"),
+                match one.scalar_text() {
+                    Some(text) => values.push(text),
+                    None => self.reject(&place, one, "a string, a number, a boolean or `any`"),
                 }
             }
         }
@@ -61,10 +60,6 @@ impl Reader<'_> {
 fn one_or_more<'t>(tree: &'t Tree, at: &Position) -> Vec<(&'t Tree, Position)> {
     match tree.elements() {
         [] => vec![(tree, at.clone())],
-        all => all
-            .iter()
-            .enumerate()
-            .map(|(index, one)| (one, at.child(&index.to_string())))
-            .collect(),
+        _ => tree.elements_at(at).collect(),
     }
 }

@@ -117,12 +117,8 @@ pub fn combine(
 
 impl Reader<'_> {
     pub(crate) fn rules(&mut self, tree: &Tree, at: &Position) -> Vec<Rule> {
-        let all = self
-            .elements_of(tree, at, "a list of rules")
-            .iter()
-            .enumerate();
-        all.filter_map(|(index, one)| self.rule(one, at.child(&index.to_string())))
-            .collect()
+        let all = self.elements_of(tree, at, "a list of rules").into_iter();
+        all.filter_map(|(one, at)| self.rule(one, at)).collect()
     }
 
     fn rule(&mut self, tree: &Tree, position: Position) -> Option<Rule> {

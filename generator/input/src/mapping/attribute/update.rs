@@ -17,12 +17,10 @@ impl Reader<'_> {
             (_, Some("none")) => Some(Body::None),
             _ if is_template(tree) => Some(Body::Fixed(tree.to_json())),
             (Tree::Array(elements), _) if !elements.is_empty() => {
-                let mut names = Vec::new();
-                for (index, element) in elements.iter().enumerate() {
-                    let place = at.child(&index.to_string());
-                    names.extend(self.text(element, &place));
-                }
-                Some(Body::Only(names))
+                let names = tree
+                    .elements_at(at)
+                    .filter_map(|(one, at)| self.text(one, &at));
+                Some(Body::Only(names.collect()))
             }
             _ => {
                 let wanted = "`full`, `changed`, `json_patch`, `echo`, `none`, a list of \

@@ -83,14 +83,8 @@ impl Reader<'_> {
     /// `[{exactly_one: [name, prefix]}, {requires: {tls: [cert]}}]`
     pub(crate) fn relations(&mut self, tree: &Tree, at: &Position) -> Vec<RelationMapping> {
         let mut all = Vec::new();
-        for (index, one) in self
-            .elements_of(tree, at, "a list of relations")
-            .iter()
-            .enumerate()
-        {
-            for (key, value, place) in
-                self.members(one, &at.child(&index.to_string()), &keys::RELATION)
-            {
+        for (one, at) in self.elements_of(tree, at, "a list of relations") {
+            for (key, value, place) in self.members(one, &at, &keys::RELATION) {
                 let kind = match key {
                     "exactly_one" => Related::ExactlyOne,
                     "at_least_one" => Related::AtLeastOne,

@@ -22,8 +22,7 @@ impl Reader<'_> {
                 "a list of requests such as `[{when: create, call: …}]`",
             );
         }
-        for (index, element) in tree.elements().iter().enumerate() {
-            let place = at.child(&index.to_string());
+        for (element, place) in tree.elements_at(at) {
             let words = ["create", "update", "before_delete", "delete"];
             let all = [When::Create, When::Update, When::BeforeDelete, When::Delete];
             let when = match element.get("when") {

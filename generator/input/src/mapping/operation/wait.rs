@@ -24,12 +24,7 @@ impl Reader<'_> {
     pub(crate) fn waits(&mut self, tree: &Tree, at: &Position) -> Option<Vec<Placed<Wait>>> {
         let several: Vec<(&Tree, Position)> = match tree {
             Tree::String(text) if text.as_ref() == "none" => Vec::new(),
-            Tree::Array(elements) => {
-                let elements = elements.iter().enumerate();
-                elements
-                    .map(|(index, one)| (one, at.child(&index.to_string())))
-                    .collect()
-            }
+            Tree::Array(_) => tree.elements_at(at).collect(),
             Tree::Object(_) => vec![(tree, at.clone())],
             other => {
                 self.reject(
@@ -208,8 +203,7 @@ impl Reader<'_> {
         if tree.elements().is_empty() {
             self.reject(at, tree, wanted);
         }
-        for (index, element) in tree.elements().iter().enumerate() {
-            let place = at.child(&index.to_string());
+        for (element, place) in tree.elements_at(at) {
             let all = [LifeStep::Create, LifeStep::Update, LifeStep::Delete];
             steps.extend(self.keyword(element, &place, all.map(LifeStep::as_str), all));
         }
@@ -224,15 +218,10 @@ impl Reader<'_> {
         if !matches!(tree, Tree::Array(_)) {
             self.reject(at, tree, "a list of values");
         }
-        for (index, element) in tree.elements().iter().enumerate() {
-            match element {
-                Tree::String(text) | Tree::Number(text) => states.push(text.to_string()),
-                Tree::Boolean(value) => states.push(value.to_string()),
-                other => self.reject(
-                    &at.child(&index.to_string()),
-                    other,
-                    "a string, a number or a boolean",
-                ),
+        for (element, place) in tree.elements_at(at) {
+            match element.scalar_text() {
+                Some(text) => states.push(text),
+                None => self.reject(&place, element, "a string, a number or a boolean"),
             }
         }
         states

@@ -66,19 +66,14 @@ impl Reader<'_> {
                 }
                 ("max", _) => self.reject(&place, value, "an integer from 0 to 20"),
                 _ => {
-                    let elements = self.elements_of(value, &place, "a list of status codes");
-                    for (index, element) in elements.iter().enumerate() {
+                    for (element, at) in self.elements_of(value, &place, "a list of status codes") {
                         let code = match element {
                             Tree::Number(digits) => digits.parse::<u16>().ok(),
                             _ => None,
                         };
                         match code.filter(|code| (400..600).contains(code)) {
                             Some(code) => connection.retry_codes.push(code),
-                            None => self.reject(
-                                &place.child(&index.to_string()),
-                                element,
-                                "an HTTP status from 400 to 599",
-                            ),
+                            None => self.reject(&at, element, "an HTTP status from 400 to 599"),
                         }
                     }
                 }

@@ -11,8 +11,7 @@ impl Reader<'_> {
     pub(super) fn default_values(&mut self, tree: &Tree, at: &Position, into: &mut HooksMapping) {
         const WANTED: &str = "the name of an attribute";
         let list = format!("a list in which each element is {WANTED}");
-        for (index, element) in self.elements_of(tree, at, &list).iter().enumerate() {
-            let position = at.child(&index.to_string());
+        for (element, position) in self.elements_of(tree, at, &list) {
             let (mut address, mut lists) = (Some((element, position.clone())), None);
             if matches!(element, Tree::Object(_)) {
                 address = None;

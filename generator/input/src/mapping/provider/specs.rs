@@ -20,10 +20,8 @@ impl Reader<'_> {
     pub(crate) fn specs(&mut self, tree: &Tree, at: &Position) -> Vec<Spec> {
         let all = self
             .elements_of(tree, at, "a list of documents")
-            .iter()
-            .enumerate();
-        all.filter_map(|(index, one)| self.spec(one, at.child(&index.to_string())))
-            .collect()
+            .into_iter();
+        all.filter_map(|(one, at)| self.spec(one, at)).collect()
     }
 
     fn spec(&mut self, tree: &Tree, at: Position) -> Option<Spec> {

@@ -61,10 +61,7 @@ impl Files<'_> {
     /// Included files come first, so that the rules of the including file override theirs.
     fn read(&mut self, number: usize, mapping: &mut Mapping) {
         let file = self.sources.file(number);
-        let at = Position {
-            file: number,
-            ..Position::default()
-        };
+        let at = Position::root(number);
         if let Some(other @ (FileType::OPENAPI | FileType::OVERLAY)) = FileType::of(&file) {
             let error = Diagnostic::error(
                 Code::MappingFile,

@@ -31,17 +31,17 @@ impl Reader<'_> {
         tree.members()
     }
 
-    /// The elements of a list. One that is left empty has none.
+    /// The elements of a list, with their positions. One that is left empty has none.
     pub(crate) fn elements_of<'t>(
         &mut self,
         tree: &'t Tree,
         at: &Position,
         wanted: &str,
-    ) -> &'t [Tree] {
+    ) -> Vec<(&'t Tree, Position)> {
         if !matches!(tree, Tree::Array(_) | Tree::Null) {
             self.reject(at, tree, wanted);
         }
-        tree.elements()
+        tree.elements_at(at).collect()
     }
 
     /// The meaning of one of several keywords.
@@ -69,8 +69,7 @@ impl Reader<'_> {
     ) -> Vec<Placed<String>> {
         let mut places = Vec::new();
         let list = format!("a list in which each element is {wanted}");
-        for (index, element) in self.elements_of(tree, at, &list).iter().enumerate() {
-            let position = at.child(&index.to_string());
+        for (element, position) in self.elements_of(tree, at, &list) {
             match element.as_str() {
                 Some(text) => places.push(Placed {
                     value: text.to_owned(),

@@ -95,9 +95,7 @@ impl Reader<'_> {
         let mut lookups = Lookups::Auto;
         for (key, value, place) in self.members(tree, at, block) {
             let mut names = Vec::new();
-            let elements = self.elements_of(value, &place, "a list of names");
-            for (index, element) in elements.iter().enumerate() {
-                let position = place.child(&index.to_string());
+            for (element, position) in self.elements_of(value, &place, "a list of names") {
                 names.extend(self.placed(element, position));
             }
             for (index, name) in names.iter().enumerate() {

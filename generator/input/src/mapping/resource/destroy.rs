@@ -37,9 +37,7 @@ impl Reader<'_> {
     /// A status, or an object with `status` and `body`; several of them in a list.
     pub(crate) fn gone(&mut self, tree: &Tree, at: &Position) -> Vec<Gone> {
         let mut gone = Vec::new();
-        let listed = tree.elements().iter().enumerate();
-        let mut all =
-            Vec::from_iter(listed.map(|(index, one)| (one, at.child(&index.to_string()))));
+        let mut all = Vec::from_iter(tree.elements_at(at));
         all.extend(tree.get("status").map(|_| (tree, at.clone())));
         if all.is_empty() {
             self.reject(at, tree, "a list of HTTP statuses such as `[404, 410]`");
@@ -106,19 +104,10 @@ impl Reader<'_> {
                         if elements.is_empty() {
                             self.reject(&place, value, "a list of values");
                         }
-                        for (index, element) in elements.iter().enumerate() {
-                            match element {
-                                Tree::String(text) | Tree::Number(text) => {
-                                    marker.values.push(text.to_string());
-                                }
-                                Tree::Boolean(value) => marker.values.push(value.to_string()),
-                                other => {
-                                    self.reject(
-                                        &place.child(&index.to_string()),
-                                        other,
-                                        "a scalar",
-                                    );
-                                }
+                        for (element, place) in elements {
+                            match element.scalar_text() {
+                                Some(text) => marker.values.push(text),
+                                None => self.reject(&place, element, "a scalar"),
                             }
                         }
                     }

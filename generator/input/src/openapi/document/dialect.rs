@@ -23,7 +23,7 @@ pub fn recognise(sources: &Sources, file: usize, sink: &mut Sink) -> Option<Dial
             other => other.kind().to_owned(),
         })
     };
-    let root = crate::openapi::root_of(file);
+    let root = Position::root(file);
     let (key, version) = match (version("openapi"), version("swagger")) {
         (Some(version), _) => ("openapi", version),
         (None, Some(version)) => ("swagger", version),

@@ -223,7 +223,7 @@ fn flows(node: &Tree) -> Vec<Flow> {
 
 /// The scopes that a document or an operation needs: for each scheme, those of the first alternative with it.
 pub(crate) fn scopes(node: &Tree) -> Vec<(String, String)> {
-    let alternatives = node.get("security").map(Tree::elements).unwrap_or_default();
+    let alternatives = node.list("security");
     let mut first = BTreeMap::new();
     for (scheme, scopes) in alternatives.iter().flat_map(Tree::members) {
         first.entry(scheme.to_string()).or_insert(scopes);

@@ -1,7 +1,7 @@
 //! Reads the API's base URLs from `servers`, or from Swagger 2.0's `host`, `basePath` and `schemes`.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::openapi::{Api, Dialect, root_of};
+use crate::openapi::{Api, Dialect};
 use crate::source::{Position, Tree};
 use url::Url;
 
@@ -107,13 +107,13 @@ pub fn read(api: &Api, sink: &mut Sink) -> Vec<Server> {
             let server = Server::new(&url, &[]);
             if !server.is_valid_url() {
                 let key = if host.is_some() { "host" } else { "basePath" };
-                sink.push(odd(&root_of(api.file).child(key)));
+                sink.push(odd(&Position::root(api.file).child(key)));
             }
             server.is_usable().then_some(server).into_iter().collect()
         }
         Dialect::V3 | Dialect::V31 => declared_in(root, source.url.as_ref()),
     };
-    report_invalid(&root_of(api.file), root, sink);
+    report_invalid(&Position::root(api.file), root, sink);
     servers
 }
 
@@ -122,7 +122,7 @@ fn swagger_origin(file: usize, root: &Tree, host: &str, sink: &mut Sink) -> Stri
     if host.starts_with("https://") || host.starts_with("http://") {
         return host.trim_end_matches('/').to_owned();
     }
-    let schemes = root.get("schemes").map(Tree::elements).unwrap_or_default();
+    let schemes = root.list("schemes");
     let named = |scheme: &str| schemes.iter().any(|one| one.as_str() == Some(scheme));
     if let ([first, ..], false) = (schemes, named("https") || named("http")) {
         let first = first.as_str().unwrap_or_default();
@@ -131,7 +131,10 @@ fn swagger_origin(file: usize, root: &Tree, host: &str, sink: &mut Sink) -> Stri
                 Code::Malformed,
                 format!("the URL scheme `{first}` is not supported"),
             )
-            .at(&root_of(file).child("schemes"), "`https` is used instead")
+            .at(
+                &Position::root(file).child("schemes"),
+                "`https` is used instead",
+            )
             .help(
                 "list `https` or `http`, or set the URL in the mapping: `provider: {endpoint: …}`",
             ),
@@ -152,7 +155,7 @@ fn odd(place: &Position) -> Diagnostic {
 
 /// Reports unusable URLs in the `servers` of a document, path or operation.
 pub fn report_invalid(position: &Position, node: &Tree, sink: &mut Sink) {
-    let servers = node.get("servers").map(Tree::elements).unwrap_or_default();
+    let servers = node.list("servers");
     for (index, server) in servers.iter().enumerate() {
         let Some(url) = server.get("url").and_then(Tree::as_str) else {
             continue;
@@ -198,7 +201,7 @@ fn resolved(url: &str, base: Option<&Url>) -> String {
 
 /// The servers that a document, a path or an operation names, in a document fetched from `base`.
 pub fn declared_in(node: &Tree, base: Option<&Url>) -> Vec<Server> {
-    let servers = node.get("servers").map(Tree::elements).unwrap_or_default();
+    let servers = node.list("servers");
     servers
         .iter()
         .filter_map(|server| {
@@ -216,17 +219,12 @@ pub fn declared_in(node: &Tree, base: Option<&Url>) -> Vec<Server> {
 }
 
 fn variable(name: &str, node: &Tree) -> ServerVariable {
-    let text = |node: &Tree| match node {
-        Tree::String(text) | Tree::Number(text) => Some(text.to_string()),
-        Tree::Boolean(value) => Some(value.to_string()),
-        _ => None,
-    };
-    let values = node.get("enum").map(Tree::elements).unwrap_or_default();
+    let values = node.list("enum");
     let description = node.get("description").and_then(Tree::as_str);
     ServerVariable {
         name: name.to_owned(),
-        default: node.get("default").and_then(text),
-        values: values.iter().filter_map(text).collect(),
+        default: node.get("default").and_then(Tree::scalar_text),
+        values: values.iter().filter_map(Tree::scalar_text).collect(),
         description: description.unwrap_or_default().trim().to_owned(),
     }
 }

@@ -18,7 +18,7 @@ pub(crate) fn report_unsupported(sources: &Sources, file: usize, sink: &mut Sink
     if !version.is_some_and(|version| version.starts_with("3.2")) {
         return;
     }
-    let paths = crate::openapi::root_of(file).child("paths");
+    let paths = Position::root(file).child("paths");
     let mut found: BTreeMap<String, (usize, Position)> = BTreeMap::new();
     let mut note = |what: String, place: Position| {
         found.entry(what).or_insert_with(|| (0, place)).0 += 1;

@@ -25,7 +25,7 @@ pub fn report_ineffective(
     }
     let mut found = Found::default();
     for file in files {
-        let root = crate::openapi::root_of(*file);
+        let root = Position::root(*file);
         collect(families, &sources.file(*file).tree, &root, &mut found);
     }
     for message in found.wrong {
@@ -84,16 +84,10 @@ fn collect(families: &Families, node: &Tree, position: &Position, found: &mut Fo
             collect(families, value, &place(), found);
         }
     }
-    if let Tree::Array(elements) = node {
-        for (index, element) in elements.iter().enumerate() {
-            if matches!(element, Tree::Object(_) | Tree::Array(_)) {
-                collect(
-                    families,
-                    element,
-                    &position.child(&index.to_string()),
-                    found,
-                );
-            }
+    for (index, element) in node.elements().iter().enumerate() {
+        if matches!(element, Tree::Object(_) | Tree::Array(_)) {
+            let place = position.child(&index.to_string());
+            collect(families, element, &place, found);
         }
     }
 }

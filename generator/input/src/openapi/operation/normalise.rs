@@ -46,10 +46,7 @@ pub fn operation(
     let mut places = Places::default();
     let mut parameters: Vec<(Position, Position)> = Vec::new();
     for &(owner, owner_node) in [(position, node)].iter().chain(item) {
-        let list = owner_node
-            .get("parameters")
-            .map(Tree::elements)
-            .unwrap_or_default();
+        let list = owner_node.list("parameters");
         for index in 0..list.len() {
             let written = owner.child("parameters").child(&index.to_string());
             let resolved =
@@ -167,7 +164,7 @@ pub fn operation(
         "summary": text(node, "summary"),
         "description": text(node, "description"),
         "deprecated": flag(node, "deprecated"),
-        "tags": node.get("tags").map(Tree::elements).unwrap_or_default()
+        "tags": node.list("tags")
             .iter().filter_map(Tree::as_str).collect::<Vec<_>>(),
     });
     if let Some(id) = node.get("operationId").and_then(Tree::as_str) {

@@ -60,8 +60,7 @@ impl UniquePath {
     pub fn declare(&self, operation: &mut Operation) {
         let mut replacement = Vec::new();
         for (name, written) in &self.renamed {
-            let mut declared = operation.parameters.iter();
-            let same = declared.find(|one| one.location == Location::Path && one.name == *written);
+            let same = operation.parameter_in(Location::Path, written);
             replacement.extend(same.map(|one| {
                 let mut one = one.clone();
                 one.name.clone_from(name);

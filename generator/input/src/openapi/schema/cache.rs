@@ -1,7 +1,7 @@
 //! A two-generation cache of converted schemas. Keeping all would take several times the document's memory, and most
 //! are used repeatedly for a while and then never again.
 
-use crate::openapi::{Choice, Schema, Shape};
+use crate::openapi::{Choice, Schema};
 use crate::source::Position;
 use foldhash::HashMap;
 use std::rc::Rc;
@@ -66,19 +66,13 @@ impl Recent {
 /// Properties and variants.
 fn members(schema: &Schema) -> usize {
     let of_choice = |choice: &Choice| choice.branches.len() + choice.properties.len();
-    match &schema.shape {
-        Shape::Object(object) => {
-            object.properties.len() + object.choice.as_deref().map_or(0, of_choice)
-        }
-        Shape::Union(choice) => of_choice(choice),
-        _ => 0,
-    }
+    schema.properties().len() + schema.choice().map_or(0, of_choice)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::openapi::{Object, Property};
+    use crate::openapi::{Object, Property, Shape};
     use crate::source::Pointer;
 
     fn position(number: usize) -> Position {

@@ -159,11 +159,7 @@ fn shown_defaults(old: &Attribute, new: &Attribute, log: &ChangeLog) -> [Option<
 }
 
 fn has_secret(attribute: &Attribute) -> bool {
-    attribute.sensitive
-        || attribute
-            .kind
-            .object()
-            .is_some_and(|object| object.values().any(has_secret))
+    attribute.sensitive || attribute.kind.contains(|one| one.sensitive)
 }
 
 pub(super) fn newly_required(path: &str, log: &mut ChangeLog) {

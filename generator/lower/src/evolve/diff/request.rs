@@ -192,11 +192,7 @@ pub(super) fn is_default_of(constant: &Attribute, new: &Attribute) -> bool {
 
 /// The element type, if Terraform sees it as a string. The API may send such a value as another scalar type.
 fn string_encoding(kind: &Kind) -> Option<&Kind> {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => string_encoding(element),
-        Kind::String | Kind::Scalar(_) => Some(kind),
-        _ => None,
-    }
+    Some(kind.innermost()).filter(|kind| matches!(kind, Kind::String | Kind::Scalar(_)))
 }
 
 /// Compares the constant properties of request bodies, which have no Terraform attribute.

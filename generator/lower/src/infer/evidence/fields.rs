@@ -154,8 +154,7 @@ pub fn key_for<'a>(names: &'a Names, parameter: &str, noun: &str) -> Option<&'a 
 }
 
 pub fn in_query(operation: &Operation) -> Names {
-    let parameters = operation.parameters.iter();
-    let parameters = parameters.filter(|one| one.location == Location::Query);
+    let parameters = operation.parameters_in(Location::Query);
     parameters.map(|one| one.name.as_str()).collect()
 }
 

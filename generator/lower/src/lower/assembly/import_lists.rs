@@ -34,11 +34,7 @@ pub(crate) fn add<'a>(
     });
     let prefix = format!("{}_", provider.name);
     let find = |type_name: &str, resource: &Resource| {
-        let read = resource
-            .operations
-            .read
-            .as_ref()
-            .filter(|read| read.among.is_empty())?;
+        let read = resource.operations.direct_read()?;
         let own = mapping.resources.get(type_name.strip_prefix(&prefix)?);
         let candidates = lists.beside(documented(read)?);
         candidates.into_iter().find_map(|(list, noun)| {

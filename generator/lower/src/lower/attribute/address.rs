@@ -6,13 +6,8 @@ use crate::source::Pointer;
 
 /// The attribute at the dotted address `name`, if its type can be an id.
 pub fn find_id<'a>(attributes: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
-    match name.split_once('.') {
-        None => attributes.get(name).filter(|one| is_id_kind(&one.kind)),
-        Some((first, rest)) => match &attributes.get(first)?.kind {
-            Kind::Object(inner) => find_id(inner, rest),
-            _ => None,
-        },
-    }
+    let found = attributes.find_single(name);
+    found.filter(|one| is_id_kind(&one.kind))
 }
 
 pub fn find_mut<'a>(attributes: &'a mut AttributeMap, name: &str) -> Option<&'a mut Attribute> {
@@ -69,14 +64,8 @@ fn collect_scalars(all: &AttributeMap, path: &str, known: &mut Vec<String>) {
 
 /// Whether the attribute at the dotted address `name` exists and is a scalar.
 pub fn has_scalar(attributes: &AttributeMap, name: &str) -> bool {
-    let (first, rest) = name.split_once('.').unzip();
-    let first = first.unwrap_or(name);
-    match (attributes.get(first).map(|one| &one.kind), rest) {
-        (Some(Kind::Object(inner)), Some(rest)) => has_scalar(inner, rest),
-        (Some(Kind::List(_) | Kind::Set(_) | Kind::Map(_) | Kind::Object(_)), None) => false,
-        (Some(_), None) => true,
-        _ => false,
-    }
+    let kind = attributes.find_single(name).map(|one| &one.kind);
+    kind.is_some_and(|kind| is_scalar(kind) || matches!(kind, Kind::Json | Kind::Dynamic))
 }
 
 /// The dotted addresses of all attributes.

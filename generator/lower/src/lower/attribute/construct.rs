@@ -40,10 +40,7 @@ pub fn path_argument(
 
 /// A required string for a path parameter.
 pub fn path_parameter(operation: &openapi::Operation, parameter: &str) -> Attribute {
-    let declared = operation
-        .parameters
-        .iter()
-        .find(|one| one.name == parameter);
+    let declared = operation.parameter(parameter);
     Attribute {
         wire: parameter.to_owned(),
         presence: Presence::Required,

@@ -101,10 +101,9 @@ fn key(schema: &Schema, members: &Attributes) -> Option<String> {
 /// Whether the server may set the attribute or one of its members.
 fn is_set_by_api(attribute: &crate::model::Attribute) -> bool {
     let computed = presence::may_be_computed(attribute.presence);
-    let mut inside = attribute.kind.object().into_iter();
     computed
         || attribute.reset == Some(crate::model::Reset::Empty)
-        || inside.any(|members| members.values().any(is_set_by_api))
+        || attribute.kind.members().any(is_set_by_api)
 }
 
 /// The equality rule of an attribute. The `format` of a collection's elements applies to each of them.

@@ -11,7 +11,7 @@ use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Equality, Kind, PlanRule, Presence, Reason, Returned, Validator,
 };
-use crate::openapi::{Api, Location, Method, Operation, Parameter, Schema};
+use crate::openapi::{Api, Location, Method, Operation, Schema};
 use crate::source::{Position, Tree};
 use crate::{infer, naming};
 use std::rc::Rc;
@@ -122,7 +122,7 @@ pub fn binding(
 
 /// The attribute that fills the path `parameter`, and the location of the extension that specifies it.
 pub fn matched_by(api: &Api, operation: &Operation, parameter: &str) -> Option<(String, Position)> {
-    let declared = path_parameter(operation, parameter)?;
+    let declared = operation.parameter_in(Location::Path, parameter)?;
     let stated = api.stated(&declared.position, MATCH)?;
     let name = naming::attribute(stated.as_str()?).ok()?;
     Some((name, declared.position.child(MATCH)))
@@ -130,12 +130,8 @@ pub fn matched_by(api: &Api, operation: &Operation, parameter: &str) -> Option<(
 
 /// The name that an extension gives to the attribute of a parameter of the path.
 pub fn in_path(api: &Api, operation: &Operation, parameter: &str) -> Option<String> {
-    self::parameter(api, &path_parameter(operation, parameter)?.position)
-}
-
-fn path_parameter<'a>(operation: &'a Operation, parameter: &str) -> Option<&'a Parameter> {
-    let mut declared = operation.parameters.iter();
-    declared.find(|known| known.name == parameter && known.location == Location::Path)
+    let declared = operation.parameter_in(Location::Path, parameter)?;
+    self::parameter(api, &declared.position)
 }
 
 /// Warns that `x-speakeasy-match` names an attribute that does not exist.

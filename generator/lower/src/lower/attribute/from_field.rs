@@ -98,10 +98,7 @@ pub fn lower(
 /// Whether the attribute is the key of another object, but has that object's description.
 fn has_borrowed_description(api: &Api, scope: &Scope, attribute: &Attribute) -> bool {
     let is_projected = attribute.wire.starts_with('/') || !attribute.sent_at.is_empty();
-    let is_key = matches!(
-        attribute.kind.innermost(),
-        Kind::String | Kind::Integer | Kind::Number | Kind::Scalar(_)
-    );
+    let is_key = super::address::is_id_kind(attribute.kind.innermost());
     let of_objects = || {
         scope
             .objects

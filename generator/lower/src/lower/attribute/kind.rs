@@ -174,11 +174,7 @@ fn forced_json(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> O
 /// The schemas of a union as objects with variants, if it can be expressed so.
 fn union_as_objects(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> Option<Shapes> {
     let schema = shapes.first()?;
-    let is_choice = |side: &&Rc<Schema>| match &side.shape {
-        Shape::Union(_) => true,
-        Shape::Object(object) => object.choice.is_some(),
-        _ => false,
-    };
+    let is_choice = |side: &&Rc<Schema>| side.choice().is_some();
     let has_union = shapes
         .all()
         .any(|side| matches!(side.shape, Shape::Union(_)));

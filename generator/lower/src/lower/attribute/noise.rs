@@ -80,16 +80,6 @@ fn noise_reason(attribute: &Attribute) -> Option<&Reason> {
         .find(|reason| reason.is(Fact::Noise))
 }
 
-/// Checked before removing, because changing a shared nested object copies it.
-fn contains_marked(attribute: &Attribute) -> bool {
-    let mut members = attribute
-        .kind
-        .object()
-        .into_iter()
-        .flat_map(|all| all.values());
-    members.any(|one| is_marked(one) || contains_marked(one))
-}
-
 fn remove(
     attributes: &mut AttributeMap,
     prefix: &str,
@@ -109,7 +99,8 @@ fn remove(
         });
     }
     for (name, attribute) in attributes {
-        if contains_marked(attribute)
+        // Checked before removing, because changing a shared nested object copies it.
+        if attribute.kind.contains(is_marked)
             && let Some(members) = attribute.kind.object_mut()
         {
             remove(members, &format!("{prefix}{name}."), is_named, removed);

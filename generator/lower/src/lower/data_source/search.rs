@@ -155,10 +155,7 @@ fn add_filters(
             }
         };
         let mut free = list.parameters.iter().filter(|one| {
-            let pages = call
-                .paging
-                .as_ref()
-                .is_some_and(|paging| paging.uses(&one.name));
+            let pages = call.pages_by(&one.name);
             one.location == Location::Query && !pages && !call.query.contains_key(&one.name)
         });
         if let Some(filter) = free

@@ -5,7 +5,7 @@ use super::per_body::Shapes;
 use super::secrets::is_certain;
 use crate::model::Kind;
 use crate::naming;
-use crate::openapi::{Additional, Api, Schema, Shape};
+use crate::openapi::{Api, Schema, Shape};
 use crate::source::Position;
 use std::cell::RefCell;
 use std::collections::{HashMap, HashSet, VecDeque};
@@ -83,15 +83,7 @@ fn has_parts(schema: &Schema, sent: bool) -> bool {
 
 /// The child schemas: properties with their names, and elements and variants with an empty name.
 fn parts(schema: &Schema) -> Vec<(&str, &Position)> {
-    let (element, choice) = match &schema.shape {
-        Shape::Array(element) => (element.as_ref(), None),
-        Shape::Object(object) => match &object.additional {
-            Additional::Schema(value) => (Some(value), object.choice.as_deref()),
-            _ => (None, object.choice.as_deref()),
-        },
-        Shape::Union(choice) => (None, Some(&**choice)),
-        _ => (None, None),
-    };
+    let (element, choice) = (schema.element(), schema.choice());
     let of_forms = choice.into_iter().flat_map(|choice| &choice.properties);
     let named = schema.properties().iter().chain(of_forms);
     let wholes = choice.into_iter().flat_map(|choice| &choice.wholes);

@@ -123,11 +123,7 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
 /// "The slug of the team" suggests `slug`.
 fn by_convention(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> Vec<String> {
     let name = naming::attribute(parameter).unwrap_or_default();
-    let declared = paths
-        .item
-        .parameters
-        .iter()
-        .find(|one| one.name == parameter);
+    let declared = paths.item.parameter(parameter);
     let description = declared.map_or("", |one| &one.description).to_lowercase();
     let words: Vec<&str> = description
         .split(|one: char| !one.is_alphanumeric())

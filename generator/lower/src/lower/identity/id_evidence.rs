@@ -68,11 +68,7 @@ pub fn mapped_location<'a>(paths: &Paths<'a>) -> Option<&'a Told> {
 
 /// Whether the name or the description of the parameter offers the id as an alternative.
 pub fn accepts_id(paths: &Paths<'_>, parameter: &str) -> bool {
-    let described = paths
-        .item
-        .parameters
-        .iter()
-        .find(|one| one.name == parameter);
+    let described = paths.item.parameter(parameter);
     let name = naming::attribute(parameter).unwrap_or_default();
     let texts = [
         Some(name.as_str()),
@@ -97,11 +93,7 @@ pub fn accepts_id(paths: &Paths<'_>, parameter: &str) -> bool {
 pub fn is_server_assigned(paths: &Paths<'_>, name: &str, attribute: &Attribute) -> bool {
     let is_optional = presence::is_optional(attribute.presence);
     let bodies = paths.declared(&attribute.wire).bodies;
-    let is_parameter = paths
-        .item
-        .parameters
-        .iter()
-        .any(|one| one.name == attribute.wire);
+    let is_parameter = paths.item.parameter(&attribute.wire).is_some();
     if bodies.all().next().is_none() && !is_parameter {
         return false;
     }

@@ -74,10 +74,7 @@ pub fn keys(reading: &Reading, among: &BTreeMap<String, String>, attributes: &mu
 /// The properties of an element that may hold the value of a parameter that takes an "ID or name". Empty unless the
 /// element has all of them, because an object that is not found counts as deleted.
 pub fn alternatives(element: &Schema, operation: &Operation, parameter: &str) -> Vec<String> {
-    let declared = operation
-        .parameters
-        .iter()
-        .find(|one| one.name == parameter);
+    let declared = operation.parameter(parameter);
     let name = naming::words(parameter).unwrap_or_default();
     let described = naming::words(declared.map_or("", |one| &one.description)).unwrap_or_default();
     let is_key = |word: &str| {

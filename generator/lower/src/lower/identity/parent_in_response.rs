@@ -24,7 +24,7 @@ pub fn read_back(paths: &Paths<'_>, parameter: &str, attribute: &mut Attribute) 
 /// The JSON pointer to the parent's key in the read response, such as `/organization/name`.
 fn find(paths: &Paths<'_>, parameter: &str) -> Option<String> {
     let (api, create) = (paths.subject.context.api, paths.create);
-    let declared = create.parameters.iter().find(|one| one.name == parameter)?;
+    let declared = create.parameter(parameter)?;
     let description = declared.description.to_lowercase();
     let description = description.trim_start_matches("the ");
     let name = naming::attribute(parameter).ok()?;

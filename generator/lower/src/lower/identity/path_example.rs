@@ -19,9 +19,7 @@ const USUAL: [&str; 6] = [
 
 /// Gives `attribute` an example that the path parameter `name` accepts, unless its current example is accepted.
 pub fn fit_example(api: &Api, operation: &Operation, name: &str, attribute: &mut Attribute) {
-    let mut parameters = operation.parameters.iter();
-    let Some(declared) = parameters.find(|one| one.name == name && one.location == Location::Path)
-    else {
+    let Some(declared) = operation.parameter_in(Location::Path, name) else {
         return;
     };
     if attribute.kind != Kind::String || attribute.presence == Presence::Computed {

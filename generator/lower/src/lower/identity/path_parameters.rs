@@ -50,8 +50,7 @@ impl Paths<'_> {
 
     /// The schema of a parameter of the operation that addresses the object.
     pub fn parameter(&self, name: &str) -> Option<&Position> {
-        let mut parameters = self.item.parameters.iter();
-        parameters.find(|one| one.name == name)?.schema.as_ref()
+        self.item.parameter(name)?.schema.as_ref()
     }
 
     /// Binds every path parameter to an attribute, adding those that no body has.

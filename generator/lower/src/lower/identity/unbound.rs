@@ -5,19 +5,12 @@ use crate::model::Operations;
 
 /// Fails if an operation has a path parameter that no attribute fills.
 pub fn unbound(operations: &Operations) -> Result<(), String> {
-    let all = [
-        Some(&operations.create),
-        operations.read.as_ref(),
-        operations.update.as_ref(),
-        operations.delete.as_ref(),
-    ];
-    for operation in all.into_iter().flatten() {
+    for operation in operations.steps().into_iter().flatten() {
         for parameter in infer::parameters(&operation.path) {
             if !operation.path_parameters.contains_key(&parameter) {
                 return Err(format!(
-                    "no attribute supplies `{{{parameter}}}` of `{} {}`",
-                    operation.method.as_str(),
-                    operation.path
+                    "no attribute supplies `{{{parameter}}}` of `{}`",
+                    operation.call()
                 ));
             }
         }

@@ -14,7 +14,7 @@ use crate::lower::schema::description;
 use crate::mapping::{ActionMapping, Extent, OperationMapping, Placed};
 use crate::model::{Action, Fact, Kind, Provider};
 use crate::naming;
-use crate::openapi::{Api, Operation, Shape};
+use crate::openapi::{Api, Operation};
 use crate::source::Position;
 use std::collections::BTreeMap;
 
@@ -181,10 +181,7 @@ fn scalar_paths(api: &Api, schema: &Position, at: &str) -> BTreeMap<String, bool
     let schema = infer::flat(api, schema);
     let of = |property: &crate::openapi::Property| {
         let value = api.schema(&property.schema);
-        let is_single = matches!(
-            value.shape,
-            Shape::String | Shape::Integer | Shape::Number | Shape::Boolean
-        );
+        let is_single = infer::is_single(&value.shape);
         let name = naming::property(&property.name).unwrap_or_default();
         let secret = secrets::is_likely(&name, &value, &Kind::String)
             || value.format == "password"

@@ -162,9 +162,7 @@ fn path_attribute(
     noun: &str,
 ) -> Option<(String, Attribute)> {
     let name = naming::root_property(wire, noun).ok()?.name;
-    let mut declared = call.parameters.iter();
-    let declared = declared.find(|one| one.location == Location::Path && one.name == wire);
-    let Some(parameter) = declared else {
+    let Some(parameter) = call.parameter_in(Location::Path, wire) else {
         return construct::path_argument(call, wire, noun);
     };
     let mut attribute =

@@ -30,10 +30,7 @@ impl<'a> FollowUps<'a> {
         operations: &Operations,
         attributes: &AttributeMap,
     ) -> Option<(String, String)> {
-        let read = operations
-            .read
-            .as_ref()
-            .filter(|read| read.among.is_empty())?;
+        let read = operations.direct_read()?;
         let name = read
             .path_parameters
             .get(&infer::parameters(&read.path).pop()?)?;

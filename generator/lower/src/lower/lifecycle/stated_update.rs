@@ -89,14 +89,8 @@ pub fn update_in_place(attributes: &mut AttributeMap, address: &str) {
 /// Lets the members of an updatable attribute be updated too, since they are sent with it.
 fn make_members_updatable(attribute: &mut Attribute) {
     let is_create_only = |one: &Attribute| one.replaces || one.sent == Sent::OnCreate;
-    fn has_member(attribute: &Attribute, is_create_only: &dyn Fn(&Attribute) -> bool) -> bool {
-        attribute.kind.object().is_some_and(|all| {
-            all.values()
-                .any(|one| is_create_only(one) || has_member(one, is_create_only))
-        })
-    }
     // Nested objects are shared until they are changed.
-    if !has_member(attribute, &is_create_only) {
+    if !attribute.kind.contains(is_create_only) {
         return;
     }
     for member in attribute

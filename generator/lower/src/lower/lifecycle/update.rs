@@ -280,9 +280,8 @@ fn mask(
         None => infer::is_mask(name),
     };
     let mut query = update
-        .parameters
-        .iter()
-        .filter(|parameter| parameter.location == Location::Query && is_mask(&parameter.name));
+        .parameters_in(Location::Query)
+        .filter(|parameter| is_mask(&parameter.name));
     let found = query.find(|parameter| mapped_name.is_some() || !parameters.wants(parameter));
     if let Some(parameter) = found.filter(|found| !call.query.contains_key(&found.name)) {
         let schema = parameter.schema.as_ref().map(|schema| api.schema(schema));

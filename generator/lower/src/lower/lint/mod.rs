@@ -10,7 +10,7 @@ pub mod unused_operations;
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::lower::context::Subject;
 use crate::mapping::{Lint, Mapping};
-use crate::model::{Confidence, Fact, Provider, Resource};
+use crate::model::{Confidence, Doubt, Fact, Provider, Resource};
 use crate::openapi::Api;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
@@ -68,16 +68,9 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
         });
     };
     for (name, candidate) in &provider.candidates {
-        let doubts: Vec<_> = candidate
-            .doubts
-            .iter()
-            .map(|doubt| doubt.because.as_str())
-            .collect();
+        let doubts = Doubt::summary(&candidate.doubts);
         push(
-            format!(
-                "`{name}` is not generated because of low confidence: {}",
-                doubts.join("; ")
-            ),
+            format!("`{name}` is not generated because of low confidence: {doubts}"),
             format!(
                 "confirm it with {}, or add it to `ignore`",
                 Suggestion::resource(name).set("at", candidate.at.as_str())

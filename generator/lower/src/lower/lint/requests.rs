@@ -46,10 +46,7 @@ impl Lint<'_> {
     /// Reports each read, update and delete that the mapping names and that does not send the object's key.
     fn keys(&self, sink: &mut Sink) {
         let (entry, crud, operations) = (self.entry, self.crud, &self.resource.operations);
-        let read = operations
-            .read
-            .as_ref()
-            .filter(|read| read.among.is_empty());
+        let read = operations.direct_read();
         let steps = [
             ("read", &entry.read, Some(crud.reading.call), read),
             (

@@ -1,10 +1,10 @@
 //! Looks up the schemas at a property path of one request or response, through unions, lists and maps. Used to check
 //! whether an attribute of the previous model still fits the document.
 
-use crate::infer::{json_pointer, keywords};
+use crate::infer::json_pointer;
 use crate::lower::schema::values;
 use crate::model::{self, Attribute, AttributeMap, Kind, Presence, Returned, Sent};
-use crate::openapi::{self, Additional, Api, Choice, Envelope, Schema, Shape};
+use crate::openapi::{self, Additional, Api, Envelope, Schema, Shape};
 use crate::source::Pointer;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -73,7 +73,7 @@ impl Body {
         let is_open = |one: &Rc<Schema>| {
             matches!(one.shape, Shape::Any | Shape::Object(_))
                 && one.properties().is_empty()
-                && choice(one).is_none()
+                && one.choice().is_none()
         };
         self.exists() && self.schemas.iter().all(is_open)
     }
@@ -336,7 +336,7 @@ fn add_variants(
             tag,
         }),
     }
-    let Some(choice) = choice(schema).filter(|_| depth < DEEPEST) else {
+    let Some(choice) = schema.choice().filter(|_| depth < DEEPEST) else {
         return;
     };
     for branch in &choice.branches {
@@ -348,16 +348,9 @@ fn add_variants(
     }
 }
 
-pub(super) fn choice(schema: &Schema) -> Option<&Choice> {
-    match &schema.shape {
-        Shape::Union(choice) => Some(choice),
-        _ => keywords::choice(schema),
-    }
-}
-
 fn requires(api: &Api, schema: &Schema, name: &str, depth: usize) -> bool {
     schema.property(name).is_some_and(|one| one.required)
-        || choice(schema).is_some_and(|choice| {
+        || schema.choice().is_some_and(|choice| {
             let mut branches = choice.branches.iter();
             choice.required.contains(name)
                 || depth < DEEPEST

@@ -306,11 +306,7 @@ fn add_filters(kept: &mut DataSource, inferred: &DataSource) {
         };
         let is_taken = kept.arguments.contains_key(name)
             || kept.read.query.contains_key(parameter)
-            || kept
-                .read
-                .paging
-                .as_ref()
-                .is_some_and(|one| one.uses(parameter))
+            || kept.read.pages_by(parameter)
             || match &kept.lookup {
                 Lookup::One => kept.attributes.contains_key(name),
                 Lookup::Many(list) => list == name,

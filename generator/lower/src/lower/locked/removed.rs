@@ -58,10 +58,6 @@ fn steps(resource: &Resource) -> impl Iterator<Item = (&'static str, &Operation)
     [("create", &all.create)].into_iter().chain(steps)
 }
 
-fn spelled(call: &Operation) -> String {
-    format!("{} {}", call.method.as_str(), call.path)
-}
-
 impl Removed<'_> {
     fn is_gone(&self, call: &Operation) -> bool {
         self.index.all(call).is_empty()
@@ -74,7 +70,7 @@ impl Removed<'_> {
                 |call| new.is_some_and(|new| steps(new).any(|(_, own)| is_same_call(own, call)));
             let gone = steps(old).filter(|(_, call)| self.is_gone(call) && !is_used(call));
             let gone =
-                Vec::from_iter(gone.map(|(step, call)| format!("its {step}, `{}`", spelled(call))));
+                Vec::from_iter(gone.map(|(step, call)| format!("its {step}, `{}`", call.call())));
             if !gone.is_empty() {
                 let message = format!(
                     "an operation of `{name}` was removed from the API: {}",
@@ -179,7 +175,7 @@ impl Removed<'_> {
         Some((
             format!(
                 "`{}`, the {step} of `{name}`, was removed from the API",
-                spelled(call)
+                call.call()
             ),
             help,
         ))

@@ -34,7 +34,8 @@ impl Request<'_> {
         for ((location, before), now) in parameters(locked).into_iter().zip(own) {
             now.retain(|name, value| {
                 let is_required = self
-                    .parameter(location, name)
+                    .documented
+                    .parameter_in(location, name)
                     .is_some_and(|one| one.required);
                 let is_new = value
                     .attribute()
@@ -53,18 +54,14 @@ impl Request<'_> {
                 if !is_paging
                     && !is_followed
                     && self
-                        .parameter(location, name)
+                        .documented
+                        .parameter_in(location, name)
                         .is_some_and(|one| accepts(self.api, one, value))
                 {
                     now.insert(name.clone(), value.clone());
                 }
             }
         }
-    }
-
-    fn parameter(&self, location: Location, name: &str) -> Option<&Parameter> {
-        let mut all = self.documented.parameters.iter();
-        all.find(|one| one.location == location && one.name == name)
     }
 
     /// Whether the response's locked envelope has at least as many of the locked attributes as the envelope of `call`.

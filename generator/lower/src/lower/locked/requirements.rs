@@ -1,6 +1,6 @@
 //! What each variant of a request's object requires.
 
-use super::body::{Body, DEEPEST, choice};
+use super::body::{Body, DEEPEST};
 use crate::lower::schema::values;
 use crate::model::{Attribute, Literal, Presence};
 use crate::openapi::{Api, Schema};
@@ -44,7 +44,7 @@ impl Requirements {
     }
 
     fn collect(mut self, api: &Api, schema: &Schema, depth: usize, all: &mut Vec<Self>) {
-        let choice = choice(schema).filter(|one| !one.branches.is_empty());
+        let choice = schema.choice().filter(|one| !one.branches.is_empty());
         for property in schema.properties() {
             let (name, own) = (&property.name, api.schema(&property.schema));
             self.required

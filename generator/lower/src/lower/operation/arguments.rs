@@ -99,13 +99,7 @@ impl<'a> Parameters<'a> {
         let (operations, attributes) = (&mut resource.operations, &mut resource.attributes);
         let used: Vec<_> = calls.into_iter().flatten().collect();
         let names = self.names(&used, attributes, sink);
-        let lowered = [
-            Some(&mut operations.create),
-            operations.read.as_mut(),
-            operations.update.as_mut(),
-            operations.delete.as_mut(),
-        ];
-        for (operation, call) in calls.into_iter().zip(lowered) {
+        for (operation, call) in calls.into_iter().zip(operations.steps_mut()) {
             if let Some((operation, call)) = operation.zip(call) {
                 self.bind(operation, call, attributes, &names);
             }

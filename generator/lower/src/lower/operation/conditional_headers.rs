@@ -114,7 +114,7 @@ pub fn settle(
         if matches!(call.if_match, Some(IfMatch::Known | IfMatch::Needed)) {
             let because = match stated.map(|stated| &stated.value) {
                 Some(Etag::Required) => "the mapping sets `etag: required`".to_owned(),
-                _ => format!("`{} {}` takes `If-Match`", call.method.as_str(), call.path),
+                _ => format!("`{}` takes `If-Match`", call.call()),
             };
             reasons.push(infer::reason("call.if_match", because));
         }

@@ -171,10 +171,7 @@ fn is_pagination(
     call: &model::Operation,
     parameter: &openapi::Parameter,
 ) -> bool {
-    let used = call
-        .paging
-        .as_ref()
-        .is_some_and(|paging| paging.uses(&parameter.name));
+    let used = call.pages_by(&parameter.name);
     used && parameter.location == Location::Query
         || infer::is_page_parameter(api, operation, parameter)
 }

@@ -179,13 +179,7 @@ fn add<'a>(
         }
         Place::Merged(_) => {}
         Place::Value(name) | Place::List(name) => {
-            let is_scalar = |schema: &Position| {
-                let shape = &infer::flat(api, schema).shape;
-                matches!(
-                    shape,
-                    Shape::String | Shape::Integer | Shape::Number | Shape::Boolean
-                )
-            };
+            let is_scalar = |schema: &Position| infer::is_single(&infer::flat(api, schema).shape);
             let is_taken = |one: &Property| one.name == *name && is_scalar(&one.schema);
             if read.into.is_some() && !is_scalar(&position) && properties.iter().any(is_taken) {
                 let problem = format!("would replace the object's scalar property `{name}`");

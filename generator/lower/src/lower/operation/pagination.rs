@@ -87,8 +87,7 @@ fn inside_envelope(outer: &str, mut paging: Paging) -> Paging {
 }
 
 fn query_schema<'a>(operation: &'a Operation, name: &str) -> Option<&'a Position> {
-    let mut all = operation.parameters.iter();
-    let found = all.find(|one| one.location == Location::Query && one.name == name)?;
+    let found = operation.parameter_in(Location::Query, name)?;
     found.schema.as_ref()
 }
 
@@ -107,9 +106,7 @@ fn report(
         match place {
             Place::Parameter(name) => {
                 let known: Vec<String> = operation
-                    .parameters
-                    .iter()
-                    .filter(|parameter| parameter.location == Location::Query)
+                    .parameters_in(Location::Query)
                     .map(|parameter| parameter.name.clone())
                     .collect();
                 if !known.contains(name) {

@@ -10,7 +10,6 @@ use crate::model::{
     Argument, Attribute, Equality, Kind, Operation, Presence, Reason, Returned, Sent, Style,
 };
 use crate::openapi::{Api, Location, Parameter, SecurityScheme, Shape};
-use crate::source::Tree;
 use std::collections::BTreeMap;
 
 /// Headers that the runtime or the provider block sets.
@@ -79,11 +78,7 @@ pub fn constant(api: &Api, parameter: &Parameter) -> Option<String> {
             .as_ref()
             .filter(|default| values::fault(api, default, &schema).is_none()),
     };
-    match only? {
-        Tree::String(text) | Tree::Number(text) => Some(text.to_string()),
-        Tree::Boolean(value) => Some(value.to_string()),
-        _ => None,
-    }
+    only?.scalar_text()
 }
 
 /// A warning if the parameter's default violates its schema.

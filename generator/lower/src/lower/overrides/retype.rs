@@ -232,7 +232,7 @@ fn collection(
     let unstable = |one: &Attribute| one.write_only || presence::may_be_computed(one.presence);
     if container == Container::Set
         && attribute.presence != Presence::Computed
-        && contains(&element, unstable)
+        && element.contains(unstable)
     {
         return Err(
             "its elements have computed or write-only values; a list whose `order` is `ignore` works for those",
@@ -251,14 +251,8 @@ fn contained(container: Container, element: Kind) -> Kind {
 
 /// Whether the attribute is sensitive, or one in it is sensitive or write-only.
 pub fn holds_secret(attribute: &Attribute) -> bool {
-    attribute.sensitive || contains(&attribute.kind, |one| one.sensitive || one.write_only)
-}
-
-fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
-    kind.object().is_some_and(|all| {
-        all.values()
-            .any(|one| test(one) || contains(&one.kind, test))
-    })
+    let is_secret = |one: &Attribute| one.sensitive || one.write_only;
+    attribute.sensitive || attribute.kind.contains(is_secret)
 }
 
 /// Sets the type, and drops the settings that applied only to the old one.

@@ -109,12 +109,7 @@ impl<'a> Entry<'a> {
     /// Whether list attributes receive the defaults too. Earlier mappings reached only maps and sets, so where a
     /// provider has both, the entry must ask for it with `lists`.
     fn takes_lists(&self) -> bool {
-        let stated = self
-            .mapping
-            .hooks
-            .defaults_in_lists
-            .get(&self.address.value);
-        stated.copied().unwrap_or_else(|| {
+        self.stated_lists().unwrap_or_else(|| {
             let mut all = self
                 .resources_with_attribute()
                 .filter_map(|(.., own)| Collection::of(own));
@@ -122,13 +117,13 @@ impl<'a> Entry<'a> {
         })
     }
 
+    fn stated_lists(&self) -> Option<bool> {
+        let all = &self.mapping.hooks.defaults_in_lists;
+        all.get(&self.address.value).copied()
+    }
+
     fn is_locked(&self, type_name: &String) -> bool {
-        let stated = self
-            .mapping
-            .hooks
-            .defaults_in_lists
-            .get(&self.address.value);
-        stated != Some(&false) && self.locked.contains(type_name)
+        self.stated_lists() != Some(false) && self.locked.contains(type_name)
     }
 
     /// The provider argument's type: as in the previous model, or else that of most resources.
@@ -211,11 +206,7 @@ impl<'a> Entry<'a> {
         };
         // The provider could not make up the other members of an object that only the defaults need.
         let lacks_members = |pair: &[&Attribute]| {
-            let mut members = pair[0]
-                .kind
-                .object()
-                .into_iter()
-                .flat_map(|all| all.values());
+            let mut members = pair[0].kind.members();
             members.any(|one| one.presence == Presence::Required && !std::ptr::eq(one, pair[1]))
         };
         let optional = path.windows(2);

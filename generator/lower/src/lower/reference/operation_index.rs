@@ -38,8 +38,7 @@ pub fn path(operation: &openapi::Operation) -> String {
         && let Some((written, after)) = after.split_once('}')
     {
         let (name, slashes) = openapi::catch_all(written);
-        let mut parameters = operation.parameters.iter();
-        let declared = parameters.find(|p| p.location == Location::Path && p.name == name);
+        let declared = operation.parameter_in(Location::Path, name);
         path.push_str(before);
         path.push_str(&match declared.map(|parameter| parameter.written) {
             _ if slashes => format!("{{{name}+}}"),

@@ -105,11 +105,7 @@ pub fn bind(
     let mut ignored = Sink::default();
     pagination::decide(api, version, list, own_list, &mut call, &mut ignored);
     for wanted in &list.parameters {
-        let pages = call
-            .paging
-            .as_ref()
-            .is_some_and(|paging| paging.uses(&wanted.name))
-            || infer::is_page_parameter(api, list, wanted);
+        let pages = call.pages_by(&wanted.name) || infer::is_page_parameter(api, list, wanted);
         let is_given = parameter::arguments(&mut call, wanted)
             .is_some_and(|given| given.contains_key(&wanted.name));
         if wanted.location == Location::Path || pages || is_given || parameter::is_ours(api, wanted)
@@ -171,9 +167,8 @@ pub fn add(
         return;
     };
     resource.reasons.push(Fact::ListResource.because(format!(
-        "the elements of `{} {}` contain the ids of their objects",
-        listing.call.method.as_str(),
-        listing.call.path
+        "the elements of `{}` contain the ids of their objects",
+        listing.call.call()
     )));
     resource.operations.list = Some(listing.call);
 }
@@ -225,10 +220,7 @@ fn parents(
 
 fn resource_path(resource: &Resource) -> Option<&model::Operation> {
     let operations = &resource.operations;
-    let read = operations
-        .read
-        .as_ref()
-        .filter(|read| read.among.is_empty());
+    let read = operations.direct_read();
     read.or(operations.delete.as_ref())
         .or(operations.update.as_ref())
 }

@@ -52,13 +52,10 @@ pub fn string(api: &Api, schema: &Schema) -> Option<String> {
 fn open_enum(api: &Api, position: &Position) -> Option<String> {
     let file = api.sources.file(position.file);
     let node = file.at(&position.pointer)?;
-    let extensible = node
-        .get("x-extensible-enum")
-        .into_iter()
-        .flat_map(Tree::elements);
+    let extensible = node.list("x-extensible-enum").iter();
     let stated = extensible.filter_map(|one| one.get("value").unwrap_or(one).as_str());
     let in_branches = ["anyOf", "oneOf"].into_iter().flat_map(|keyword| {
-        let count = node.get(keyword).map_or(0, |all| all.elements().len());
+        let count = node.list(keyword).len();
         (0..count).filter_map(move |index| {
             let branch = api.schema(&position.child(keyword).child(&index.to_string()));
             branch

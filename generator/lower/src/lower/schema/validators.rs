@@ -96,15 +96,7 @@ fn is_pattern(pattern: &str, longest: Option<u64>) -> bool {
 
 fn one_of(schema: &Schema) -> Option<Validator> {
     let open = schema.extensions.contains_key("x-extensible-enum");
-    let values: Option<Vec<String>> = schema
-        .values
-        .iter()
-        .map(|value| match value {
-            Tree::String(text) | Tree::Number(text) => Some(text.to_string()),
-            Tree::Boolean(value) => Some(value.to_string()),
-            _ => None,
-        })
-        .collect();
+    let values: Option<Vec<String>> = schema.values.iter().map(Tree::scalar_text).collect();
     // `1` and `"1"` are the same string.
     let mut seen = BTreeSet::new();
     let values = values.map(|mut values| {

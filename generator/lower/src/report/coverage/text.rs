@@ -21,15 +21,8 @@ impl Coverage {
     pub fn text_with_pages(&self, all: bool, pages: Vec<String>) -> String {
         let mut text = format!("{}: {}\n\n", self.provider, self.headline().join("\n"));
         text += "  used  ignored  unused  tag\n";
-        for (
-            tag,
-            Counts {
-                used,
-                ignored,
-                unused,
-            },
-        ) in &self.tags
-        {
+        for (tag, counts) in &self.tags {
+            let (used, ignored, unused) = (counts.used, counts.ignored, counts.unused);
             text += &format!("{used:>6} {ignored:>8} {unused:>7}  {}\n", one_line(tag));
         }
         for (title, lines) in self.lists(all, pages) {
@@ -48,15 +41,8 @@ impl Coverage {
             self.headline().join("\n- ")
         );
         let mut table = "| Tag | Used | Ignored | Unused |\n| --- | --: | --: | --: |\n".to_owned();
-        for (
-            tag,
-            Counts {
-                used,
-                ignored,
-                unused,
-            },
-        ) in &self.tags
-        {
+        for (tag, counts) in &self.tags {
+            let (used, ignored, unused) = (counts.used, counts.ignored, counts.unused);
             let tag = one_line(tag).replace(['`', '|', '\\'], " ");
             table += &format!("| `{tag}` | {used} | {ignored} | {unused} |\n");
         }
@@ -100,26 +86,21 @@ impl Coverage {
     }
 
     fn lists(&self, all: bool, pages: Vec<String>) -> Vec<(String, Vec<String>)> {
-        let why = |doubts: &[Doubt]| {
-            doubts
-                .iter()
-                .map(|doubt| doubt.because.as_str())
-                .collect::<Vec<_>>()
-                .join("; ")
-        };
         let doubtful = self.types.iter().filter(|one| !one.doubts.is_empty());
         let mut lists = vec![
             (
                 "Resources to review",
                 doubtful
-                    .map(|one| format!("{}: {}", one.address, why(&one.doubts)))
+                    .map(|one| format!("{}: {}", one.address, Doubt::summary(&one.doubts)))
                     .collect(),
             ),
             (
                 "Not generated until the mapping lists them",
                 self.candidates
                     .iter()
-                    .map(|(name, one)| format!("{name}: {}  # {}", one.at, why(&one.doubts)))
+                    .map(|(name, one)| {
+                        format!("{name}: {}  # {}", one.at, Doubt::summary(&one.doubts))
+                    })
                     .collect(),
             ),
             (

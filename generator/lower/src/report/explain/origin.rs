@@ -3,7 +3,7 @@
 
 use super::Location;
 use crate::model::{Operation, Returned};
-use crate::openapi::{Additional, Api, Shape};
+use crate::openapi::Api;
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Member};
 use crate::source::{Pointer, Position};
@@ -106,15 +106,7 @@ fn property(api: &Api, position: &Position, name: &str, depth: usize) -> Option<
     if let Some(property) = schema.property(name) {
         return Some(property.schema.clone());
     }
-    let (element, choice) = match &schema.shape {
-        Shape::Array(element) => (element.as_ref(), None),
-        Shape::Union(choice) => (None, Some(choice)),
-        Shape::Object(object) => match &object.additional {
-            Additional::Schema(value) => (Some(value), object.choice.as_ref()),
-            _ => (None, object.choice.as_ref()),
-        },
-        _ => return None,
-    };
+    let (element, choice) = (schema.element(), schema.choice());
     let mut of_variants = choice.into_iter().flat_map(|choice| &choice.properties);
     match of_variants.find(|property| property.name == name) {
         Some(property) => Some(property.schema.clone()),

@@ -68,7 +68,7 @@ fn collect(place: &Position, node: &Tree, places: &mut Vec<Position>) {
             .filter(|(_, member)| !member.members().is_empty());
         places.extend(schemas.map(|(name, _)| place.child(keyword).child(name)));
     }
-    let members = node.get("allOf").map(Tree::elements).unwrap_or_default();
+    let members = node.list("allOf");
     for (index, member) in members.iter().enumerate() {
         if member.get("$ref").is_none() {
             collect(

@@ -192,7 +192,7 @@ fn find(api: &Api) -> SubtypeIndex {
     for file in &api.documents {
         let source = api.sources.file(*file);
         for section in [&["components", "schemas"][..], &["definitions"]] {
-            let root = crate::openapi::root_of(*file);
+            let root = Position::root(*file);
             let section = section
                 .iter()
                 .fold(root, |place, segment| place.child(segment));

@@ -15,11 +15,7 @@ pub fn read(api: &Api, schema: &mut Schema, keyword: &str, read: impl FnOnce(&mu
         all_of::combine(api, schema, second);
         return;
     };
-    let existing = match &schema.shape {
-        Shape::Union(existing) => Some(&**existing),
-        Shape::Object(object) => object.choice.as_deref(),
-        _ => None,
-    };
+    let existing = schema.choice();
     let of_variants = existing.iter().flat_map(|existing| &existing.properties);
     let known = schema.properties().iter().chain(of_variants);
     let known: HashSet<&str> = known.map(|existing| existing.name.as_str()).collect();

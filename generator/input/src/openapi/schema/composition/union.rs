@@ -56,12 +56,7 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, stack: &mut Vec<Positio
         let Some(list) = node.get(keyword) else {
             continue;
         };
-        let has_union = match &schema.shape {
-            Shape::Union(_) => true,
-            Shape::Object(object) => object.choice.is_some(),
-            _ => false,
-        };
-        match has_union {
+        match schema.choice().is_some() {
             true => second_union::read(api, schema, keyword, |second| {
                 read_into(api, second, keyword, list, node, stack);
             }),

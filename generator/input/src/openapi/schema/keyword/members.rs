@@ -21,11 +21,7 @@ fn tuple(api: &Api, schema: &mut Schema, node: &Tree) {
         (None, Some(Tree::Array(_))) => ("items", "additionalItems"),
         _ => return,
     };
-    let count = node
-        .get(keyword)
-        .map(Tree::elements)
-        .unwrap_or_default()
-        .len();
+    let count = node.list(keyword).len();
     let place = schema.position.child(keyword);
     let mut places: Vec<Position> = (0..count)
         .map(|index| place.child(&index.to_string()))

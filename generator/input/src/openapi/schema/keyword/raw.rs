@@ -25,7 +25,7 @@ impl Api {
             values.extend(node.get(name).cloned());
             open.extend(reference::steps(self, &here));
             for key in ["allOf", "anyOf", "oneOf"] {
-                let count = node.get(key).map_or(0, |all| all.elements().len());
+                let count = node.list(key).len();
                 open.extend((0..count).map(|index| here.child(key).child(&index.to_string())));
             }
         }

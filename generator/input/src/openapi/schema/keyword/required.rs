@@ -35,8 +35,7 @@ pub fn collect(api: &Api, place: &Position, wanted: &mut Wanted) {
                 continue;
             }
             wanted.add(node);
-            let members = node.get("allOf").map(Tree::elements);
-            let members = 0..members.unwrap_or_default().len();
+            let members = 0..node.list("allOf").len();
             let all = step.child("allOf");
             places.extend(members.map(|index| all.child(&index.to_string())));
         }

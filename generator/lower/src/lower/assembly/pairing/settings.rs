@@ -72,9 +72,8 @@ fn propose(api: &Api, write: usize, read: usize) -> Option<Proposal> {
     let request = api.schema(setter.body()?.schema.as_ref()?);
     let response = api.schema(getter.success()?);
     let needs_more = getter
-        .parameters
-        .iter()
-        .any(|one| one.required && one.location == Location::Query);
+        .parameters_in(Location::Query)
+        .any(|one| one.required);
     let is_same_parent = infer::parameters(&setter.path) == infer::parameters(&getter.path);
     (request.properties().len() > 1 && is_same_parent && !needs_more).then_some(())?;
     let mut members = response.properties().iter();

@@ -27,8 +27,7 @@ impl PathParameters {
         let parents = infer::parameters(&create.path).into_iter().skip(shared);
         let parents = parents.filter(|name| !own.contains(name) && !create.path.ends_with('}'));
         let typed = parents.filter_map(|name| {
-            let mut declared = create.parameters.iter();
-            let declared = declared.find(|one| one.name == name && one.location == Location::Path);
+            let declared = create.parameter_in(Location::Path, &name);
             Some((snake(&name)?, api.schema(declared?.schema.as_ref()?)))
         });
         let prefix = format!("{}/", item.path.trim_end_matches('/'));

@@ -7,7 +7,7 @@ use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
 use crate::lower::overrides::settings::make_computed;
 use crate::model::{
-    Attribute, AttributeMap, Equality, Fact, Kind, PlanRule, Presence, Reset, Returned, Sent, Topic,
+    Attribute, Equality, Fact, Kind, PlanRule, Presence, Reset, Returned, Sent, Topic,
 };
 
 /// Whether the two cannot be merged: they differ in type or property path, or only the locked one is an argument.
@@ -56,15 +56,8 @@ pub fn is_other_attribute(
 /// The `inferred` argument as a computed attribute, if the `locked` one is computed and cannot simply become optional:
 /// it forces replacement, has required members, or is sent in no body.
 pub fn still_read_only(locked: &Attribute, inferred: &Attribute) -> Option<Attribute> {
-    fn constrains_config(members: &AttributeMap) -> bool {
-        members.values().any(|one| {
-            one.replaces
-                || matches!(one.presence, Presence::Required | Presence::Constant)
-                || one
-                    .kind
-                    .object()
-                    .is_some_and(|inner| constrains_config(inner))
-        })
+    fn constrains_config(one: &Attribute) -> bool {
+        one.replaces || matches!(one.presence, Presence::Required | Presence::Constant)
     }
     fn show_constants(locked: &Attribute, attribute: &mut Attribute) {
         let Some((old, new)) = locked.kind.object().zip(attribute.kind.object_mut()) else {
@@ -82,10 +75,7 @@ pub fn still_read_only(locked: &Attribute, inferred: &Attribute) -> Option<Attri
     let is_argument = !matches!(inferred.presence, Presence::Computed | Presence::Constant);
     let cannot_be_optional = inferred.replaces
         || inferred.sent == Sent::Never
-        || inferred
-            .kind
-            .object()
-            .is_some_and(|all| constrains_config(all));
+        || inferred.kind.contains(constrains_config);
     let applies = locked.presence == Presence::Computed
         && is_argument
         && (inferred.is_readable() || !locked.is_readable())

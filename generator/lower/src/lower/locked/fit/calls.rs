@@ -72,14 +72,10 @@ impl Check<'_> {
     fn required_parameters(&mut self, call: &Operation, documented: &openapi::Operation) {
         for (location, arguments) in parameters(call) {
             for wanted in documented
-                .parameters
-                .iter()
-                .filter(|one| one.required && one.location == location)
+                .parameters_in(location)
+                .filter(|one| one.required)
             {
-                let is_paging = call
-                    .paging
-                    .as_ref()
-                    .is_some_and(|one| one.uses(&wanted.name));
+                let is_paging = call.pages_by(&wanted.name);
                 match arguments.get(&wanted.name).map(|value| value.attribute()) {
                     None if !is_paging && !is_ours(self.api, wanted) => {
                         self.add(Fault::Call, "", &wanted.name)

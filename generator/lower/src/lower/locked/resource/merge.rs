@@ -1,7 +1,7 @@
 //! Merges a resource of the previous model (the lock) with the newly inferred one for the same operations: its key,
 //! requests, attributes, soft delete and timeouts.
 
-use super::{Attempt, steps, steps_mut, then};
+use super::{Attempt, then};
 use crate::infer;
 use crate::lower::locked::attribute::{Merge, hidden, moved_properties};
 use crate::lower::locked::entry::Changed;
@@ -128,9 +128,7 @@ fn note_inputs(inferred: &Resource, restored: &Resource, merge: &mut Merge<'_>) 
 
 /// Whether the locked id can stay. A path parameter has another name only if it asks for another key.
 fn keeps_key(old: &Resource, new: &Resource, place: &Place<'_>) -> bool {
-    let pairs = steps(&old.operations)
-        .into_iter()
-        .zip(steps(&new.operations));
+    let pairs = std::iter::zip(old.operations.steps(), new.operations.steps());
     let mut addressing = pairs.skip(1).filter_map(|(old, new)| Some((old?, new)));
     let has_paths = addressing.all(|(old, new)| {
         new.is_none_or(|new| {
@@ -173,8 +171,8 @@ fn restore_requests(
     keeps_key: bool,
 ) {
     let old = attempt.old;
-    let locked = Vec::from_iter(steps(&old.operations).into_iter().flatten());
-    for (step, call) in steps_mut(&mut resource.operations).into_iter().enumerate() {
+    let locked = Vec::from_iter(old.operations.steps().into_iter().flatten());
+    for (step, call) in resource.operations.steps_mut().into_iter().enumerate() {
         let Some(call) = call else { continue };
         if let Some(request) = attempt.request(step, call) {
             if !changed.has_request(step) {
@@ -210,7 +208,7 @@ fn restore_requests(
 
 /// The attributes that the create, the read, the update and the delete name, each with the number of its step.
 fn inputs(resource: &Resource) -> BTreeSet<(usize, String)> {
-    let calls = steps(&resource.operations).into_iter().enumerate();
+    let calls = resource.operations.steps().into_iter().enumerate();
     let all = calls
         .filter_map(|(step, call)| Some((step, call?)))
         .flat_map(|(step, call)| {
@@ -233,7 +231,7 @@ fn rename(resource: &mut Resource, merge: &Merge<'_>) {
     further
         .chain(&mut resource.find)
         .for_each(|call| call.rename_attributes(&renamed));
-    let calls = steps_mut(&mut resource.operations).into_iter().flatten();
+    let calls = resource.operations.steps_mut().into_iter().flatten();
     calls.for_each(|call| call.rename_attributes(&renamed));
     let awaited = resource
         .waiting
@@ -274,7 +272,7 @@ fn keep_soft_delete(old: &Resource, resource: &mut Resource, place: &Place<'_>) 
 fn settle(resource: &mut Resource) {
     let attributes = resource.attributes.clone();
     let exists = |name: &String| attributes.find(name).is_some();
-    let calls = steps_mut(&mut resource.operations).into_iter().flatten();
+    let calls = resource.operations.steps_mut().into_iter().flatten();
     calls.for_each(|call| call.always.retain(exists));
     let waits = &mut resource.waiting.waits;
     waits.retain(|wait| !matches!(&wait.sign, Sign::Attribute(name) if !name.starts_with('/') && !exists(name)));
@@ -298,9 +296,7 @@ fn settle(resource: &mut Resource) {
 
 /// Whether an operation that the lock lacks is the reason for a new required argument.
 fn needs_new_argument(old: &Resource, new: &Resource) -> bool {
-    let pairs = steps(&old.operations)
-        .into_iter()
-        .zip(steps(&new.operations));
+    let pairs = std::iter::zip(old.operations.steps(), new.operations.steps());
     let mut gained = pairs.filter_map(|(old, new)| new.filter(|_| old.is_none()));
     let is_shared = |call: &Operation| is_same_call(call, &new.operations.create);
     gained.any(|call| {

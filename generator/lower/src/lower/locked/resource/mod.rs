@@ -18,7 +18,7 @@ use crate::lower::overrides::{self, renaming};
 use crate::lower::provider::path_defaults;
 use crate::lower::resource;
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{Fact, Operation, Operations, Resource};
+use crate::model::{Fact, Operation, Resource};
 use crate::openapi::Api;
 use crate::source::Position;
 
@@ -84,7 +84,7 @@ fn respelled(api: &Api, locked: &Locked<'_>, mut old: Resource) -> Resource {
         further.chain(&mut old.find),
         &mut old.attributes,
     );
-    let steps = steps_mut(&mut old.operations).into_iter().flatten();
+    let steps = old.operations.steps_mut().into_iter().flatten();
     wire::parameters(api, &locked.index, steps, &mut old.attributes);
     wire::key(api, &locked.index, &mut old);
     old
@@ -102,7 +102,7 @@ fn with_defaults(
 
 /// Ignores the list operation and the state history, which are added later.
 fn is_same(old: &Resource, new: &Resource) -> bool {
-    steps(&old.operations) == steps(&new.operations)
+    old.operations.steps() == new.operations.steps()
         && (&old.operations.then, &old.import, &old.find)
             == (&new.operations.then, &new.import, &new.find)
         && (&old.soft_delete, &old.waiting.timeouts) == (&new.soft_delete, &new.waiting.timeouts)
@@ -111,24 +111,6 @@ fn is_same(old: &Resource, new: &Resource) -> bool {
 
 /// The index of the update in [`steps`].
 const UPDATE: usize = 2;
-
-fn steps(all: &Operations) -> [Option<&Operation>; 4] {
-    [
-        Some(&all.create),
-        all.read.as_ref(),
-        all.update.as_ref(),
-        all.delete.as_ref(),
-    ]
-}
-
-fn steps_mut(all: &mut Operations) -> [Option<&mut Operation>; 4] {
-    [
-        Some(&mut all.create),
-        all.read.as_mut(),
-        all.update.as_mut(),
-        all.delete.as_mut(),
-    ]
-}
 
 /// An attempt to keep the resource `old` with the operations of one proposal.
 #[derive(Clone, Copy)]
@@ -202,7 +184,7 @@ impl<'a> Attempt<'a> {
     /// The locked form of `call`, which is one of the [`steps`].
     fn request(self, step: usize, call: &Operation) -> Option<Request<'a>> {
         let api = self.subject.context.api;
-        let locked = steps(&self.old.operations)[step].filter(|one| is_same_call(one, call))?;
+        let locked = self.old.operations.steps()[step].filter(|one| is_same_call(one, call))?;
         Some(Request {
             api,
             locked,
@@ -225,11 +207,8 @@ impl<'a> Attempt<'a> {
             &mut type_entry.read,
             &mut type_entry.update,
         ];
-        for (step, (call, entry)) in steps(&inferred.operations)
-            .into_iter()
-            .zip(entries)
-            .enumerate()
-        {
+        let calls = inferred.operations.steps();
+        for (step, (call, entry)) in calls.into_iter().zip(entries).enumerate() {
             let Some((call, request)) = call
                 .filter(|_| !changed.has_request(step))
                 .and_then(|call| Some((call, self.request(step, call)?)))

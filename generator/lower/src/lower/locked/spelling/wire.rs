@@ -33,19 +33,9 @@ pub fn parameters<'a>(
             (Location::Cookie, &mut call.cookies),
         ];
         for (location, arguments) in all {
-            let is_free = |one: &&Parameter| {
-                !call
-                    .paging
-                    .as_ref()
-                    .is_some_and(|paging| paging.uses(&one.name))
-            };
-            let declared = Vec::from_iter(
-                documented
-                    .parameters
-                    .iter()
-                    .filter(|one| one.location == location)
-                    .filter(is_free),
-            );
+            let paging = call.paging.as_ref();
+            let is_free = |one: &&Parameter| !paging.is_some_and(|paging| paging.uses(&one.name));
+            let declared = Vec::from_iter(documented.parameters_in(location).filter(is_free));
             for (old, new) in successors(api, (documented, &declared), arguments, attributes) {
                 let Some(value) = arguments.remove(&old) else {
                     continue;

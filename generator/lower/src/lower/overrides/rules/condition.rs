@@ -1,6 +1,6 @@
 //! Evaluates a rule's `where`: finds the schemas behind an attribute, and compares their keywords.
 
-use crate::infer::{json_pointer, keywords};
+use crate::infer::json_pointer;
 use crate::mapping::Rule;
 use crate::model::{Attribute, AttributeMap};
 use crate::openapi::{Api, Schema, Shape};
@@ -13,16 +13,8 @@ pub fn objects(api: &Api, schemas: &[Rc<Schema>]) -> Vec<Rc<Schema>> {
     let (mut all, mut seen) = (Vec::new(), BTreeSet::new());
     let mut open = schemas.to_vec();
     while let Some(schema) = open.pop() {
-        let mut inner = Vec::from_iter(keywords::map_value(api, &schema));
-        let choice = match &schema.shape {
-            Shape::Array(Some(element)) => {
-                inner.push(api.schema(element));
-                None
-            }
-            Shape::Object(object) => object.choice.as_ref(),
-            Shape::Union(choice) => Some(choice),
-            _ => None,
-        };
+        let mut inner = Vec::from_iter(schema.element().map(|one| api.schema(one)));
+        let choice = schema.choice();
         let branches = choice.into_iter().flat_map(|choice| &choice.branches);
         inner.extend(branches.map(|branch| api.schema(&branch.position)));
         open.extend(

@@ -6,7 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink, surely};
 use crate::mapping::Mapping;
 use crate::naming;
 use crate::openapi::{Api, Mechanism, SecurityScheme};
-use crate::source::{Pointer, Position, Tree};
+use crate::source::{Position, Tree};
 use std::collections::BTreeSet;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
@@ -105,10 +105,7 @@ fn unsupported(
 
 /// The scheme names in all `security` requirements, with their locations.
 fn requirements(api: &Api) -> Vec<(String, Position)> {
-    let documents = api.documents.iter().map(|file| Position {
-        file: *file,
-        pointer: Pointer::root(),
-    });
+    let documents = api.documents.iter().map(|file| Position::root(*file));
     let calls = api.operations.iter();
     let calls = calls.map(|operation| operation.position.clone());
     let mut all = Vec::new();

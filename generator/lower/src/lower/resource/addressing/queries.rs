@@ -84,11 +84,7 @@ fn values_in_query(
     attributes: &AttributeMap,
     step: Sent,
 ) {
-    let parameters = operation
-        .parameters
-        .iter()
-        .filter(|one| one.location == Location::Query);
-    for parameter in parameters {
+    for parameter in operation.parameters_in(Location::Query) {
         let mut sent = attributes
             .iter()
             .filter(|(_, one)| [Sent::Always, step].contains(&one.sent));
