@@ -105,7 +105,7 @@ async fn the_sweeper_deletes_only_prefixed_objects_and_children_first() -> Resul
         mock.put(path, json!({"id": path.rsplit('/').next(), "name": name}));
     }
     let provider = RestProvider::new(declared::provider(&model));
-    let mut core = Core::attach(tfsdk::serve::service(provider)).await?;
+    let mut core = Core::direct(tfsdk::serve::service(provider)).await?;
     core.configure(json!({"endpoint": mock.url()})).await?;
     let cases = view::cases(&model);
 

@@ -38,7 +38,7 @@ struct Bench {
 async fn bench(case: &str, version: Version, api: FakeApi) -> Result<Bench, Failure> {
     let model = cases::model(&cases::folder(case), version);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
-    let mut core = Core::attach(service).await?;
+    let mut core = Core::direct(service).await?;
     core.configure(serde_json::json!({"endpoint": api.url}))
         .await?;
     Ok(Bench { api, core })

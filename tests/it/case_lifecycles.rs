@@ -175,7 +175,7 @@ async fn lived(case: &Path, version: Version) -> Result<(), String> {
     let api = FakeApi::rest();
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let told = |failure: Failure| failure.to_string();
-    let mut core = Core::attach(service).await.map_err(told)?;
+    let mut core = Core::direct(service).await.map_err(told)?;
     let config = json!({"endpoint": api.url});
     core.configure(config).await.map_err(told)?;
     for (name, steps) in lives(case, version) {

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+mod features;
 mod layers;
 mod licences;
 mod links;

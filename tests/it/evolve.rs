@@ -100,7 +100,7 @@ fn drinks(previous: Option<&Provider>, properties: &str, entry: &str) -> Provide
 
 async fn core(model: &Provider, endpoint: &str) -> Core {
     let provider = RestProvider::new(generator::declared::provider(model));
-    let mut core = Core::attach(tfsdk::serve::service(provider))
+    let mut core = Core::direct(tfsdk::serve::service(provider))
         .await
         .expect("valid schemas");
     core.configure(json!({"endpoint": endpoint}))

@@ -23,7 +23,7 @@ pub(crate) async fn hold(
     found: &mut Found,
 ) -> Result<(), Failure> {
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(model)));
-    let mut core = Core::attach(service).await?;
+    let mut core = Core::direct(service).await?;
     for (name, resource) in &model.resources {
         let place = format!("{}: {name}", document.display());
         let Some(config) = configuration(&resource.attributes) else {

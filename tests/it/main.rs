@@ -35,3 +35,6 @@ mod real_servers;
 mod sweep;
 mod takeover;
 mod vocabulary;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

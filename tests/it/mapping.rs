@@ -77,7 +77,7 @@ fn the_whole_vocabulary_takes_effect() {
 async fn the_provider_enforces_checks_and_relations() -> Result<(), Failure> {
     let model = model(&read("tests/language/mapping.yaml"));
     let provider = RestProvider::new(generator::declared::provider(&model));
-    let mut core = Core::attach(tfsdk::serve::service(provider)).await?;
+    let mut core = Core::direct(tfsdk::serve::service(provider)).await?;
     for (config, valid) in [
         (
             json!({"name": "a", "masts": 7, "labels": {"a": "b"}, "force": true}),

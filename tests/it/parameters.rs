@@ -12,7 +12,7 @@ use tfsdk_testing::{Action, Core, Failure};
 async fn core(case: &str, version: Version, api: &FakeApi, more: Json) -> Result<Core, Failure> {
     let model = cases::model(&cases::folder(case), version);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
-    let mut core = Core::attach(service).await?;
+    let mut core = Core::direct(service).await?;
     let mut config = json!({"endpoint": api.url});
     let members = config.as_object_mut().expect("an object");
     members.extend(more.as_object().expect("an object").clone());

@@ -21,7 +21,10 @@ pub(crate) const MESSAGE_LIMIT: usize = 256 << 20;
 #[derive(Clone)]
 pub(crate) enum Channel {
     Http(http2::SendRequest<Body>),
-    Direct(Arc<dyn Fn(http::Request<Body>) -> Reply + Send + Sync>),
+    Direct(
+        Arc<dyn Provider>,
+        Arc<dyn Fn(http::Request<Body>) -> Reply + Send + Sync>,
+    ),
 }
 
 type Reply = Pin<Box<dyn Future<Output = Result<http::Response<Body>, hyper::Error>> + Send>>;
@@ -46,17 +49,21 @@ impl Channel {
 
     /// Hands the encoded messages to `service` without a connection.
     pub(crate) fn direct(service: impl Provider) -> Self {
-        let server = server(service);
-        Self::Direct(Arc::new(move |request| {
-            let response = server.clone().call(request);
-            Box::pin(async move { response.await.map_err(|never| match never {}) })
-        }))
+        let service = Arc::new(service);
+        let server = server(service.clone());
+        Self::Direct(
+            service,
+            Arc::new(move |request| {
+                let response = server.clone().call(request);
+                Box::pin(async move { response.await.map_err(|never| match never {}) })
+            }),
+        )
     }
 
     /// A connection to `service`, which is served on the current runtime.
     pub(crate) async fn in_process(service: impl Provider) -> Result<Self, String> {
         let (near, far) = tokio::io::duplex(256 << 10);
-        let server = server(service);
+        let server = server(Arc::new(service));
         let answer = move |request: http::Request<Incoming>| {
             let mut server = server.clone();
             async move { Ok::<_, Infallible>(server.call(request).await.unwrap_or_else(|e| match e {})) }
@@ -69,8 +76,8 @@ impl Channel {
     }
 }
 
-fn server<P: Provider>(service: P) -> ProviderServer<P> {
-    ProviderServer::new(service)
+fn server<P: Provider>(service: Arc<P>) -> ProviderServer<P> {
+    ProviderServer::from_arc(service)
         .max_decoding_message_size(MESSAGE_LIMIT)
         .max_encoding_message_size(MESSAGE_LIMIT)
 }
@@ -83,14 +90,14 @@ impl Service<http::Request<Body>> for Channel {
     fn poll_ready(&mut self, context: &mut Context<'_>) -> Poll<Result<(), hyper::Error>> {
         match self {
             Self::Http(sender) => sender.poll_ready(context),
-            Self::Direct(_) => Poll::Ready(Ok(())),
+            Self::Direct(..) => Poll::Ready(Ok(())),
         }
     }
 
     fn call(&mut self, mut request: http::Request<Body>) -> Self::Future {
         let sender = match self {
             Self::Http(sender) => sender,
-            Self::Direct(call) => return call(request),
+            Self::Direct(_, call) => return call(request),
         };
         // Generated clients name a path only; HTTP/2 wants a scheme and an authority too.
         let path = request.uri().path().to_owned();

@@ -104,9 +104,10 @@ fn the_generator_spells_no_line_by_hand() {
         let code = text
             .lines()
             .filter(|line| !line.trim_start().starts_with("//"));
-        for line in code.filter(|line| !is_quoted(line)) {
+        for line in code.filter(|line| line.contains(": ") && !is_quoted(line)) {
             let plain = line.replace("`{{", "`").replace("`{", "`");
-            if starts.iter().any(|start| plain.contains(start)) || line.contains("}: {{") {
+            let has_key = plain.contains('`') && starts.iter().any(|start| plain.contains(start));
+            if has_key || line.contains("}: {{") {
                 faults.push(format!("{path}: {}", line.trim()));
             }
         }

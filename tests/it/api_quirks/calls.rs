@@ -10,7 +10,7 @@ use tfsdk_testing::{Action, Core, Failure};
 async fn core(case: &str, version: Version, api: &FakeApi) -> Result<Core, Failure> {
     let model = cases::model(&cases::folder(case), version);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
-    let mut core = Core::attach(service).await?;
+    let mut core = Core::direct(service).await?;
     core.configure(json!({"endpoint": api.url})).await?;
     Ok(core)
 }

@@ -12,7 +12,7 @@ const CASE: &str = "parts-of-a-parent";
 async fn core(version: Version, api: &FakeApi) -> Result<Core, Failure> {
     let model = cases::model(&cases::folder(CASE), version);
     let provider = RestProvider::new(generator::declared::provider(&model));
-    let mut core = Core::attach(tfsdk::serve::service(provider)).await?;
+    let mut core = Core::direct(tfsdk::serve::service(provider)).await?;
     core.configure(json!({"endpoint": api.url})).await?;
     Ok(core)
 }

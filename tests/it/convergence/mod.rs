@@ -36,7 +36,10 @@ mod writes;
 use generator::source::Sources;
 use generator::{Inputs, declared};
 use serde_json::{Value as Json, json};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::Arc;
 use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{Extensions, Provider};
 use tfsdk_testing::{Core, Instance};
@@ -44,7 +47,15 @@ use tfsdk_testing::{Core, Instance};
 const WIDGET: &str = "acme_widget.w";
 
 async fn attach(document: &Json, mapping: &str, url: &str) -> Core {
-    attach_in(Path::new(""), document, mapping, url).await
+    thread_local! {
+        /// The cases of a test mostly share their provider.
+        static KNOWN: RefCell<BTreeMap<[String; 2], Arc<Declared>>> = RefCell::default();
+    }
+    let declared = KNOWN.with_borrow_mut(|known| {
+        let entry = known.entry([document.to_string(), mapping.to_owned()]);
+        Arc::clone(entry.or_insert_with(|| declare(Path::new(""), document, mapping).into()))
+    });
+    start(&declared, url).await
 }
 
 /// The mapping's overlays are in `folder`.

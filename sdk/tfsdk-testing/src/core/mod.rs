@@ -4,6 +4,7 @@
 
 mod action;
 mod apply;
+mod client;
 mod cycle;
 mod data_source;
 mod deferral;
@@ -40,10 +41,11 @@ pub use read::Refreshed;
 pub use state::Instance;
 pub use state_store::Store;
 
-use crate::channel::{Channel, MESSAGE_LIMIT};
+use crate::channel::Channel;
 use crate::process::{Process, Program, check_run_by_hand};
 use crate::schema::{self, Schema, Schemas};
 use crate::value::Value;
+use client::Client;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -51,7 +53,6 @@ use target::canonical;
 use tfplugin6::proto as wire;
 use tokio::net::UnixStream;
 use verdict::{Verdict, dynamic};
-use wire::provider_client::ProviderClient;
 use wire::provider_server::Provider;
 
 /// The version of Terraform that the core claims to be.
@@ -72,7 +73,7 @@ const TERRAFORM_VERSION: &str = "1.11.4";
 /// ```
 #[derive(Debug)]
 pub struct Core {
-    client: ProviderClient<Channel>,
+    client: Client,
     schemas: Schemas,
     configured: bool,
     instances: BTreeMap<String, Instance>,
@@ -145,7 +146,7 @@ impl Core {
     }
 
     async fn with_channel(channel: Channel, process: Option<Process>) -> Result<Self, Failure> {
-        let mut client = client(channel);
+        let mut client = Client::new(channel);
         let request = wire::get_provider_schema::Request {};
         let response = client.get_provider_schema(request).await?.into_inner();
         let mut verdict = Verdict::new(&response.diagnostics);
@@ -282,7 +283,7 @@ impl Core {
         let program = process.program().clone();
         process.shut_down().await?;
         let (process, channel) = Process::start(program).await?;
-        self.client = client(channel);
+        self.client = Client::new(channel);
         self.process = Some(process);
         if self.configured {
             self.configure(self.configuration.clone()).await?;
@@ -312,10 +313,4 @@ impl Core {
             ..Default::default()
         })
     }
-}
-
-fn client(channel: Channel) -> ProviderClient<Channel> {
-    ProviderClient::new(channel)
-        .max_decoding_message_size(MESSAGE_LIMIT)
-        .max_encoding_message_size(MESSAGE_LIMIT)
 }

@@ -180,7 +180,10 @@ impl Value {
 }
 
 pub(crate) fn normalized(text: &str) -> String {
-    text.nfc().collect()
+    match text.is_ascii() {
+        true => text.to_owned(),
+        false => text.nfc().collect(),
+    }
 }
 
 impl From<&str> for Value {

@@ -1,6 +1,6 @@
 //! Parses and prints IP addresses, CIDR blocks and MAC addresses, for the string formats of `TextKind`.
 
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::net::IpAddr;
 
 /// An address without a zone.
 pub(super) fn ip(text: &str) -> Option<IpAddr> {
@@ -26,22 +26,14 @@ pub(super) fn contains((address, length): (IpAddr, u8), other: IpAddr) -> bool {
     match (address, other) {
         (IpAddr::V4(address), IpAddr::V4(other)) => {
             let mask = u32::MAX.checked_shl(32 - u32::from(length)).unwrap_or(0);
-            bits4(address) & mask == bits4(other) & mask
+            address.to_bits() & mask == other.to_bits() & mask
         }
         (IpAddr::V6(address), IpAddr::V6(other)) => {
             let mask = u128::MAX.checked_shl(128 - u32::from(length)).unwrap_or(0);
-            bits6(address) & mask == bits6(other) & mask
+            address.to_bits() & mask == other.to_bits() & mask
         }
         _ => false,
     }
-}
-
-fn bits4(address: Ipv4Addr) -> u32 {
-    address.into()
-}
-
-fn bits6(address: Ipv6Addr) -> u128 {
-    address.into()
 }
 
 /// The bytes of a hardware address: pairs of digits between colons or hyphens, or fours between

@@ -2,6 +2,9 @@
 
 use super::Value;
 use std::fmt;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+static IS_HIDDEN: AtomicBool = AtomicBool::new(false);
 
 /// Prints names of attributes, kinds and what is null or unknown, and nothing else.
 #[derive(Clone, Copy)]
@@ -11,6 +14,17 @@ impl Value {
     /// For logs: without any text or number of the value.
     pub fn shape(&self) -> Shape<'_> {
         Shape(self)
+    }
+
+    /// Overrules `shown-values` in this process, for a program that shares its build with tests.
+    ///
+    /// ```
+    /// tfsdk::Value::hide_from_debug();
+    /// assert_eq!(format!("{:?}", tfsdk::Value::string("secret")), "string");
+    /// ```
+    #[doc(hidden)]
+    pub fn hide_from_debug() {
+        IS_HIDDEN.store(true, Ordering::Relaxed);
     }
 }
 
@@ -40,16 +54,11 @@ impl fmt::Debug for Shape<'_> {
 
 /// The shape only: `Debug` output ends up in logs. Tests, and crates that enable
 /// `shown-values` for theirs, see the whole value.
-#[cfg(not(any(test, feature = "shown-values")))]
 impl fmt::Debug for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(&self.shape(), f)
-    }
-}
-
-#[cfg(any(test, feature = "shown-values"))]
-impl fmt::Debug for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !cfg!(any(test, feature = "shown-values")) || IS_HIDDEN.load(Ordering::Relaxed) {
+            return fmt::Debug::fmt(&self.shape(), f);
+        }
         match self {
             Value::Bool(value) => f.debug_tuple("Bool").field(value).finish(),
             Value::Number(number) => f.debug_tuple("Number").field(number).finish(),

@@ -137,7 +137,8 @@ fn preferred(
 
 /// The first date in a name: year, month and day between dashes.
 fn date(name: &str) -> Option<&str> {
-    (0..name.len()).find_map(|start| {
+    name.match_indices('-').find_map(|(dash, _)| {
+        let start = dash.checked_sub(4)?;
         let text = name.get(start..start + 10)?;
         let fits = text.bytes().enumerate().all(|(place, byte)| match place {
             4 | 7 => byte == b'-',

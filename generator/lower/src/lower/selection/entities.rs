@@ -4,7 +4,6 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
-use crate::lower::attribute::extensions;
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
 use crate::model::{Reason, Topic};

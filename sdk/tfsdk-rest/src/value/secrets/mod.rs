@@ -185,6 +185,9 @@ impl Secrets {
     /// The first `most` bytes or so of the masked text. It never ends inside a secret.
     pub(crate) fn mask_start(&self, text: &str, ending: Ending, most: usize) -> String {
         let all = self.all();
+        if all.is_empty() && text.len() <= most {
+            return text.to_owned();
+        }
         let matcher = Matcher::new(&all);
         let mut masked = String::with_capacity(text.len().min(most));
         let mut rest = text;
