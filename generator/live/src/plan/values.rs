@@ -312,8 +312,12 @@ pub fn is_deadline(name: &str) -> bool {
 /// Midnight in UTC, `days` days from today.
 pub fn in_days(days: u64) -> String {
     let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
-    let then = time::UtcDateTime::UNIX_EPOCH + now + Duration::from_secs(days * 86_400);
-    format!("{}T00:00:00Z", then.date())
+    timestamp(now.as_secs() / 86_400 + days)
+}
+
+fn timestamp(days_since_1970: u64) -> String {
+    let time = time::UtcDateTime::UNIX_EPOCH + Duration::from_secs(days_since_1970 * 86_400);
+    format!("{}T00:00:00Z", time.date())
 }
 
 fn require(attributes: &mut AttributeMap, path: &str) {
