@@ -1194,8 +1194,6 @@ resources:
       because: the elements of `GET /stands/{standCode}/drinks` contain the ids of their objects
     - rule: lock.entry
       because: '`etag` is `ebf84394`, `list` is `8871c171`, `parameters` is `4572fbeb`, `provider.parameters` is `eb04a97b`'
-    - rule: page.text
-      because: '`stand_code`: The stand''s short name.'
   kiosk_fridge:
     at: /fridges
     description: A networked fridge. It has a property of every format.
@@ -2317,8 +2315,6 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: lock.entry
       because: '`provider.parameters` is `eb04a97b`'
-    - rule: page.text
-      because: '`stand_code`: The stand''s short name.'
   kiosk_mill:
     at: /mills
     attributes:

@@ -1,11 +1,10 @@
 //! Runs a model's lifecycle tests against the mock API for `gen test`, without compiling it.
 
-use crate::model::{Provider, Resource};
+use crate::model::Provider;
 use crate::{declared, view};
 use openapi_mock::Document;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
-use std::mem::take;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::time::Duration;
 use tfsdk_acceptance::{Cases, Checks, Outcome, Report, Target, Test};
@@ -30,7 +29,7 @@ pub fn run(
         limit,
         attribute_depth,
     };
-    let reports = tests.run(model, finished).into_iter();
+    let reports = tests.run(&model, finished).into_iter();
     reports
         .map(|(name, report)| (name, report.outcome))
         .collect()
@@ -47,10 +46,7 @@ pub(crate) struct Tests<'a> {
 }
 
 impl Tests<'_> {
-    pub fn run(self, mut model: Provider, finished: impl Fn(&str)) -> BTreeMap<String, Report> {
-        let mut resources = take(&mut model.resources);
-        resources.retain(|name, _| self.cases.resources.contains_key(name));
-        let data_sources = take(&mut model.data_sources);
+    pub fn run(self, model: &Provider, finished: impl Fn(&str)) -> BTreeMap<String, Report> {
         // The provider's hook does not run here, so nothing declares its arguments.
         let mut cases = self.cases.clone();
         let arguments = &model.extensions.arguments;
@@ -61,24 +57,18 @@ impl Tests<'_> {
             cases: &cases,
             ..self
         };
-        let base = only_settings(model);
-        // With one resource, the cost of a test does not grow with the API.
-        let test = |name: &str, resource: Resource| {
-            let read = self.checks.resources.get(name).into_iter();
-            let read = read.flat_map(|checks| checks.data_sources.keys());
-            let read =
-                read.filter_map(|name| Some((name.clone(), data_sources.get(name)?.clone())));
-            let model = Provider {
-                resources: [(name.to_owned(), without_pauses(resource))].into(),
-                data_sources: read.collect(),
-                ..base.clone()
-            };
-            tests.of_resource(name, &model)
+        let subsets = Subsets::new(model);
+        let test = |name: &str| {
+            let read = self.checks.resources.get(name).map(|one| &one.data_sources);
+            let is_read = |other: &str| read.is_some_and(|all| all.contains_key(other));
+            tests.of_resource(name, &subsets.with(&|one| one == name || is_read(one)))
         };
-        in_parallel(resources, test, finished)
+        let mut names = Vec::from_iter(model.resources.keys());
+        names.retain(|name| cases.resources.contains_key(*name));
+        in_parallel(names, test, finished)
     }
 
-    /// The test of the only resource of `model`, and those of its attributes.
+    /// The test of one resource, and those of its attributes.
     fn of_resource(self, name: &str, model: &Provider) -> Vec<(String, Report)> {
         let resource = &model.resources[name];
         if !resource.hooks.is_empty() {
@@ -131,8 +121,8 @@ fn has_placeholder(sample: &Json) -> bool {
 }
 
 fn in_parallel(
-    resources: BTreeMap<String, Resource>,
-    test: impl Fn(&str, Resource) -> Vec<(String, Report)> + Copy + Send,
+    resources: Vec<&String>,
+    test: impl Fn(&str) -> Vec<(String, Report)> + Copy + Send,
     finished: impl Fn(&str),
 ) -> BTreeMap<String, Report> {
     let queue = Mutex::new(resources.into_iter());
@@ -143,9 +133,8 @@ fn in_parallel(
     std::thread::scope(|scope| {
         for sender in std::iter::repeat_n(sender, threads) {
             scope.spawn(move || {
-                while let Some((name, resource)) = next() {
-                    let outcomes = test(&name, resource);
-                    let _ = sender.send((name, outcomes));
+                while let Some(name) = next() {
+                    let _ = sender.send((name, test(name)));
                 }
             });
         }
@@ -157,40 +146,46 @@ fn in_parallel(
     })
 }
 
-/// The provider for the mock, with only the types whose names are wanted.
-pub(crate) fn with_types(model: &Provider, is_wanted: impl Fn(&str) -> bool) -> Provider {
-    let mut model = model.clone();
-    model.resources.retain(|name, _| is_wanted(name));
-    model.data_sources.retain(|name, _| is_wanted(name));
-    model.actions.retain(|name, _| is_wanted(name));
-    model.ephemeral.retain(|name, _| is_wanted(name));
-    let resources = take(&mut model.resources).into_iter();
+/// Makes providers for the mock with a few types each, so that the cost of a test does not grow with the API.
+pub(crate) struct Subsets<'a> {
+    model: &'a Provider,
+    settings: Provider,
+}
+
+impl<'a> Subsets<'a> {
+    pub fn new(model: &'a Provider) -> Self {
+        let mut settings = with_types(model.clone(), model, &|_| false);
+        settings.objects.clear();
+        settings.skipped.clear();
+        settings.extensions.arguments.clear();
+        settings.extensions.schemes.clear();
+        if let Some(connection) = &mut settings.connection {
+            connection.rate_limit = None;
+        }
+        Self { model, settings }
+    }
+
+    pub fn with(&self, is_wanted: &dyn Fn(&str) -> bool) -> Provider {
+        let mut subset = with_types(self.settings.clone(), self.model, is_wanted);
+        let resources = subset.resources.values_mut();
+        for wait in resources.flat_map(|one| &mut one.waiting.waits) {
+            (wait.every, wait.delay) = (Some(POLL), None);
+        }
+        subset
+    }
+}
+
+fn with_types(settings: Provider, model: &Provider, is_wanted: &dyn Fn(&str) -> bool) -> Provider {
     Provider {
-        resources: resources
-            .map(|(name, one)| (name, without_pauses(one)))
-            .collect(),
-        actions: take(&mut model.actions),
-        ephemeral: take(&mut model.ephemeral),
-        ..only_settings(model)
+        resources: select(&model.resources, is_wanted),
+        data_sources: select(&model.data_sources, is_wanted),
+        actions: select(&model.actions, is_wanted),
+        ephemeral: select(&model.ephemeral, is_wanted),
+        ..settings
     }
 }
 
-fn only_settings(mut model: Provider) -> Provider {
-    model.actions.clear();
-    model.ephemeral.clear();
-    model.objects.clear();
-    model.skipped.clear();
-    model.extensions.arguments.clear();
-    model.extensions.schemes.clear();
-    if let Some(connection) = &mut model.connection {
-        connection.rate_limit = None;
-    }
-    model
-}
-
-fn without_pauses(mut resource: Resource) -> Resource {
-    for wait in &mut resource.waiting.waits {
-        (wait.every, wait.delay) = (Some(POLL), None);
-    }
-    resource
+fn select<T: Clone>(all: &BTreeMap<String, T>, test: &dyn Fn(&str) -> bool) -> BTreeMap<String, T> {
+    let wanted = all.iter().filter(|(name, _)| test(name));
+    BTreeMap::from_iter(wanted.map(|(name, one)| (name.clone(), one.clone())))
 }

@@ -168,7 +168,7 @@ fn test(
         attribute_depth: arguments.attributes.map_or(0, usize::from),
     };
     let reported = Cell::new(Instant::now());
-    let mut reports = tests.run(analysis.model.clone(), |name| {
+    let mut reports = tests.run(&analysis.model, |name| {
         bar.set_message(name.to_owned());
         bar.inc(1);
         if bar.is_hidden()

@@ -26,6 +26,7 @@ pub enum Verdict {
 
 pub struct Examples<'a> {
     pub model: &'a Provider,
+    pub subsets: lifecycle::Subsets<'a>,
     /// They have the provider block, and values for variables.
     pub cases: &'a Cases,
     pub document: &'a Document,
@@ -45,7 +46,7 @@ impl Examples<'_> {
 
     async fn run(&self, example: &Example) -> Result<Verdict, Box<dyn Error>> {
         let blocks = configuration::parse(&example.text)?;
-        let model = lifecycle::with_types(self.model, |name| example.text.contains(name));
+        let model = self.subsets.with(&|name| example.text.contains(name));
         let provider =
             RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model));
         let mut core = Core::direct(tfsdk::serve::service(provider)).await?;

@@ -39,9 +39,6 @@ const CASES: [Case; 2] = [
 ];
 
 pub fn measure(root: &Path) -> Result<()> {
-    if crate::workspace::without_terraform("takeover") {
-        return Ok(());
-    }
     CASES.iter().try_for_each(|case| compare(root, case))
 }
 

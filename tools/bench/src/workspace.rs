@@ -50,18 +50,6 @@ impl Workspace {
     }
 }
 
-/// Says that a part is skipped where there is no Terraform.
-pub fn without_terraform(part: &str) -> bool {
-    let missing = std::process::Command::new("terraform")
-        .arg("version")
-        .output()
-        .is_err();
-    if missing {
-        println!("{part}: skipped, terraform is not on PATH");
-    }
-    missing
-}
-
 const HEAD: &str = r#"terraform {
   required_providers {
     powerdns = { source = "example.com/acme/powerdns" }

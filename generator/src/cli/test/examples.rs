@@ -3,7 +3,7 @@
 use super::{Arguments, Reports, input, overridden};
 use crate::examples::{self, Example, Examples, Verdict};
 use crate::files::Problem;
-use crate::lifecycle::Tests;
+use crate::lifecycle::{Subsets, Tests};
 use crate::model::Provider;
 use crate::report::one_line;
 use crate::view;
@@ -29,6 +29,7 @@ pub fn check(
         });
     let examples = Examples {
         model,
+        subsets: Subsets::new(model),
         cases: &overridden(arguments, view::cases(model), Cases::overridden)?,
         document: tests.document,
         untestable: untestable.map(|(name, _)| name.as_str()).collect(),

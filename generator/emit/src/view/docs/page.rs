@@ -257,10 +257,13 @@ fn result_list(source: &model::DataSource, noun: &str) -> model::Attribute {
 /// The first sentence of a page as plain text, for search results.
 pub fn summary(lead: &[Block]) -> String {
     let first = lead.iter().find_map(|block| match block {
-        Block::Paragraph(text) => super::markdown::sentences(text).first().copied(),
+        Block::Paragraph(text) => Some(text.as_str()),
         _ => None,
     });
-    quoted(&unformatted(first.unwrap_or_default()).replace(['<', '>'], ""))
+    let text = unformatted(first.unwrap_or_default()).replace(['<', '>'], "");
+    let mut ends = text.match_indices(". ").map(|(at, _)| at + 1);
+    let end = ends.find(|at| text[at + 1..].starts_with(char::is_uppercase));
+    quoted(&text[..end.unwrap_or(text.len())])
 }
 
 /// The parts that all pages have. `what` is the kind of type, such as "Data Source".

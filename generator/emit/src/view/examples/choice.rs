@@ -81,13 +81,8 @@ fn with_described<'a>(
 }
 
 fn has_stated_value(attribute: &Attribute) -> bool {
-    let mut members = attribute
-        .kind
-        .object()
-        .into_iter()
-        .flat_map(|all| all.values());
     attribute.presence != Presence::Computed
-        && (attribute.has_mapped("example") || members.any(has_stated_value))
+        && (attribute.has_mapped("example") || attribute.kind.members().any(has_stated_value))
 }
 
 /// The optional arguments to which the request example gives a real value, and its variant.
@@ -162,15 +157,11 @@ fn is_said_to_be_required(
 
 /// Whether the document's example can be used as it is, and differs from what an omitted argument gives.
 fn has_usable_example(name: &str, attribute: &Attribute) -> bool {
-    let is_selection = allowed(attribute).is_some()
-        && matches!(attribute.kind, Kind::List(_) | Kind::Set(_))
-        && attribute.example.is_some();
     // A number often tunes a feature that another argument switches on.
-    is_selection
-        || !matches!(attribute.kind, Kind::Json | Kind::Integer | Kind::Number)
-            && !literals::is_credential(name)
-            && literals::illustration(name, attribute)
-                .is_some_and(|value| !is_default(attribute) && !literals::is_time(name, &value))
+    !matches!(attribute.kind, Kind::Json | Kind::Integer | Kind::Number)
+        && !literals::is_credential(name)
+        && literals::illustration(name, attribute)
+            .is_some_and(|value| !is_default(attribute) && !literals::is_time(name, &value))
 }
 
 /// Ranks an argument: the lower, the more self-explanatory its value.

@@ -29,12 +29,7 @@ pub fn stated(attribute: &Attribute) -> Option<Sample> {
 /// The attributes with the valid values of `request` as their examples, unless the mapping states one.
 pub fn with_request(attributes: &Attributes, request: &Json) -> Attributes {
     let mut all = attributes.clone();
-    for (name, value) in request
-        .as_object()
-        .into_iter()
-        .flatten()
-        .filter(|(_, one)| !one.is_null())
-    {
+    for (name, value) in request.as_object().into_iter().flatten() {
         let Some(attribute) = all.get_mut(name).filter(|one| !one.has_mapped("example")) else {
             continue;
         };

@@ -77,11 +77,7 @@ impl<'a> Usage<'a> {
     }
 
     pub fn resource(&self, type_name: &str) -> String {
-        let generated = || {
-            let mut configuration = self.start(type_name);
-            configuration.declare(type_name);
-            configuration.text()
-        };
+        let generated = || self.declared(type_name).text();
         self.resources[type_name]
             .get_or_init(|| self.handwritten(type_name).unwrap_or_else(generated))
             .clone()
@@ -89,9 +85,13 @@ impl<'a> Usage<'a> {
 
     /// The arguments for which the resource's generated example knows no value, although one could be published.
     pub fn lacking(&self, type_name: &str) -> Vec<String> {
+        Vec::from_iter(self.declared(type_name).lacking)
+    }
+
+    fn declared<'s>(&'s self, type_name: &'s str) -> Configuration<'s> {
         let mut configuration = self.start(type_name);
         configuration.declare(type_name);
-        Vec::from_iter(configuration.lacking)
+        configuration
     }
 
     pub fn data_source(&self, type_name: &str) -> String {
@@ -187,8 +187,7 @@ impl Configuration<'_> {
     /// Adds a resource, after those that it refers to.
     fn declare(&mut self, type_name: &str) {
         let resource = &self.usage.provider.resources[type_name];
-        let (attributes, request) = self.with_request(type_name);
-        let attributes = &attributes;
+        let (attributes, request) = &self.with_request(type_name);
         let subject = Subject {
             attributes,
             ..Subject::of_resource(type_name, resource)
@@ -202,8 +201,8 @@ impl Configuration<'_> {
             !is_parent && !Fact::Association.is_among(&resource.reasons)
         });
         let noun = without_prefix(&self.usage.provider.name, type_name);
-        let members = choice::members(attributes, noun, key.map(String::as_str), &request);
-        let members = self.arguments(&subject, members, key.map(String::as_str), &request);
+        let members = choice::members(attributes, noun, key.map(String::as_str), request);
+        let members = self.arguments(&subject, members, key.map(String::as_str), request);
         let body = example::resource_body(resource, &members);
         self.blocks.push(named("resource", type_name, &body));
         self.finished.insert(type_name.to_owned(), true);

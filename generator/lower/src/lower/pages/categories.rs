@@ -63,11 +63,7 @@ fn main_operations(provider: &Provider) -> impl Iterator<Item = (&String, &Opera
 /// The title that the document declares for the tag, or else the tag as words.
 fn title(api: &Api, tag: &str) -> String {
     let file = api.sources.file(api.file);
-    let declared = file
-        .tree
-        .get("tags")
-        .map(Tree::elements)
-        .unwrap_or_default();
+    let declared = file.tree.list("tags");
     let own = declared
         .iter()
         .find(|one| one.get("name").and_then(Tree::as_str) == Some(tag));

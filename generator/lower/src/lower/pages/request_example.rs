@@ -14,11 +14,7 @@ const LONGEST: usize = 400;
 const MOST_ELEMENTS: usize = 4;
 
 pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
-    for resource in provider
-        .resources
-        .values_mut()
-        .filter(|one| one.element.is_none())
-    {
+    for resource in provider.resources.values_mut() {
         let example = of_create(api, index, resource).filter(|one| !has_filler("", one));
         let arguments = example.and_then(|example| object(&resource.attributes, &example));
         if let Some(arguments) = arguments.filter(|all| !all.is_empty()) {
@@ -31,6 +27,7 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
 fn of_create(api: &Api, index: &Index, resource: &Resource) -> Option<Tree> {
     let create = &resource.operations.create;
     let operation = index.operation(api, create);
+    let operation = operation.filter(|_| resource.element.is_none());
     let Some(place) = &operation?.body()?.example else {
         return Body::request(api, operation, &create.wraps)
             .schemas
@@ -58,10 +55,8 @@ fn has_filler(name: &str, value: &Tree) -> bool {
 /// `None` if a constant shows that the example is one of another variant.
 fn object(attributes: &AttributeMap, example: &Tree) -> Option<Map<String, Json>> {
     let mut arguments = Map::new();
-    for (name, attribute) in attributes
-        .iter()
-        .filter(|(_, one)| is_sent(one) && !one.is_form())
-    {
+    let sent = attributes.iter().filter(|(_, one)| is_sent(one));
+    for (name, attribute) in sent.clone().filter(|(_, one)| !one.is_form()) {
         let Some(own) = at(example, &json_pointer::steps(request_location(attribute))) else {
             continue;
         };
@@ -71,9 +66,7 @@ fn object(attributes: &AttributeMap, example: &Tree) -> Option<Map<String, Json>
             return None;
         }
     }
-    let variants = attributes
-        .iter()
-        .filter(|(_, one)| is_sent(one) && one.is_form());
+    let variants = sent.filter(|(_, one)| one.is_form());
     let variants = variants.filter_map(|(name, one)| Some((name.clone(), value(one, example)?)));
     arguments.extend(
         variants

@@ -58,12 +58,7 @@ pub fn of_tag(api: &Api, operation: &Operation, name: &str) -> Option<String> {
     let tag = operation.tags.first()?;
     let noun = naming::singular(&naming::attribute(tag).ok()?);
     let file = api.sources.file(operation.position.file);
-    let mut tags = file
-        .tree
-        .get("tags")
-        .filter(|_| noun == name)?
-        .elements()
-        .iter();
+    let mut tags = file.tree.list("tags").iter().filter(|_| noun == name);
     let described = tags.find(|one| one.get("name").and_then(Tree::as_str) == Some(tag))?;
     let text = clean(described.get("description")?.as_str()?);
     let is_heading = |one: &&str| one.starts_with('#') && !one.contains('\n');

@@ -137,16 +137,11 @@ impl Owner<'_> {
 /// The words of the document or the mapping about the attribute itself.
 pub fn own_description(attribute: &Attribute) -> &str {
     let (text, _) = attribute.description_and_default();
-    if let Some(members) = attribute
-        .kind
-        .object()
-        .filter(|_| text.is_empty() && attribute.inline)
-    {
+    if text.is_empty() && attribute.inline {
         // The page does not show a variant's discriminator.
-        let mut constants = members
-            .values()
-            .filter(|one| one.presence == Presence::Constant);
-        return constants.next().map_or("", |one| &one.description);
+        let mut members = attribute.kind.members();
+        let constant = members.find(|one| one.presence == Presence::Constant);
+        return constant.map_or("", |one| &one.description);
     }
     let is_foreign = attribute.is(Fact::BorrowedDescription) || text == Page::UNDESCRIBED;
     if is_foreign { "" } else { text }

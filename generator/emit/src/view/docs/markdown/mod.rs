@@ -6,14 +6,12 @@
 mod inline;
 mod parse;
 mod print;
-mod sentences;
 #[cfg(test)]
 mod tests;
 
 pub use inline::{Links, code, plain, unformatted};
 pub use parse::parse;
 pub use print::{print, print_item};
-pub use sentences::sentences;
 
 /// Each string but that of `Code` is one line of inline Markdown.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! A description keeps its structure, and never becomes anything but text.
 
-use super::{Links, parse, print, print_item, sentences, unformatted};
+use super::{Links, parse, print, print_item, unformatted};
 use crate::view::docs::prose::{line, own_block};
 use proptest::prelude::*;
 use pulldown_cmark::{Event, Options, Parser, Tag};
@@ -125,20 +125,6 @@ fn deep_emphasis_keeps_its_words_and_eight_levels() {
     ));
     assert_eq!(printed.matches('*').count(), 16);
     assert_eq!(printed.split(' ').count(), 40_001);
-}
-
-#[test]
-fn a_sentence_ends_outside_of_markup() {
-    let all =
-        sentences("One (a. B). **Two. Three.** And `a. B`, e.g. C. [Four](https://example.com).");
-    assert_eq!(
-        all,
-        [
-            "One (a. B).",
-            "**Two. Three.** And `a. B`, e.g. C.",
-            "[Four](https://example.com)."
-        ]
-    );
 }
 
 fn soup() -> impl Strategy<Value = String> {
