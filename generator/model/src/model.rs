@@ -71,7 +71,7 @@ pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};
 pub use layout::{NESTED_HOOKS, Nesting, Predecessor};
 pub use method::Method;
-pub use operation::Operation;
+pub use operation::{Operation, Operations};
 pub use page::Page;
 pub use paging::{Pages, Paging, Size};
 pub use parameter::{Argument, BYTES, Part, Style, Whole};
@@ -224,54 +224,6 @@ pub struct Resource {
     /// The rules that shaped the resource, in the order in which they applied.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reasons: Vec<Reason>,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Operations {
-    pub create: Operation,
-    /// Absent if no operation can read the object.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub read: Option<Operation>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub update: Option<Operation>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub delete: Option<Operation>,
-    /// Lists all objects, filled in from the resource's attributes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub list: Option<Operation>,
-    /// Further requests that accompany a create, read, update or delete.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub then: Vec<Then>,
-}
-
-impl Operations {
-    /// The read, unless it looks for the object in a list.
-    #[doc(hidden)]
-    pub fn direct_read(&self) -> Option<&Operation> {
-        self.read.as_ref().filter(|read| read.among.is_empty())
-    }
-
-    /// Create, read, update and delete.
-    #[doc(hidden)]
-    pub fn steps(&self) -> [Option<&Operation>; 4] {
-        [
-            Some(&self.create),
-            self.read.as_ref(),
-            self.update.as_ref(),
-            self.delete.as_ref(),
-        ]
-    }
-
-    #[doc(hidden)]
-    pub fn steps_mut(&mut self) -> [Option<&mut Operation>; 4] {
-        [
-            Some(&mut self.create),
-            self.read.as_mut(),
-            self.update.as_mut(),
-            self.delete.as_mut(),
-        ]
-    }
 }
 
 /// The default is an optional string.

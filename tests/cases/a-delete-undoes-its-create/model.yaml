@@ -88,6 +88,8 @@ resources:
       because: requests and responses have no envelope
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.borrowed
+      because: its description is the title of an operation
 data_sources:
   acme_member:
     description: The details of the member who is signed in
@@ -101,6 +103,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: page.borrowed
+      because: its description is the title of an operation
 skipped:
 - subject: DELETE /member/unregister
   reason: no resource uses this DELETE; the mapping can assign it to one

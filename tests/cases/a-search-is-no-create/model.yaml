@@ -100,6 +100,8 @@ resources:
       because: '`id` fills `{widget_id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.borrowed
+      because: its description is the title of an operation
 data_sources:
   acme_widget:
     description: A widget
@@ -124,6 +126,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: page.borrowed
+      because: its description is the title of an operation
 skipped:
 - subject: POST /widgets
   reason: '`widgets` creates no object, so it can be an action but not a resource'

@@ -79,6 +79,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_list:
     at: /lists
     description: Lists
@@ -152,6 +154,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_server:
     at: /servers
     description: Launch a server
@@ -225,6 +229,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.borrowed
+      because: its description is the title of an operation
 data_sources:
   acme_check:
     description: Check Create
@@ -248,6 +254,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_list:
     description: Lists
     lookup: one
@@ -270,6 +278,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_server:
     description: Launch a server
     lookup: one
@@ -292,6 +302,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: page.borrowed
+      because: its description is the title of an operation
 candidates:
   payroll:
     at: /payrolls

@@ -115,6 +115,8 @@ resources:
       because: '`code` fills `{code}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.borrowed
+      because: its description is the title of an operation
 data_sources:
   acme_widget:
     description: Create or update a widget
@@ -147,3 +149,5 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: page.borrowed
+      because: its description is the title of an operation

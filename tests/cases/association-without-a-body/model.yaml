@@ -97,6 +97,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
       because: the list has no recognized pagination
+    - rule: page.borrowed
+      because: its description is the title of an operation
 data_sources:
   garden_bed_keeper_associations:
     lookup:

@@ -173,6 +173,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.example
+      because: '{"colour":"purple","lamp_count":7,"name":"Anna","secret":null}'
 data_sources:
   desk_lamp:
     lookup: one

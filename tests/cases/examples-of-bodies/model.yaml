@@ -177,6 +177,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.example
+      because: '{"colour":"red","lamp_count":7,"name":"Anna","power":{"plug":"C","watts":40}}'
 data_sources:
   desk_lamp:
     lookup: one

@@ -79,6 +79,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_note:
     at: /notes
     description: A note to an existing team
@@ -174,6 +176,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: page.borrowed
+      because: its description is the title of an operation
 data_sources:
   acme_desk:
     description: Desks
@@ -197,6 +201,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_note:
     description: A note to an existing team
     lookup: one
@@ -219,6 +225,8 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+    - rule: page.borrowed
+      because: its description is the title of an operation
 candidates:
   epic:
     at: /epics

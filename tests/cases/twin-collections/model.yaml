@@ -123,6 +123,8 @@ resources:
       because: the list has no recognized pagination
     - rule: page.noun
       because: the document calls it `preset`
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_shop_preset:
     at: /shops/{shopId}/presets
     description: List the presets of a shop
@@ -240,6 +242,8 @@ resources:
       because: the list has no recognized pagination
     - rule: page.noun
       because: the document calls it `preset`
+    - rule: page.borrowed
+      because: its description is the title of an operation
 data_sources:
   acme_clerk_preset:
     description: List the presets of a clerk
@@ -312,6 +316,8 @@ data_sources:
     reasons:
     - rule: data_source.search.name
       because: '`GET /clerks/{clerkId}/presets` returns the `label` of all objects'
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_clerk_presets:
     description: List the presets of a clerk
     lookup:
@@ -445,6 +451,8 @@ data_sources:
     reasons:
     - rule: data_source.search.name
       because: '`GET /shops/{shopId}/presets` returns the `label` of all objects'
+    - rule: page.borrowed
+      because: its description is the title of an operation
   acme_shop_presets:
     description: List the presets of a shop
     lookup:

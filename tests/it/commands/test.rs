@@ -80,7 +80,7 @@ fn owners_give_values_and_skip_tests() {
     assert!(
         project
             .text(command)
-            .ends_with("SKIPPED: needs a licence\n\n0 passed, 0 failed, 1 skipped\n")
+            .ends_with("SKIPPED: needs a licence\n\nexamples: 0 applied, 2 only validated, 0 wrong\n0 passed, 0 failed, 1 skipped\n")
     );
     project.write("own.yaml", "resources: {farm_barn: {skip: true}}");
     assert!(project.error(command).contains("`skip: REASON`"));

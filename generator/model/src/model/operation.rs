@@ -1,8 +1,58 @@
-//! The model of one HTTP operation: how to build its request from attributes, and how to read its response.
+//! The model of HTTP operations: how to build a request from attributes, and how to read its response.
 
-use super::{Argument, Body, Gone, IfMatch, Mask, Method, Paging, Part, Told, Whole, is_false};
+use super::{
+    Argument, Body, Gone, IfMatch, Mask, Method, Paging, Part, Then, Told, Whole, is_false,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Operations {
+    pub create: Operation,
+    /// Absent if no operation can read the object.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub read: Option<Operation>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub update: Option<Operation>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub delete: Option<Operation>,
+    /// Lists all objects, filled in from the resource's attributes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub list: Option<Operation>,
+    /// Further requests that accompany a create, read, update or delete.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub then: Vec<Then>,
+}
+
+impl Operations {
+    /// The read, unless it looks for the object in a list.
+    #[doc(hidden)]
+    pub fn direct_read(&self) -> Option<&Operation> {
+        self.read.as_ref().filter(|read| read.among.is_empty())
+    }
+
+    /// Create, read, update and delete.
+    #[doc(hidden)]
+    pub fn steps(&self) -> [Option<&Operation>; 4] {
+        [
+            Some(&self.create),
+            self.read.as_ref(),
+            self.update.as_ref(),
+            self.delete.as_ref(),
+        ]
+    }
+
+    #[doc(hidden)]
+    pub fn steps_mut(&mut self) -> [Option<&mut Operation>; 4] {
+        [
+            Some(&mut self.create),
+            self.read.as_mut(),
+            self.update.as_mut(),
+            self.delete.as_mut(),
+        ]
+    }
+}
 
 /// One HTTP operation of the API.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
