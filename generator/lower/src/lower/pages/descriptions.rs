@@ -51,16 +51,11 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
         .values_mut()
         .filter(|one| one.element.is_none())
     {
-        let (place, operations) = (
-            Place::of_resource(api, index, resource),
-            &resource.operations,
-        );
+        let place = Place::of_resource(api, index, resource);
+        let operations = &resource.operations;
         let is_own = |one: &Attribute| {
-            !(one.inline
-                || !one.sent_at.is_empty()
-                || one.whole
-                || one.has_mapped("description")
-                || one.is(Fact::BorrowedDescription))
+            let is_property = !one.inline && !one.whole && one.sent_at.is_empty();
+            is_property && !one.has_mapped("description") && !one.is(Fact::BorrowedDescription)
         };
         for (name, attribute) in resource.attributes.iter().filter(|(_, one)| is_own(one)) {
             let own = attribute.description_and_default().0;
@@ -99,13 +94,10 @@ fn with_remarks(own: &str, attribute: &Attribute, place: &Place<'_>) -> String {
         let mut rests = starts.filter(|rest| {
             rest.starts_with([' ', '\n']) && rest.trim_start().starts_with(char::is_uppercase)
         });
+        let known = fold(&text);
         let is_new = |rest: &&str| {
-            !fold(&text).contains(&fold(
-                rest.trim_start()
-                    .split(['.', '\n'])
-                    .next()
-                    .unwrap_or_default(),
-            ))
+            let sentence = rest.trim_start().split(['.', '\n']).next();
+            !known.contains(&fold(sentence.unwrap_or_default()))
         };
         if other != own
             && let Some(rest) = rests.find(is_new)
