@@ -370,9 +370,18 @@ impl Experiment<'_> {
                 && !(one.trace(&self.tracer(path, &one.value)))
                     .is_some_and(|trace| trace.is_stored())
         });
-        let pending: Vec<_> = pending
+        let mut pending: Vec<_> = pending
             .map(|(path, one)| (path.clone(), one.value.clone()))
             .collect();
+        // A tracer has the subject's marker, and the cleanup finds a new object only by its own.
+        let Instance { config, marker, .. } = &self.subject.instance;
+        let mut rest = config.clone();
+        for (path, _) in &pending {
+            body::set(&mut rest, path, Json::Null);
+        }
+        if !body::mentions(&rest, marker) {
+            pending.retain(|(path, _)| !body::mentions(body::get(config, path), marker));
+        }
         [self.members_of_unset_objects(&pending), pending].concat()
     }
 
