@@ -4,10 +4,12 @@
 mod request;
 mod response;
 mod store;
+mod transcript;
 
 pub use request::{Log, Part, Request};
 pub use response::Response;
 pub use store::Store;
+pub use transcript::transcript_file;
 
 use serde_json::{Value as Json, json};
 use std::collections::VecDeque;
@@ -15,6 +17,7 @@ use std::mem::take;
 use std::net::TcpListener;
 use std::sync::{Arc, Mutex, MutexGuard};
 use tokio::runtime::{Builder, Handle};
+use transcript::Transcript;
 
 type Respond<S> = Box<dyn FnMut(&mut S, &Request, &Log) -> Response + Send>;
 
@@ -30,6 +33,7 @@ struct Shared<S> {
     log: Mutex<Log>,
     queue: Mutex<VecDeque<Response>>,
     respond: Mutex<Respond<S>>,
+    transcript: Option<Transcript>,
 }
 
 impl<S: Send + 'static> FakeApi<S> {
@@ -57,14 +61,16 @@ impl<S: Send + 'static> FakeApi<S> {
         state: S,
         respond: impl FnMut(&mut S, &Request, &Log) -> Response + Send + 'static,
     ) -> Self {
+        let url = format!("http://{}", listener.local_addr().unwrap());
         let api = Self {
-            url: format!("http://{}", listener.local_addr().unwrap()),
             shared: Arc::new(Shared {
                 state: Mutex::new(state),
                 log: Mutex::default(),
                 queue: Mutex::default(),
                 respond: Mutex::new(Box::new(respond)),
+                transcript: Transcript::of_this_test(&url),
             }),
+            url,
         };
         let router = api.router();
         let caller = Handle::try_current().map(|it| it.spawn(std::future::pending::<()>()));
@@ -204,6 +210,9 @@ impl<S> Shared<S> {
         let queued = self.queue.lock().unwrap().pop_front();
         let response =
             queued.unwrap_or_else(|| self.respond.lock().unwrap()(&mut state, &request, &log));
+        if let Some(transcript) = &self.transcript {
+            transcript.add(&request, &response);
+        }
         log.0.push(request);
         response
     }

@@ -7,7 +7,7 @@
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
 //! diagnostic; `FAILURES=all` prints a line for each draw that fails. `KEYS=4` draws four or five keys in place of two
-//! or three, which reaches rare combinations sooner.
+//! or three, which reaches rare combinations sooner. `TRANSCRIPTS=FOLDER` writes the `transcript` of each draw.
 
 mod coverage;
 mod document;
@@ -24,6 +24,7 @@ mod report;
 mod run;
 mod server;
 mod steps;
+mod transcript;
 mod validity;
 mod values;
 
@@ -34,6 +35,7 @@ use run::Outcome;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicU64, Ordering};
 use steps::{Step, Transition, scenario};
+use transcript::Transcript;
 
 /// More than there are cores, because a draw pauses when a read lacks an update.
 const THREADS: u64 = 16;
@@ -45,7 +47,8 @@ fn number(variable: &str, default: u64) -> u64 {
 fn check(seed: u64, (draw, transitions): (Draw, Vec<Transition>), is_verbose: bool) -> Row {
     let mut builder = tokio::runtime::Builder::new_current_thread();
     let runtime = builder.enable_all().build().unwrap();
-    let work = || runtime.block_on(run::run(&draw, &transitions, is_verbose));
+    let transcript = Transcript::new(&format!("sweep.{seed}"), is_verbose);
+    let work = || runtime.block_on(run::run(&draw, &transitions, transcript));
     let outcome = catch_unwind(AssertUnwindSafe(work)).unwrap_or_else(|_| {
         let (kind, detail) = (Kind::Panic, String::new());
         Outcome {

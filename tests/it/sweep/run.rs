@@ -8,6 +8,7 @@ use super::keys::Feature;
 use super::mapping::mapping;
 use super::server::Server;
 use super::steps::{Step, Transition};
+use super::transcript::{Transcript, private_state};
 use super::values::{SECRET, WRITE_ONLY, config, word};
 use fake_api::FakeApi;
 use generator::diagnostic::{Severity, Sink};
@@ -63,7 +64,7 @@ struct Run<'a> {
     draw: &'a Draw,
     core: Core,
     api: FakeApi<Server>,
-    is_verbose: bool,
+    transcript: Transcript,
     /// The diagnostics since the last check.
     messages: Vec<Message>,
     /// How many of them came before the apply with a refused request.
@@ -76,13 +77,12 @@ struct Run<'a> {
 }
 
 impl Run<'_> {
-    /// Prints the requests so far, and then `text`.
-    fn trace(&self, text: impl FnOnce() -> String) {
-        let log = std::mem::take(&mut self.api.state().log);
-        if self.is_verbose {
-            log.iter().for_each(|line| println!("    {line}"));
-            println!("{}", text());
+    /// Adds the requests so far to the transcript, and then `text`.
+    fn trace(&mut self, text: impl FnOnce() -> String) {
+        for line in std::mem::take(&mut self.api.state().log) {
+            self.transcript.add(|| format!("    {line}"));
         }
+        self.transcript.add(text);
     }
 
     /// Each run of Terraform has a provider that remembers nothing.
@@ -113,11 +113,16 @@ impl Run<'_> {
             self.planned_messages = self.messages.len();
         }
         let result = self.core.apply_plan(&plan, config.clone()).await;
-        self.trace(|| {
-            let state = self.core.state(WIDGET).map(|one| &one.attributes[..]);
-            let stored = &self.api.state().stored;
-            format!("  state: {}\n  server: {stored}", state.unwrap_or("none"))
+        let instance = self.core.state(WIDGET).cloned();
+        let stored = self.api.state().stored.clone();
+        self.trace(|| match instance {
+            Some(one) => {
+                let private = private_state(&one.private);
+                format!("  state: {}\n  private: {private}", one.attributes)
+            }
+            None => "  state: none".to_owned(),
         });
+        self.trace(|| format!("  server: {stored}"));
         self.messages.extend(result?);
         Ok(())
     }
@@ -125,8 +130,8 @@ impl Run<'_> {
     /// Checks and forgets the diagnostics, and returns them as text.
     fn take_messages(&mut self) -> Result<String, Fault> {
         let text = String::from_iter(self.messages.drain(..).map(|one| format!("  {one}\n")));
-        if self.is_verbose {
-            print!("{text}");
+        if !text.is_empty() {
+            self.transcript.add(|| text.trim_end().to_owned());
         }
         require(!text.contains(SECRET), Kind::SecretShown, || text.clone())?;
         if let Some(instance) = self.core.state(WIDGET) {
@@ -261,11 +266,11 @@ impl Run<'_> {
     }
 }
 
-pub async fn run(draw: &Draw, transitions: &[Transition], is_verbose: bool) -> Outcome {
-    if is_verbose {
+pub async fn run(draw: &Draw, transitions: &[Transition], mut transcript: Transcript) -> Outcome {
+    transcript.add(|| {
         let mapping = serde_yaml::to_string(&mapping(draw)).unwrap();
-        println!("{}\n\n{}\n\n{mapping}", draw.summary(), document(draw));
-    }
+        format!("{}\n\n{}\n\n{mapping}", draw.summary(), document(draw))
+    });
     let mut outcome = Outcome::default();
     let core = match provider(draw).await {
         Ok(core) => core,
@@ -281,7 +286,7 @@ pub async fn run(draw: &Draw, transitions: &[Transition], is_verbose: bool) -> O
         api: FakeApi::start(Server::new(draw), move |server, request| {
             super::gate::respond(&drawn, server, request)
         }),
-        is_verbose,
+        transcript,
         messages: Vec::new(),
         planned_messages: 0,
         unread_secret: 0,
