@@ -37,7 +37,7 @@ impl Core {
     /// As for [`Core::apply`].
     pub async fn apply_plan(&mut self, plan: &Plan, config: Json) -> Result<Vec<Message>, Failure> {
         let target = self.target(&plan.address)?;
-        let config = self.config(&target.schema, &config)?;
+        let (config, lifecycle) = self.resource_config(&target, config)?;
         if plan.action == Action::NoOp || plan.deferral.is_some() {
             return Ok(Vec::new());
         }
@@ -50,18 +50,43 @@ impl Core {
             return Ok(Vec::new());
         }
         let replaces = plan.action == Action::Replace;
-        if replaces {
+        let deposes = replaces && lifecycle.create_before_destroy;
+        let old_identity = match deposes {
+            true => self.prior_identity(&target).await?,
+            false => None,
+        };
+        if replaces && !deposes {
             self.delete(&target, &plan.prior, &plan.private).await?;
         }
-        let (prior, prior_private) = if replaces {
+        let planned_config = match replaces {
+            true => config.clone(),
+            false => lifecycle.without_ignored(&config, &plan.prior),
+        };
+        let mut warnings = self
+            .write(&target, plan, [&planned_config, &config])
+            .await?;
+        if deposes {
+            warnings.extend(self.delete_deposed(&target, plan, old_identity).await?);
+        }
+        Ok(warnings)
+    }
+
+    /// Plans again with the first configuration, and creates or updates the object with the second.
+    async fn write(
+        &mut self,
+        target: &Target,
+        plan: &Plan,
+        [planned_config, config]: [&Value; 2],
+    ) -> Result<Vec<Message>, Failure> {
+        let (prior, prior_private) = if plan.action == Action::Replace {
             (Value::Null, Bytes::new())
         } else {
             (plan.prior.clone(), plan.prior_private.clone())
         };
-        self.validate_value(&target, &config, self.capabilities())
+        self.validate_value(target, config, self.capabilities())
             .await?;
         let again = self
-            .plan_change(&target, &prior, &config, prior_private)
+            .plan_change(target, &prior, planned_config, prior_private)
             .await?;
         let mut verdict = Verdict::default();
         let found = &mut verdict.violations;
@@ -86,12 +111,35 @@ impl Core {
             return Ok(again.warnings);
         }
         self.change(Change {
-            target: &target,
+            target,
             prior: &prior,
             planned: &again.state,
-            config: &config,
+            config,
             private: again.private,
             identity: again.identity,
+        })
+        .await
+    }
+
+    /// Deletes the old object of a replacement, whose address the new one has taken.
+    async fn delete_deposed(
+        &mut self,
+        target: &Target,
+        plan: &Plan,
+        identity: Option<Value>,
+    ) -> Result<Vec<Message>, Failure> {
+        let deposed = Target {
+            address: format!("{} (deposed)", target.address),
+            type_name: target.type_name.clone(),
+            schema: target.schema.clone(),
+        };
+        self.change(Change {
+            target: &deposed,
+            prior: &plan.prior,
+            planned: &Value::Null,
+            config: &Value::Null,
+            private: plan.prior_private.clone(),
+            identity,
         })
         .await
     }

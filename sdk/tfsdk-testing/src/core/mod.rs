@@ -15,6 +15,7 @@ mod function;
 mod generate;
 mod identity;
 mod import;
+mod lifecycle;
 mod list;
 mod move_state;
 mod plan;
@@ -60,6 +61,9 @@ use wire::provider_server::Provider;
 const TERRAFORM_VERSION: &str = "1.11.4";
 
 /// A Terraform core with one provider and one state.
+///
+/// A resource's configuration may have a `lifecycle` with `create_before_destroy`, and with `ignore_changes` for
+/// attributes outside collections.
 ///
 /// ```no_run
 /// # async fn example(service: impl tfplugin6::proto::provider_server::Provider) -> Result<(), tfsdk_testing::Failure> {

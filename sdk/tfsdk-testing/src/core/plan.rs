@@ -100,7 +100,7 @@ impl Core {
     /// The configuration is invalid.
     pub async fn validate(&mut self, address: &str, config: Json) -> Result<Vec<Message>, Failure> {
         let target = self.target(address)?;
-        let config = self.config(&target.schema, &config)?;
+        let (config, _) = self.resource_config(&target, config)?;
         self.validate_value(&target, &config, self.capabilities())
             .await
     }
@@ -126,7 +126,7 @@ impl Core {
     /// Provider errors or rule violations.
     pub async fn plan(&mut self, address: &str, config: Json) -> Result<Plan, Failure> {
         self.ensure_configured().await?;
-        self.config(&self.target(address)?.schema, &config)?;
+        self.resource_config(&self.target(address)?, config.clone())?;
         self.refresh(address).await?;
         self.plan_without_refresh(address, config).await
     }
@@ -142,7 +142,7 @@ impl Core {
     ) -> Result<Plan, Failure> {
         self.ensure_configured().await?;
         let target = self.target(address)?;
-        let config = self.config(&target.schema, &config)?;
+        let (config, lifecycle) = self.resource_config(&target, config)?;
         self.validate_value(&target, &config, self.capabilities())
             .await?;
         let stored = self.instances.get(&target.address).cloned();
@@ -161,8 +161,9 @@ impl Core {
         } else {
             (stored_value.clone(), stored_private.clone())
         };
+        let planned_config = lifecycle.without_ignored(&config, &prior);
         let mut planned = self
-            .plan_change(&target, &prior, &config, prior_private)
+            .plan_change(&target, &prior, &planned_config, prior_private)
             .await?;
         let mut verdict = Verdict::default();
         let replace_paths =
