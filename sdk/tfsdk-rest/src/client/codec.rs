@@ -3,7 +3,7 @@
 use super::observe::{HttpRequest, described};
 use crate::declaration::{Attribute, Kind, Operation, Resource};
 use crate::value::{decode_quietly, untyped, with_defaults};
-use crate::wire::request::{Content, Others, Request, Source};
+use crate::wire::request::{Content, Decision, Others, Request, Source};
 use crate::wire::response::decode;
 use tfsdk::value::json::Json;
 use tfsdk::{Step, Value};
@@ -119,7 +119,8 @@ impl Codec {
             current,
             ..Others::default()
         };
-        let request = Request::build_onto(operation, source, Some(content), others)
+        let decision = Decision::of(source.attributes, content);
+        let request = Request::build_onto(operation, source, Some(&decision), others)
             .map_err(|failure| failure.to_string())?;
         let mut seen = described(&request, Some(&request.path));
         let media_type = request.media_type.to_str().unwrap_or_default();

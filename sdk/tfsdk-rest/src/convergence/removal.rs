@@ -11,7 +11,7 @@ use super::visit::{Peers, attribute_key, visit};
 use crate::declaration::{Attribute, Body, Clear, Equality, Kind, Operation, Presence, Sent};
 use crate::schema::is_valid;
 use crate::value::{is_zero, member, put};
-use crate::wire::request::{Phase, View, carries, explicit_null, kind, may_be_merged};
+use crate::wire::request::{Content, Phase, View, carries, explicit_null, kind, may_be_merged};
 use std::borrow::Cow;
 use tfsdk::Value;
 
@@ -71,25 +71,17 @@ pub(crate) fn null_members(
     });
 }
 
-/// `[plan, prior]` without the zero values that nobody configured. Some servers return such a value and then reject it.
-pub(crate) fn without_echoed_zeros(
-    attributes: &'static [Attribute],
-    [config, prior]: [&Value; 2],
-    plan: &Value,
-) -> [Value; 2] {
-    let mut objects = [plan.clone(), prior.clone()];
-    for attribute in attributes {
-        let name = attribute.name;
-        let is_echoed = attribute.presence == Presence::OptionalComputed
-            && member(config, name).is_null()
-            && member(plan, name) == member(prior, name)
-            && is_zero(member(plan, name))
-            && attribute.default.is_none();
-        for object in objects.iter_mut().filter(|_| is_echoed) {
-            put(object, name, Value::Null);
-        }
-    }
-    objects
+/// The top-level attributes with a zero value that nobody configured. Some servers return such a value and then reject it.
+pub(crate) fn echoed_zeros(attributes: &[Attribute], content: Content<'_>) -> Vec<&'static str> {
+    let echoed = attributes.iter().filter(|one| {
+        let planned = member(content.plan, one.name);
+        one.presence == Presence::OptionalComputed
+            && member(content.config, one.name).is_null()
+            && planned == member(content.prior, one.name)
+            && is_zero(planned)
+            && one.default.is_none()
+    });
+    echoed.map(|one| one.name).collect()
 }
 
 /// The removals of one update request.

@@ -8,6 +8,7 @@ pub(crate) mod elements;
 pub(crate) mod etag;
 pub(crate) mod further_reads;
 mod in_use;
+pub(crate) mod ledger;
 pub(crate) mod lookup;
 mod misfits;
 mod not_found;
@@ -33,7 +34,7 @@ use crate::private_state::Private;
 use crate::schema::timeouts::LIMIT;
 use crate::value::secrets::{Learned, Secrets, Shown, is_sensitive, may_be_secret};
 use crate::value::{Misfit, pointer};
-use crate::wire::request::{Content, Others, Request, Source, whole};
+use crate::wire::request::{Content, Decision, Others, Request, Source, whole};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::explain_failed_precondition;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -234,15 +235,16 @@ impl<'a> Exchange<'a> {
         arguments: &Value,
         content: Option<Content<'_>>,
     ) -> Result<Reply, Failure> {
-        self.call_onto(operation, arguments, content, None).await
+        let decision = content.map(|content| Decision::of(self.attributes, content));
+        (self.call_onto(operation, arguments, decision.as_ref(), None)).await
     }
 
-    /// Like `call`, with a body that is built on top of `current`, the object as the API returns it.
+    /// Like `call`, for a decided write. An echo is built on top of `current`, the object as the API returns it.
     pub(crate) async fn call_onto(
         &self,
         operation: &'static Operation,
         arguments: &Value,
-        content: Option<Content<'_>>,
+        decision: Option<&Decision>,
         current: Option<&Json>,
     ) -> Result<Reply, Failure> {
         let source = self.source(arguments);
@@ -252,7 +254,8 @@ impl<'a> Exchange<'a> {
             kept: &kept,
             blanks_omitted,
         };
-        let mut request = Request::build_onto(operation, source, content, others)?;
+        let mut request = Request::build_onto(operation, source, decision, others)?;
+        let content = decision.map(Decision::content);
         self.run_hooks(operation, arguments, content, &mut request)?;
         match operation.method {
             Method::Get => self.send_conditional(operation, request).await,

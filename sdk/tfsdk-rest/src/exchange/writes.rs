@@ -1,12 +1,13 @@
 //! The state that the write requests of one RPC share, so that a retry can adapt its body to the last rejection. Also
 //! retries a write that gets a 404 because its object is too new.
 
+use super::ledger::Ledger;
 use super::{Exchange, Reply, Retries};
 use crate::declaration::{Kind, Method, Operation};
 use crate::failure::Failure;
 use crate::value::secrets::{Secrets, may_be_secret};
 use crate::wire::request::kept::Kept;
-use crate::wire::request::{Masks, Phase, Request};
+use crate::wire::request::{Masks, Request};
 use crate::wire::response::Response;
 use std::collections::BTreeSet;
 use std::sync::{MutexGuard, PoisonError};
@@ -18,26 +19,19 @@ use tfsdk_conventions::fold;
 
 #[derive(Debug, Default)]
 pub(crate) struct Writes {
+    pub ledger: Ledger,
     /// The unmanaged properties that a write sends back, so that they are not erased.
     pub kept: Vec<Kept>,
     /// The unmanaged properties that are not sent back: the provider cannot send them, or the server rejects them.
     pub withheld: Vec<Kept>,
     /// The pointers of the properties that a rejection has named.
     pub rejected: BTreeSet<String>,
-    /// Whether a write with `kept` properties has failed with 500.
-    pub has_failed: bool,
     /// Whether `kept` and `withheld` come from a read.
     pub has_read: bool,
     /// Whether a request replaces an object that only a further read returns.
     pub replaces_part: bool,
     /// Whether the server erases what a partial body lacks.
     pub blanks_omitted: bool,
-    /// Whether a partial update also sends the unchanged arguments.
-    pub sends_all: bool,
-    /// The accepted writes, each with the top-level attributes in its body; for a create, these are not listed.
-    pub accepted: Vec<(&'static Operation, Phase, Vec<&'static str>)>,
-    /// The top-level attributes of an update that got a 5xx or no response.
-    pub unanswered: Vec<&'static str>,
     /// Whether the read after the writes may not show them yet, and so proves nothing about unchanged values.
     pub is_stale: bool,
     /// Whether a request has failed to remove values that no plan would show if the state lacked them.
@@ -63,10 +57,6 @@ pub(crate) struct Writes {
 }
 
 impl Writes {
-    pub(crate) fn has_accepted(&self, operation: &Operation) -> bool {
-        (self.accepted.iter()).any(|(one, ..)| std::ptr::eq(*one, operation))
-    }
-
     /// Whether the last error response mentions a property.
     pub(crate) fn is_named(&self, property: &str) -> bool {
         self.rejection.contains(&fold(property))

@@ -75,7 +75,8 @@ impl RestResource {
                 };
                 self.renew_tag(&exchange, &known, content).await?;
                 self.before_delete(&exchange, &known, content).await?;
-                let send = || self.send_write(Write::new(&exchange, delete, &known, content));
+                let decision = &self.decision(content);
+                let send = || self.send_write(Write::new(&exchange, delete, &known, decision));
                 let explain = |failure| {
                     self.with_deactivation_advice(
                         &exchange,
@@ -113,7 +114,7 @@ impl RestResource {
                         may_linger = binding.element.is_none() && !self.is_waited_for(&underway);
                     }
                 }
-                self.warn_of_erased(&exchange, &known, content, &mut response.diagnostics)
+                self.warn_of_erased(&exchange, &known, decision, &mut response.diagnostics)
                     .await;
                 // A request after the delete may be what removes the object.
                 self.after_delete(&exchange, &known, content).await?;
@@ -181,10 +182,11 @@ impl RestResource {
         let plan = self.with_values(prior, values);
         let content = Content::update(&plan, &plan, prior);
         self.renew_tag(exchange, prior, content).await?;
-        self.check_updatable_at_all(content)?;
-        let requests = self.update_requests(content);
+        let decision = &self.decision(content);
+        self.check_updatable_at_all(decision)?;
+        let requests = self.update_requests(decision);
         if let Some(update) = requests.main {
-            let write = Write::new(exchange, update, prior, content);
+            let write = Write::new(exchange, update, prior, decision);
             match self.send_update(write).await? {
                 Reply::Gone(failure) => {
                     return self.confirm_deleted(exchange, update, prior, failure).await;
@@ -198,7 +200,7 @@ impl RestResource {
             }
         }
         let (due, mut state) = (&requests.follow_ups, prior.clone());
-        self.send_follow_ups(exchange, (content, prior), due, &mut state)
+        self.send_follow_ups(exchange, (decision, prior), due, &mut state)
             .await
     }
 }

@@ -11,7 +11,7 @@ use crate::declaration::{Attribute, OnDestroy, Operation, Presence, Resource, Wh
 use crate::exchange::further_reads;
 use crate::value::sample::{self, Version};
 use crate::value::{elements, member, put};
-use crate::wire::request::{Content, Others, Request, Source};
+use crate::wire::request::{Content, Decision, Others, Request, Source};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -113,10 +113,11 @@ impl Run<'_> {
                     (Edit::Add, Purpose::Add(attribute.name)),
                     (Edit::Remove, Purpose::Remove(attribute.name)),
                 ] {
-                    let [arguments, plan] = edit.values(&state, attribute, element);
+                    let arguments = edit.arguments(&state, attribute, element);
                     let operation = self.resource.member_request(attribute, edit);
-                    let content = Content::update(&plan, &plan, &Value::Null);
-                    self.push(purpose, operation, &arguments, Some(content));
+                    let decision = self.resource.decision(created);
+                    let decision = decision.of_element(&state, attribute, element);
+                    self.push(purpose, operation, &arguments, Some(decision.content()));
                 }
             }
         }
@@ -200,7 +201,14 @@ fn build(
     source: Source<'_>,
     content: Option<Content<'_>>,
 ) -> Result<HttpRequest, String> {
-    let request = Request::build_onto(operation, source, content, Others::echoing(&Json::object()));
+    let decision = content.map(|content| Decision::of(source.attributes, content));
+    let current = Json::object();
+    let request = Request::build_onto(
+        operation,
+        source,
+        decision.as_ref(),
+        Others::echoing(&current),
+    );
     let request = request.map_err(|failure| failure.to_string())?;
     let mut shown = described(&request, Some(&request.path));
     for (name, value) in &mut shown.headers {

@@ -16,11 +16,6 @@ impl RestResource {
     /// Sends the update, after reading the values that it must send back unchanged.
     pub(super) async fn send_update_once(&self, write: Write<'_>) -> Result<Reply, Failure> {
         let (exchange, update, arguments) = (write.exchange, write.operation, write.arguments);
-        // A repeated request may replace more than the first.
-        let is_repeated = exchange.writes().has_accepted(update) || exchange.writes().sends_all;
-        if is_repeated && !exchange.writes().has_read {
-            Box::pin(self.read_before_write(write)).await?;
-        }
         // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.
         let planned = self.private.etag();
         let completed = self.with_foreign(write).await;
@@ -28,20 +23,14 @@ impl RestResource {
             self.private.get().etag = planned;
         }
         let completed = completed?;
-        let write = match &completed {
-            Some([plan, prior]) => write.changing(plan, prior),
-            None => write,
-        };
-        let content = write.content;
+        let write = write.with(completed.as_ref().unwrap_or(write.decision));
+        let content = write.decision.content();
         if self.declaration.binding.element.is_some() {
-            return self.send_as(write, Intent::Put(content)).await;
+            return self.send_as(write, Intent::Put).await;
         }
         let read = match (kind(update), &self.declaration.binding.read) {
             (Body::Echo, Some(read)) => read,
-            _ => {
-                let reply = exchange.call(update, arguments, Some(content)).await?;
-                return Ok(explain_version_conflict(reply, update));
-            }
+            _ => return Ok(explain_version_conflict(write.call().await?, update)),
         };
         let accepted = match exchange.call(read, arguments, None).await? {
             gone @ Reply::Gone(_) => return Ok(gone),
@@ -63,7 +52,7 @@ impl RestResource {
         exchange.mask_secrets_of(&stored);
         let current = self.unmasked(exchange, &Masks::of(attributes, content, &stored), current);
         let reply = exchange
-            .call_onto(update, arguments, Some(content), Some(&current))
+            .call_onto(update, arguments, Some(write.decision), Some(&current))
             .await?;
         Ok(explain_version_conflict(reply, update))
     }

@@ -3,7 +3,7 @@
 
 use super::{RestResource, find, lock, write::Write};
 use crate::declaration::{Element, Kind, Method, Operation};
-use crate::exchange::{Accepted, Exchange, Refusal, Reply};
+use crate::exchange::{Accepted, Refusal, Reply};
 use crate::failure::Failure;
 use crate::value::{decode_quietly, entries, look_up, pointer};
 use crate::wire::request::{
@@ -13,10 +13,10 @@ use crate::wire::response::parse_quietly;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Intent<'a> {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Intent {
     /// Create or update it.
-    Put(Content<'a>),
+    Put,
     /// Remove it.
     Remove,
 }
@@ -27,16 +27,16 @@ impl RestResource {
         &self,
         write: Write<'_>,
         element: &Element,
-        intent: Intent<'_>,
+        intent: Intent,
     ) -> Result<Reply, Failure> {
-        let (exchange, arguments, write) = (write.exchange, write.arguments, write.operation);
+        let (exchange, arguments, operation) = (write.exchange, write.arguments, write.operation);
         let Some(read) = &self.declaration.binding.read else {
             return Err(Failure::new(
                 "The resource has no operation to read its parent object. This is a bug in the \
                  provider; report it to the provider's maintainer.",
             ));
         };
-        let mut request = exchange.request(write, arguments, None)?;
+        let mut request = exchange.request(operation, arguments, None)?;
         let parent = format!("{} {}", request.server, request.path);
         let _turn = lock::acquire(&parent, exchange.context).await?;
         let (mut tries, mut is_partial) = (0, false);
@@ -45,7 +45,7 @@ impl RestResource {
             let accepted = match exchange.call(read, arguments, None).await? {
                 Reply::Gone(failure) => match intent {
                     Intent::Remove => return Ok(Reply::Gone(failure)),
-                    Intent::Put(_) => {
+                    Intent::Put => {
                         return Err(failure.advise(
                             "The parent object does not exist. Nothing was changed. Create it \
                              first, or correct the arguments that refer to it.",
@@ -71,8 +71,7 @@ impl RestResource {
                     accepted.call
                 )));
             };
-            let masks =
-                self.masks_of_parent(exchange, &shown, (read, element), arguments, intent)?;
+            let masks = self.masks_of_parent(write, &shown, (read, element))?;
             let mut parent = masks.strip(&shown);
             // A key such as `*` is no mask.
             let at = pointer::of(element.at);
@@ -80,29 +79,33 @@ impl RestResource {
                 parent.insert(&at, keys.clone());
             }
             let place = (read, element, &accepted);
-            let before = is_merge_patch(write).then(|| parent.clone());
-            if let Some(gone) =
-                self.change_element(exchange, place, &mut parent, arguments, intent)?
-            {
+            let before = is_merge_patch(operation).then(|| parent.clone());
+            if let Some(gone) = self.change_element(write, place, &mut parent, intent)? {
                 return Ok(Reply::Gone(gone));
             }
             if let Some(before) = &before {
                 entries::mark_removed(&mut parent, before);
             }
-            let own = usize::from(matches!(intent, Intent::Put(_)));
+            let own = usize::from(intent == Intent::Put);
             let has_others = elements_of(&parent, element).count() > own;
             let others = other_properties(&parent, &at);
             if let (true, Json::Object(all)) = (is_partial, &mut parent) {
                 all.retain(|name, _| !others.contains(name));
             }
-            request.write(write, parent, accepted.response.header("etag"));
+            request.write(operation, parent, accepted.response.header("etag"));
             return match exchange.send(&request).await? {
                 Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
-// Some `PATCH`es erase what they lack, so the other properties are left out only if the API refuses one.
-Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method::Patch && failure.is_invalid_request() && others.iter().any(|name| exchange.writes().is_named(name)) => {
- (tries, is_partial) = (0, true);
- continue;
-}
+                // Some `PATCH`es erase what they lack, so the other properties are left out only if the API refuses one.
+                Reply::Refused(failure, Refusal::Other)
+                    if !is_partial
+                        && operation.method == Method::Patch
+                        && failure.is_invalid_request()
+                        && others.iter().any(|name| exchange.writes().is_named(name)) =>
+                {
+                    tries = 0;
+                    is_partial = true;
+                    continue;
+                }
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
                     Err(failure.and(&format!(
                         "The provider tried twice to update the parent object {}, and another client \
@@ -131,39 +134,32 @@ Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method
     /// What the read `parent` masks, judged by this resource's own element. Hides the secrets that it shows.
     fn masks_of_parent(
         &self,
-        exchange: &Exchange<'_>,
+        write: Write<'_>,
         parent: &Json,
         (read, element): (&'static Operation, &Element),
-        arguments: &Value,
-        intent: Intent<'_>,
     ) -> Result<Masks, Failure> {
         let attributes = self.declaration.attributes;
-        let wanted = find::criteria(attributes, read, arguments)?;
-
+        let wanted = find::criteria(attributes, read, write.arguments)?;
         let mut stored = Value::Null;
         for one in elements_of(parent, element) {
             let decoded = decode_quietly(&Kind::Object(attributes), one);
-            exchange.mask_secrets_of(&decoded);
+            write.exchange.mask_secrets_of(&decoded);
             if wanted.iter().all(|wanted| wanted.is_in(one)) {
                 stored = decoded;
             }
         }
-        let content = match intent {
-            Intent::Put(content) => content,
-            Intent::Remove => Content::unchanged(arguments),
-        };
-        Ok(Masks::of(attributes, content, &stored))
+        Ok(Masks::of(attributes, write.decision.content(), &stored))
     }
 
     /// Applies `intent` to the element in `parent`. Returns `Ok(Some(failure))` if the element is missing.
     fn change_element(
         &self,
-        exchange: &Exchange<'_>,
+        write: Write<'_>,
         (read, element, accepted): (&'static Operation, &Element, &Accepted),
         parent: &mut Json,
-        arguments: &Value,
-        intent: Intent<'_>,
+        intent: Intent,
     ) -> Result<Option<Failure>, Failure> {
+        let (exchange, arguments, decision) = (write.exchange, write.arguments, write.decision);
         let attributes = self.declaration.attributes;
         let at = pointer::of(element.at);
         let map = read.entries.filter(|_| entries::bare_key(read).is_none());
@@ -174,7 +170,7 @@ Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method
         let wanted = find::criteria(attributes, read, arguments)?;
         let which = find::describe_criteria(exchange, &wanted);
         let call = &accepted.call;
-        let is_new = matches!(intent, Intent::Put(content) if content.phase == Phase::Create);
+        let is_new = decision.phase == Phase::Create;
         let gone = || {
             Failure::new(format!("{call} returned no element with {which}."))
                 .or_advise("Plan and apply again to recreate it.")
@@ -184,7 +180,7 @@ Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method
                 "An element with {which} already exists in the response to {call}. Import it \
                  instead of creating it."
             ))),
-            Intent::Put(content) => element_body(attributes, content, current).map(Some),
+            Intent::Put => element_body(decision, current).map(Some),
             Intent::Remove => Ok(None),
         };
         match (parent.pointer_mut(&at), read.entries, read.among) {
@@ -200,7 +196,7 @@ Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method
                     }
                     (None, _) => return Ok(Some(gone())),
                     (Some(_), Intent::Remove) => keys.retain(|key| !is_wanted(key)),
-                    (Some(_), Intent::Put(_)) => {}
+                    (Some(_), Intent::Put) => {}
                 }
             }
             (Some(Json::Array(elements)), None, _) => {
@@ -237,11 +233,12 @@ Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method
                 let mut element = intended(current.as_ref())?;
                 // A merge patch keeps a removed value that no read shows, unless it has null there.
                 let update = self.declaration.binding.update.as_ref();
-                if let (Some(now), Intent::Put(content)) = (&mut element, intent)
+                if let (Some(now), Intent::Put) = (&mut element, intent)
                     && !is_new
                     && update.is_some_and(is_merge_patch)
                 {
-                    let before = element_body(attributes, Content::unchanged(content.prior), None)?;
+                    let unchanged = Content::unchanged(decision.content().prior);
+                    let before = element_body(&self.decision(unchanged), None)?;
                     entries::mark_removed(now, &before);
                 }
                 match element.and_then(|one| one.pointer(&pointer::of(place)).cloned()) {
@@ -262,14 +259,9 @@ Reply::Refused(failure, Refusal::Other) if !is_partial && write.method == Method
     }
 
     /// Sends the request or, for an element, applies `intent` to its parent.
-    pub(super) async fn send_as(
-        &self,
-        write: Write<'_>,
-        intent: Intent<'_>,
-    ) -> Result<Reply, Failure> {
-        let (exchange, operation, known) = (write.exchange, write.operation, write.arguments);
+    pub(super) async fn send_as(&self, write: Write<'_>, intent: Intent) -> Result<Reply, Failure> {
         match self.declaration.binding.element {
-            None => exchange.call(operation, known, Some(write.content)).await,
+            None => write.call().await,
             Some(element) => self.write_element(write, element, intent).await,
         }
     }

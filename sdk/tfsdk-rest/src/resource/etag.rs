@@ -6,7 +6,7 @@ use crate::convergence::{Against, compare};
 use crate::declaration::{Attribute, IfMatch, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types, etag};
 use crate::failure::{Failure, Observation};
-use crate::value::{at, changed, put};
+use crate::value::{at, changed};
 use crate::wire::request::{Content, Phase, carries};
 use crate::wire::response::Response;
 use std::borrow::Cow;
@@ -45,16 +45,16 @@ impl RestResource {
     /// Sends a write. Repeats it, up to [`MAX_RETRIES`] times, if it is rejected only because the version has changed.
     pub(super) async fn send_write(&self, write: Write<'_>) -> Result<Reply, Failure> {
         let (exchange, operation) = (write.exchange, write.operation);
-        let (arguments, content) = (write.arguments, write.content);
+        let (arguments, content) = (write.arguments, write.decision.content());
         self.fetch_missing_tag(exchange, operation, arguments)
             .await?;
         if etag::is_withheld(operation, &self.private) {
             Box::pin(self.check_weak_tag(exchange, arguments, content)).await?;
         }
-        let mut prior = Cow::Borrowed(content.prior);
+        let mut decision = Cow::Borrowed(write.decision);
         let mut retries = 0..MAX_RETRIES;
         loop {
-            let write = write.changing(content.plan, &prior);
+            let write = write.with(&decision);
             let reply = match self.is_delete(operation) {
                 true => self.send_as(write, Intent::Remove).await?,
                 false => self.send_update_once(write).await?,
@@ -67,7 +67,7 @@ impl RestResource {
             match Box::pin(self.recover(write, failure, refusal)).await {
                 Recovery::Retry(current) => {
                     if let Some(IfMatch::Field(name)) = operation.if_match {
-                        put(prior.to_mut(), name, at(&current, name).clone());
+                        decision.to_mut().assume(name, at(&current, name).clone());
                     }
                 }
                 Recovery::Done(reply) => return Ok(reply),
@@ -86,8 +86,8 @@ impl RestResource {
 
     /// Reads the object after a rejection, to see whether the write was applied after all or can be retried.
     async fn recover(&self, write: Write<'_>, failure: Failure, refusal: Refusal) -> Recovery {
-        let (exchange, operation, content) = (write.exchange, write.operation, write.content);
-
+        let (exchange, operation) = (write.exchange, write.operation);
+        let content = write.decision.content();
         let is_update = !self.is_delete(operation);
         let is_stale = match operation.if_match {
             Some(IfMatch::Field(_)) => matches!(refusal, Refusal::Stale | Refusal::Conflict),

@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::value::{at, decode_quietly, is_zero, pointer, untyped};
 use crate::wire::request::kept::{self, Kept, Reason};
 use crate::wire::request::{
-    Content, Effect, Masks, Phase, View, address, carries, is_json_object, kind,
+    Content, Decision, Effect, Masks, Phase, View, address, carries, is_json_object, kind,
 };
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
@@ -20,7 +20,8 @@ impl RestResource {
         &self,
         write: Write<'_>,
     ) -> Result<Option<Value>, Failure> {
-        let (exchange, operation, content) = (write.exchange, write.operation, write.content);
+        let (exchange, operation, decision) = (write.exchange, write.operation, write.decision);
+        let content = decision.content();
         let blanks_omitted = self.memory().blanks_omitted() && exchange.is_main(operation);
         // Others may have members in an object, or in a document of which Terraform has a subset.
         let is_shared = |one: &&Attribute| {
@@ -32,18 +33,18 @@ impl RestResource {
         let replaces_any = match kind(operation) == Body::Full || blanks_omitted {
             true => (self.declaration.attributes.iter())
                 .any(|one| carries(operation, one, content.phase)),
-            false => (self.decision(content).replaced_by(operation).iter()).any(is_shared),
+            false => decision.replaced_by(operation).iter().any(is_shared),
         };
         // These read the object with each attempt.
         let is_read = self.declaration.binding.element.is_some()
-            || content.phase == Phase::Update && !self.shared_in(operation, content).is_empty();
+            || content.phase == Phase::Update && !self.shared_in(operation, decision).is_empty();
         exchange.writes().blanks_omitted |= blanks_omitted;
         let is_part = |one: &Attribute| {
             let mut reads = further_reads::of(self.declaration);
             reads.any(|read| further_reads::supplied(read).contains(&one.name))
         };
         if self.has_further_reads() && is_json_object(operation) {
-            let mut changes = Vec::from_iter(self.decision(content).changes());
+            let mut changes = Vec::from_iter(decision.changes());
             changes.retain(|one| is_shared(one) && !self.has_members(one));
             exchange.writes().replaces_part |= changes.into_iter().any(is_part);
         }
@@ -113,12 +114,12 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
-        content: Content<'_>,
+        decision: &Decision,
     ) -> Option<Json> {
         let mut retries = Retries::new(exchange, None);
         loop {
             let (stored, whole) = self.read_whole(exchange, known).await.ok()??;
-            if self.shows_update(content, &stored) || !retries.pause().await {
+            if self.shows_update(decision, &stored) || !retries.pause().await {
                 return Some(whole);
             }
         }
@@ -138,9 +139,10 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
-        content: Content<'_>,
+        decision: &Decision,
         diagnostics: &mut Diagnostics,
     ) {
+        let content = decision.content();
         let mut erased = std::mem::take(&mut exchange.writes().withheld);
         let mut secrets = std::mem::take(&mut exchange.writes().erased);
         let mut masked = exchange.writes().masked.take();
@@ -152,7 +154,7 @@ impl RestResource {
         });
         let attributes = self.declaration.attributes;
         if (!erased.is_empty() || masked.is_some())
-            && let Some(current) = Box::pin(self.read_written(exchange, known, content)).await
+            && let Some(current) = Box::pin(self.read_written(exchange, known, decision)).await
         {
             if let Some((masks, before)) = &masked {
                 secrets.extend(masks.erased(before, &current));
@@ -171,7 +173,7 @@ impl RestResource {
             });
         }
         if !secrets.is_empty() {
-            self.forget_removed(content, &mut secrets);
+            self.forget_removed(decision, &mut secrets);
         }
         let names = erased.iter().map(|one| &one.pointer[1..]);
         let names = Vec::from_iter(names.chain(secrets.iter().map(String::as_str))).join("`, `");
@@ -190,9 +192,10 @@ impl RestResource {
     }
 
     /// Takes the properties that the write removes, and their members, out of `names`.
-    fn forget_removed(&self, content: Content<'_>, names: &mut BTreeSet<String>) {
+    fn forget_removed(&self, decision: &Decision, names: &mut BTreeSet<String>) {
+        let content = decision.content();
         let is_foreign = |path: &str| self.is_in_foreign_element(path, content.prior);
-        self.decision(content).walk(&mut |attribute, chain, step| {
+        decision.walk(&mut |attribute, chain, step| {
             // The version of a write-only value that is no longer configured stays in the state.
             let mut versions = self.declaration.binding.versions.iter();
             let was_sent = versions.any(|(secret, version)| {

@@ -1,13 +1,13 @@
 //! Updates sets whose elements are added and removed by one request each, as in `PUT /teams/{id}/members/{user}`.
 
-use super::RestResource;
+use super::{RestResource, write::Write};
 use crate::convergence::is_respelled;
 use crate::declaration::{Attribute, Body, Kind, Operation, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
 use crate::value::{changed, collection, elements, identifying, member, put};
-use crate::wire::request::{Content, Phase};
+use crate::wire::request::{Content, Decision, Phase};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk_conventions::placeholder;
@@ -27,19 +27,12 @@ impl Edit {
         }
     }
 
-    /// The arguments and the plan of the request for one `element` of `attribute`.
-    pub(super) fn values(
-        self,
-        known: &Value,
-        attribute: &Attribute,
-        element: &Value,
-    ) -> [Value; 2] {
-        let (mut arguments, mut plan) = (known.clone(), known.clone());
+    /// The values for the path and query of the request for one `element` of `attribute`.
+    pub(super) fn arguments(self, known: &Value, attribute: &Attribute, element: &Value) -> Value {
+        let mut arguments = known.clone();
         let one = Value::object([(self.placeholder(), element.clone())]);
         put(&mut arguments, attribute.name, one);
-        let one = collection(&attribute.kind, vec![element.clone()]);
-        put(&mut plan, attribute.name, one);
-        [arguments, plan]
+        arguments
     }
 }
 
@@ -150,6 +143,7 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         content: Content<'_>,
+        decision: &Decision,
         known: &Value,
         applied: &mut Applied,
     ) -> Result<bool, Failure> {
@@ -181,7 +175,7 @@ impl RestResource {
             let mut present = partition(attribute, stored, &[planned, &removable].concat()).0;
             for (edit, element) in edits_between(attribute, [stored, planned, &removable]) {
                 *applied = collection(&attribute.kind, present.clone());
-                self.edit_member(exchange, content, known, (attribute, edit, &element))
+                self.edit_member(exchange, decision, known, (attribute, edit, &element))
                     .await?;
                 match edit {
                     Edit::Add => present.push(element),
@@ -196,21 +190,23 @@ impl RestResource {
     async fn edit_member(
         &self,
         exchange: &Exchange<'_>,
-        content: Content<'_>,
+        decision: &Decision,
         known: &Value,
         (attribute, edit, element): (&'static Attribute, Edit, &Value),
     ) -> Result<(), Failure> {
         let Some(operation) = self.member_request(attribute, edit) else {
             return Ok(());
         };
-        let step = match content.phase {
+        let step = match decision.phase {
             Phase::Create => Step::Create,
             Phase::Update => Step::Update,
         };
-        let [arguments, plan] = edit.values(known, attribute, element);
-        let content = content.changing(&plan, &Value::Null);
+        let arguments = edit.arguments(known, attribute, element);
+        let decision = decision.of_element(known, attribute, element);
         let request = async {
-            let reply = exchange.call(operation, &arguments, Some(content)).await?;
+            let reply = Write::new(exchange, operation, &arguments, &decision)
+                .call()
+                .await?;
             let accepted = match (edit, reply) {
                 (Edit::Remove, Reply::Gone(_)) => return Ok(()),
                 // A retry finds what its first attempt added. The read that follows confirms it.

@@ -17,7 +17,7 @@
 //! | A removed argument is cleared by no value that the plan did not show | `convergence::removal` |
 //! | A value derived from a changed argument is not sent back | `convergence::followers` |
 //! | A value that is not proven equal stays a diff, or warns in every plan | `convergence::comparison` |
-//! | The memory learns only about values that a write has sent | `update::carried` |
+//! | The memory learns only about values that a write has sent | `update::verify` |
 //! | A state from another branch is upgraded or refused | `other_history` |
 //! | A value that was not stored is sent again once, or reported | `settle`, `update::repair` |
 

@@ -11,7 +11,7 @@ use crate::value::{
 };
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
-    Content, Masks, Phase, View, is_json_object, is_of_another_variant, unseen_secrets,
+    Decision, Masks, Phase, View, is_json_object, is_of_another_variant, unseen_secrets,
 };
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -84,11 +84,11 @@ impl RestResource {
     pub(super) fn shared_in(
         &self,
         update: &Operation,
-        content: Content<'_>,
+        decision: &Decision,
     ) -> Vec<(&'static str, &'static Attribute)> {
         let mut all = Vec::from_iter(self.shared_collections());
         if !all.is_empty() {
-            let replaced = self.decision(content).replaced_by(update);
+            let (replaced, content) = (decision.replaced_by(update), decision.content());
             all.retain(|(name, _)| {
                 let (top, objects) = (name.split('.').next(), [content.plan, content.prior]);
                 replaced.iter().any(|one| top == Some(one.name))
@@ -98,14 +98,12 @@ impl RestResource {
         all
     }
 
-    /// The plan and the prior state with the foreign elements, as they are read now; `None` if the request has no shared
+    /// The decision with the foreign elements, as they are read now; `None` if the request has no shared
     /// collection, or the object is gone.
-    pub(super) async fn with_foreign(
-        &self,
-        write: Write<'_>,
-    ) -> Result<Option<[Value; 2]>, Failure> {
-        let (exchange, update, content) = (write.exchange, write.operation, write.content);
-        let (attributes, due) = (self.declaration.attributes, self.shared_in(update, content));
+    pub(super) async fn with_foreign(&self, write: Write<'_>) -> Result<Option<Decision>, Failure> {
+        let (exchange, update) = (write.exchange, write.operation);
+        let (attributes, content) = (self.declaration.attributes, write.decision.content());
+        let due = self.shared_in(update, write.decision);
         if due.is_empty() {
             return Ok(None);
         }
@@ -121,7 +119,7 @@ impl RestResource {
         exchange.mask_secrets_of(&current.value);
         let mut masks = Masks::of(attributes, content, &current.value);
         masks.is_foreign = true;
-        let [mut new, mut old] = [content.plan.clone(), content.prior.clone()];
+        let mut decision = write.decision.clone();
         for (name, attribute) in due {
             let (plan, prior) = (at(content.plan, name), at(content.prior, name));
             let stored = at(&current.value, name);
@@ -135,23 +133,23 @@ impl RestResource {
             let foreign =
                 masks.strip_value(&untyped::json(&foreign).unwrap_or_default(), attribute);
             let foreign = typed(&attribute.kind, &foreign);
-            for (object, managed) in [(&mut new, plan), (&mut old, prior)] {
-                let all = joined(managed.clone(), &foreign);
+            decision.adjust(|object| {
+                let all = joined(at(object, name).clone(), &foreign);
                 if !all.is_null() {
                     put_into(attributes, object, name, all);
                 }
-            }
+            });
         }
         // A removed object that stays for the foreign elements loses its other members.
-        null_members(attributes, [content.prior, content.plan], &mut new);
+        decision.send_back(|plan| null_members(attributes, [content.prior, content.plan], plan));
         self.unmasked(exchange, &masks, &json);
         let has_read = exchange.writes().has_read;
-        let is_known = has_read && exchange.writes().has_accepted(update);
+        let is_known = has_read && exchange.writes().ledger.has_accepted(update);
         if content.phase == Phase::Update && is_json_object(update) && !is_known {
             // The foreign elements have undocumented members too, and they move those of a set.
-            self.keep_unmanaged(exchange, content.changing(&new, &old), &json);
+            self.keep_unmanaged(exchange, decision.content(), &json);
         }
-        Ok(Some([new, old]))
+        Ok(Some(decision))
     }
 }
 

@@ -19,33 +19,29 @@ impl RestResource {
             return failure;
         }
         let (mut observed, mut blames_value) = (None, false);
-        self.decision(write.content)
-            .walk(&mut |attribute, chain, step| {
-                let outer = &chain[..chain.len() - 1];
-                let siblings = outer
-                    .last()
-                    .map_or(self.declaration.attributes, |one| one.kind.members());
-                let is_change = step.effect(attribute).is_change();
-                if attribute.is_form() && step.wanted.is_null() && !step.prior.is_null() {
-                    let variants = siblings.iter().filter(|one| one.is_form());
-                    observed = Some(Observation::FixedVariant(
-                        variants
-                            .map(|one| address(&[outer, &[one]].concat()))
-                            .collect(),
-                    ));
-                } else if is_change
-                    && !step.prior.is_null()
-                    && is_discriminator(attribute, siblings)
-                {
-                    observed = Some(Observation::Attribute(
-                        address(chain),
-                        Trait::FixedDiscriminator,
-                    ));
-                } else if is_change && attribute.is_shown() && attribute.kind.members().is_empty() {
-                    blames_value |= write.exchange.writes().is_named(attribute.name);
-                }
-                is_change
-            });
+        write.decision.walk(&mut |attribute, chain, step| {
+            let outer = &chain[..chain.len() - 1];
+            let siblings = outer
+                .last()
+                .map_or(self.declaration.attributes, |one| one.kind.members());
+            let is_change = step.effect(attribute).is_change();
+            if attribute.is_form() && step.wanted.is_null() && !step.prior.is_null() {
+                let variants = siblings.iter().filter(|one| one.is_form());
+                observed = Some(Observation::FixedVariant(
+                    variants
+                        .map(|one| address(&[outer, &[one]].concat()))
+                        .collect(),
+                ));
+            } else if is_change && !step.prior.is_null() && is_discriminator(attribute, siblings) {
+                observed = Some(Observation::Attribute(
+                    address(chain),
+                    Trait::FixedDiscriminator,
+                ));
+            } else if is_change && attribute.is_shown() && attribute.kind.members().is_empty() {
+                blames_value |= write.exchange.writes().is_named(attribute.name);
+            }
+            is_change
+        });
         if observed.is_none() || blames_value {
             return failure;
         }

@@ -12,7 +12,7 @@ use crate::declaration::{Attribute, When};
 use crate::exchange::Exchange;
 use crate::failure::paragraph;
 use crate::value::{Resemblance, declared, fill, is_zero, member, put};
-use crate::wire::request::{Content, Phase};
+use crate::wire::request::{Content, Decision, Phase};
 use std::sync::Arc;
 use tfsdk::{Diagnostics, Value};
 
@@ -25,6 +25,7 @@ pub(super) struct Written<'a> {
     pub exchange: &'a Exchange<'a>,
     /// The configuration, plan and prior state of the RPC.
     pub content: Content<'a>,
+    pub decision: &'a Decision,
     /// The state so far. It has the identity, and the secrets that were returned once.
     pub known: &'a Value,
 }
@@ -309,7 +310,9 @@ impl RestResource {
         });
         let is_similar = difference.mismatch == Mismatch::Similar;
         let is_removed = prior.is_some() && plan.is_none();
-        let is_sent = self.was_sent(exchange, &observations::chain(self.declaration, path));
+        let chain = observations::chain(self.declaration, path);
+        let ledger = exchange.writes().ledger.clone();
+        let is_sent = ledger.accepted().any(|entry| self.had(entry, &chain));
         let (summary, cause) = match (is_similar, is_removed || is_sent) {
             (true, _) => (
                 "The API stored a similar value",

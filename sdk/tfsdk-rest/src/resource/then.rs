@@ -8,8 +8,7 @@ use crate::declaration::{Operation, Step, When};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, Reply, further_reads};
 use crate::failure::Failure;
-use crate::value::put;
-use crate::wire::request::{Content, Phase};
+use crate::wire::request::{Content, Decision, Phase};
 use crate::wire::response;
 use tfsdk::Value;
 
@@ -30,20 +29,23 @@ impl RestResource {
     pub(super) async fn send_follow_ups(
         &self,
         exchange: &Exchange<'_>,
-        (content, arguments): (Content<'_>, &Value),
+        (decision, arguments): (&Decision, &Value),
         due: &[FollowUp],
         state: &mut Value,
     ) -> Result<(), Failure> {
+        let content = decision.content();
         let mut complete = state.clone();
         for (done, FollowUp { operation, names }) in due.iter().enumerate() {
             self.undo(&due[done..], content.prior, state);
             let undone = |failure: Failure| failure.and(&describe_undone(content.phase, names));
-            let (step, prior) = match content.phase {
-                Phase::Update => (Step::Update, content.prior.clone()),
-                Phase::Create => (Step::Create, self.before_follow_up(&due[done], &complete)),
+            let (step, decision) = match content.phase {
+                Phase::Update => (Step::Update, decision.clone()),
+                Phase::Create => (
+                    Step::Create,
+                    self.completion(decision, &due[done], &complete),
+                ),
             };
-            let write = Write::new(exchange, operation, arguments, content);
-            let write = write.changing(content.plan, &prior);
+            let write = Write::new(exchange, operation, arguments, &decision);
             if content.phase == Phase::Update && !exchange.writes().has_read {
                 self.read_before_write(write).await?;
             }
@@ -76,17 +78,17 @@ impl RestResource {
         Ok(())
     }
 
-    /// The new object as it is before `follow_up`.
-    fn before_follow_up(&self, follow_up: &FollowUp, created: &Value) -> Value {
-        let mut prior = created.clone();
+    /// The update by which `follow_up` sends what the `created` object has only in the state so far.
+    fn completion(&self, create: &Decision, follow_up: &FollowUp, created: &Value) -> Decision {
+        let mut decision = create.completing(created.clone());
         let is_then = self
             .follow_ups(When::Create)
             .any(|one| std::ptr::eq(one, follow_up.operation));
         let others = self.in_body(follow_up.operation).filter(|_| is_then);
         for name in others.map(|one| &one.name).chain(&follow_up.names) {
-            put(&mut prior, name, Value::Null);
+            decision.resend(name);
         }
-        prior
+        decision
     }
 
     /// Puts the secrets that the response to a follow-up request shows into `state`. No read may show them again.

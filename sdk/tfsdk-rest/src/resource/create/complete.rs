@@ -57,7 +57,7 @@ impl RestResource {
         if due.is_empty() {
             return Ok(false);
         }
-        let created = (creation.content, &state.clone());
+        let created = (creation.decision, &state.clone());
         let sent = Box::pin(self.send_follow_ups(creation.exchange, created, &due, state)).await;
         response.created(state.clone());
         sent.map(|()| true)
@@ -72,7 +72,9 @@ impl RestResource {
     ) -> Result<bool, Failure> {
         let (exchange, content) = (creation.exchange, creation.content);
         let mut applied = self.changed_members(content.plan, &Value::Null);
-        let written = Box::pin(self.write_members(exchange, content, created, &mut applied)).await;
+        let written =
+            self.write_members(exchange, content, creation.decision, created, &mut applied);
+        let written = Box::pin(written).await;
         if written.is_err() {
             let mut state = created.clone();
             applied.keep_in(&mut state);

@@ -17,10 +17,11 @@ use super::settle::{Enforced, Written};
 use crate::client::Client;
 use crate::declaration::{OnConflict, Operation};
 use crate::exchange::check_types;
+use crate::exchange::ledger::{Entry, Outcome};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
-use crate::wire::request::{Content, Phase};
+use crate::wire::request::{Content, Decision};
 use conflict::{Adoption, Before};
 use identify::NewObject;
 use std::time::Instant;
@@ -36,6 +37,7 @@ struct Creation<'a> {
     request: &'a CreateRequest<'a>,
     operation: &'static Operation,
     content: Content<'a>,
+    decision: &'a Decision,
     before: Before,
     sent: Instant,
     accepted: Accepted,
@@ -73,6 +75,7 @@ impl RestResource {
         let exchange = self.exchange(self.client()?, request.context, known);
         let _locks = self.lock(request.context, &[request.plan]).await?;
         let content = Content::create(request.config, request.plan);
+        let decision = &self.decision(content);
         self.remember_endpoint();
         let before = self
             .check_for_existing(&exchange, &request, response)
@@ -82,7 +85,7 @@ impl RestResource {
         }
         let sent = Instant::now();
         let reply = self
-            .request_create(&exchange, create, content, &before)
+            .request_create(&exchange, create, decision, &before)
             .await?;
         let Some(accepted) = self
             .accepted_or_adopted(&exchange, &request, reply, response)
@@ -90,13 +93,18 @@ impl RestResource {
         else {
             return Ok(());
         };
-        let write = (create, Phase::Create, Vec::new());
-        exchange.writes().accepted.push(write);
+        exchange.writes().ledger.add(Entry {
+            operation: create,
+            decision: decision.clone(),
+            outcome: Outcome::Accepted,
+            had_all: false,
+        });
         let creation = Creation {
             exchange: &exchange,
             request: &request,
             operation: create,
             content,
+            decision,
             before,
             sent,
             accepted,
@@ -153,6 +161,7 @@ impl RestResource {
                 let written = Written {
                     exchange,
                     content: Content::create(content.config, &plan),
+                    decision: creation.decision,
                     known: &object.state,
                 };
                 let state;
@@ -166,9 +175,14 @@ impl RestResource {
             }
             Err(failure) => return Err(failure),
         }
-        self.warn_of_uncarried(exchange, content, &mut response.diagnostics);
-        self.warn_of_erased(exchange, &object.state, content, &mut response.diagnostics)
-            .await;
+        self.warn_of_uncarried(exchange, creation.decision, &mut response.diagnostics);
+        self.warn_of_erased(
+            exchange,
+            &object.state,
+            creation.decision,
+            &mut response.diagnostics,
+        )
+        .await;
         Ok(enforced)
     }
 

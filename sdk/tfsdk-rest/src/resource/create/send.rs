@@ -6,10 +6,11 @@ use crate::declaration::Operation;
 use crate::exchange::{Exchange, Refusal, Reply, Retries};
 use crate::failure::Failure;
 use crate::resource::evidence::Likeness;
+use crate::resource::update::Adaptations;
 use crate::resource::{RestResource, element::Intent, write::Write};
 use crate::value::fill;
 use crate::value::time::{CreationTime, creation_time};
-use crate::wire::request::Content;
+use crate::wire::request::Decision;
 use tfsdk::Value;
 
 impl RestResource {
@@ -18,23 +19,28 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         create: &'static Operation,
-        content: Content<'_>,
+        decision: &Decision,
         before: &Before,
     ) -> Result<Reply, Failure> {
+        let plan = decision.content().plan;
+        let write = Write::new(exchange, create, plan, decision);
         if *before == Before::Unknown && self.is_created_in_place() && !self.needs_free_id() {
-            Box::pin(self.read_singleton(exchange, create, content)).await?;
+            Box::pin(self.read_singleton(write)).await?;
         }
         // The parent in the path may be new and not visible yet, so allow time for retries.
         if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
             exchange.writes().patience = Some(self.patience_for_new(exchange));
         }
-        let write = Write::new(exchange, create, content.plan, content);
+        let mut adaptations = Adaptations::default();
         let mut retries = None;
         let failure = loop {
-            match self.send_as(write, Intent::Put(content)).await {
-                Ok(reply) if self.awaits_reference(write, &reply, &mut retries).await => {}
+            match self.send_as(write, Intent::Put).await {
+                Ok(reply)
+                    if self
+                        .awaits_reference(exchange, decision, &reply, &mut retries)
+                        .await => {}
                 Ok(Reply::Refused(_, Refusal::Other)) if exchange.writes().withhold_named() => {}
-                Ok(reply) if self.simplify_body(write, &reply) => {}
+                Ok(reply) if self.simplify_body(write, &reply, &mut adaptations) => {}
                 Ok(Reply::Refused(failure, Refusal::Fault)) => {
                     break failure.and(&format!(
                         "The API may have created the object despite the error: {ORPHAN_ADVICE}."
@@ -47,20 +53,15 @@ impl RestResource {
                 }
             }
         };
-        Err(Box::pin(self.with_orphans(exchange, content.plan, before, failure)).await)
+        Err(Box::pin(self.with_orphans(exchange, plan, before, failure)).await)
     }
 
     /// Reads a singleton before its first write, which must preserve the unconfigured values like any update.
-    async fn read_singleton(
-        &self,
-        exchange: &Exchange<'_>,
-        create: &'static Operation,
-        content: Content<'_>,
-    ) -> Result<(), Failure> {
-        let write = Write::new(exchange, create, content.plan, content);
+    async fn read_singleton(&self, write: Write<'_>) -> Result<(), Failure> {
         match self.read_before_write(write).await {
             Err(failure)
-                if failure.is_transient() && self.is_unavailable(exchange, content.plan).await =>
+                if failure.is_transient()
+                    && self.is_unavailable(write.exchange, write.arguments).await =>
             {
                 Err(failure)
             }

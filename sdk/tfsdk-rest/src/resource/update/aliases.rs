@@ -5,7 +5,7 @@ use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
-use crate::wire::request::Content;
+use crate::wire::request::Decision;
 use crate::wire::request::kept::Kept;
 use crate::wire::response::Decoded;
 use tfsdk::value::json::Json;
@@ -22,10 +22,10 @@ impl RestResource {
         write: Write<'_>,
         mut stored: Decoded,
     ) -> Decoded {
-        let (exchange, known, content) = (write.exchange, write.arguments, write.content);
+        let (exchange, known, decision) = (write.exchange, write.arguments, write.decision);
         // A read that merely lags would make every property look like an alias.
         let mut retries = self.read_retries(exchange);
-        while !self.suspects(exchange, content, &stored).is_empty() && retries.pause().await {
+        while !self.suspects(exchange, decision, &stored).is_empty() && retries.pause().await {
             if let Ok(Some(found)) = self.fetch(exchange, known).await {
                 stored = found;
             }
@@ -36,8 +36,8 @@ impl RestResource {
                 .await
         };
         let mut to_restore = None;
-        for suspect in self.suspects(exchange, content, &stored) {
-            let ignored = self.ignored_changes(content, &stored.value).len();
+        for suspect in self.suspects(exchange, decision, &stored) {
+            let ignored = self.ignored_changes(decision, &stored.value).len();
             if ignored == 0 {
                 break;
             }
@@ -47,7 +47,7 @@ impl RestResource {
                 exchange.writes().withheld.extend(withheld);
                 return stored;
             };
-            let is_alias = self.ignored_changes(content, &found.value).len() < ignored;
+            let is_alias = self.ignored_changes(decision, &found.value).len() < ignored;
             to_restore = (!is_alias).then_some(suspect);
             exchange.writes().kept.extend(to_restore.clone());
             stored = found;
@@ -64,12 +64,12 @@ impl RestResource {
     fn suspects(
         &self,
         exchange: &Exchange<'_>,
-        content: Content<'_>,
+        decision: &Decision,
         stored: &Decoded,
     ) -> Vec<Kept> {
         let mut kept = exchange.writes().kept.clone();
         if !kept.is_empty() {
-            let ignored = self.ignored_changes(content, &stored.value);
+            let ignored = self.ignored_changes(decision, &stored.value);
             kept.retain(|one| ignored.iter().any(|attribute| may_be_alias(one, attribute)));
             kept.truncate(MAX_SUSPECTS);
         }

@@ -3,22 +3,23 @@
 
 use crate::convergence::{forget_unread, unite_subsets};
 use crate::exchange::Exchange;
+use crate::exchange::ledger::Entry;
 use crate::resource::RestResource;
 use crate::resource::settle::plan_or_prior;
 use crate::value::at;
+use crate::wire::request::Content;
 use tfsdk::Value;
 
 impl RestResource {
     pub(super) fn record_doubts(
         &self,
         exchange: &Exchange<'_>,
-        objects: [&Value; 2],
+        planned: Content<'_>,
         state: &mut Value,
     ) {
-        let (attributes, [plan, prior]) = (self.declaration.attributes, objects);
-        let accepted = exchange.writes().accepted.clone();
-        let mut sent = Vec::from_iter(accepted.into_iter().flat_map(|(.., names)| names));
-        sent.extend(&exchange.writes().unanswered);
+        let (attributes, plan, prior) = (self.declaration.attributes, planned.plan, planned.prior);
+        let ledger = exchange.writes().ledger.clone();
+        let mut sent = Vec::from_iter(ledger.entries().iter().flat_map(Entry::names));
         if sent.is_empty() {
             return;
         }

@@ -12,7 +12,7 @@ impl RestResource {
     /// Reads the object if the update could erase undocumented properties, or leaves a value to the server. Records
     /// what others have changed since the plan, so that their values are not later learned as the server's defaults.
     pub(super) async fn read_first(&self, write: Write<'_>) -> Result<(), Failure> {
-        let (exchange, content) = (write.exchange, write.content);
+        let (exchange, content) = (write.exchange, write.decision.content());
         let mut current = self.read_before_write(write).await?;
         // A conditional update notices other changes by itself.
         let attributes = self.declaration.attributes.iter();

@@ -1,6 +1,7 @@
 //! Plans and sends one more request (a *repair*) when a write has dropped or reset values, or kept removed ones. The
 //! *memory* is what earlier writes have recorded about the server's behaviour.
 
+use super::send::LastResort;
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::removal::null_members;
@@ -12,15 +13,16 @@ use crate::resource::settle::{Observed, Written};
 use crate::resource::{RestResource, write::Write};
 use crate::value::{at, changed, elements, is_zero, member, put, put_into};
 use crate::wire::request::kept::is_subset;
-use crate::wire::request::{Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls};
+use crate::wire::request::{
+    Decision, Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls,
+};
 use crate::wire::response::Decoded;
 use tfsdk::{Diagnostics, Value};
 
-/// An update from `prior` to `plan`.
+/// A further request that sends only the values that the write has not achieved.
 pub(in crate::resource) struct Repair {
     update: &'static Operation,
-    plan: Value,
-    prior: Value,
+    decision: Decision,
     /// Attributes with removed values that the server kept.
     pub kept: Vec<&'static str>,
     /// Attributes with planned values that the server does not have.
@@ -80,7 +82,7 @@ impl RestResource {
         let removal = self.removal(update, &memory, content.prior);
         let mut wanted = restored.clone();
         // Null for a shared map would also remove the keys of others.
-        for (name, _) in self.shared_in(update, content.changing(&decided, content.prior)) {
+        for (name, _) in self.shared_in(update, written.decision) {
             let is_map =
                 binding.owns_listed.contains(&name) && at(&refreshed, name).as_map().is_some();
             if is_map && at(&wanted, name).is_null() && !at(content.prior, name).is_null() {
@@ -97,8 +99,7 @@ impl RestResource {
         let drifted = self.changed_by_others(written, [&target, &refreshed], restored != target);
         let mut repair = Repair {
             update,
-            prior: plan.clone(),
-            plan,
+            decision: written.decision.keeping(plan),
             kept: Vec::new(),
             lost: Vec::new(),
             was_blanked: false,
@@ -137,29 +138,28 @@ impl RestResource {
             }
         }
         if repair.was_blanked {
-            self.undo_resets(written, &mut repair.plan);
+            (repair.decision).send_back(|plan| self.undo_resets(written, plan));
         }
-        for object in [&mut repair.plan, &mut repair.prior] {
-            restore_filled(attributes, &observed.compared.learned, &target, object);
-        }
+        let learned = &observed.compared.learned;
+        (repair.decision).adjust(|object| restore_filled(attributes, learned, &target, object));
         if !repair.lost.is_empty() || memory.blanks_omitted() {
             let blanks = repair.was_blanked || memory.blanks_omitted();
-            let resent = self.attributes_to_resend(content.config, &repair.plan, blanks);
+            let resent = self.attributes_to_resend(repair.decision.content(), blanks);
             for name in resent
                 .iter()
                 .chain(&repair.lost)
                 .filter(|name| !repair.kept.contains(name) && !drifted.contains(name))
             {
-                put(&mut repair.prior, name, Value::Null);
+                repair.decision.resend(name);
             }
         }
         // The first request could not show whether the server blanks its own values when they are left out.
         if content.phase == Phase::Update && may_be_merged(update) {
-            for name in self.attributes_to_resend(content.config, &repair.plan, false) {
+            for name in self.attributes_to_resend(repair.decision.content(), false) {
                 if !repair.kept.contains(&name)
                     && member(content.plan, name) != member(content.prior, name)
                 {
-                    put(&mut repair.prior, name, Value::Null);
+                    repair.decision.resend(name);
                 }
             }
         }
@@ -225,34 +225,16 @@ impl RestResource {
     /// so it only puts back what a main one with a whole body has reset.
     fn can_send_more(&self, written: Written<'_>, update: &Operation) -> bool {
         let writes = written.exchange.writes();
-        let first = writes.accepted.first().map_or(update, |(one, ..)| one);
+        let first = writes.ledger.accepted().next();
+        let first = first.map_or(update, |one| one.operation);
         match (written.content.phase, written.exchange.is_main(update)) {
             (Phase::Create, true) => (first.method, first.path) != (update.method, update.path),
             (Phase::Update, true) => kind(update) == Body::Changed,
             (Phase::Update, false) => {
-                !writes.has_accepted(update) && View::of(first) == View::Whole
+                !writes.ledger.has_accepted(update) && View::of(first) == View::Whole
             }
             (Phase::Create, false) => false,
         }
-    }
-
-    /// The attributes that a partial update repeats for a server that needs the whole object.
-    pub(super) fn attributes_to_resend(
-        &self,
-        config: &Value,
-        plan: &Value,
-        blanks_omitted: bool,
-    ) -> Vec<&'static str> {
-        let identity = self.identity();
-        let resent = self.declaration.attributes.iter().filter(|one| {
-            let has_value = !member(config, one.name).is_null() || !is_zero(member(plan, one.name));
-            one.is_argument()
-                && has_value
-                && !one.replaces
-                && (one.returned || blanks_omitted)
-                && !identity.contains(&one.name)
-        });
-        resent.map(|one| one.name).collect()
     }
 
     /// Sends the repair, and returns the object after it.
@@ -263,14 +245,17 @@ impl RestResource {
     ) -> Result<Value, Failure> {
         let (attributes, exchange, known) =
             (self.declaration.attributes, written.exchange, written.known);
-        let (mut thorough, wanted) = (repair.plan.clone(), self.with_removals(written.content));
-        null_members(attributes, [&repair.prior, &wanted], &mut thorough);
-        let mut plans = vec![thorough, repair.plan.clone()];
-        plans.dedup();
-        plans.extend(repair.without_nulls());
-        let write = Write::new(exchange, repair.update, known, written.content);
-        let attempts = Vec::from_iter(plans.iter().map(|plan| write.changing(plan, &repair.prior)));
-        let reply = self.first_accepted(&attempts).await?;
+        let content = repair.decision.content();
+        let (mut thorough, wanted) = (content.plan.clone(), self.with_removals(written.content));
+        null_members(attributes, [content.prior, &wanted], &mut thorough);
+        let mut ways = Vec::new();
+        if thorough != *content.plan {
+            ways.push(repair.decision.clearing(thorough));
+        }
+        ways.push(repair.decision.clone());
+        ways.extend(repair.without_nulls());
+        let write = Write::new(exchange, repair.update, known, &repair.decision);
+        let reply = self.send_attempts(write, &ways, LastResort::GiveUp).await?;
         let found = self
             .read_rewritten(exchange, &reply.accepted_write()?, known)
             .await?;
@@ -298,7 +283,7 @@ impl RestResource {
 impl Repair {
     /// Adds `attribute` to the repair if the server kept removed values, and another way than `first` may clear them.
     fn clear_again(&mut self, attribute: &Attribute, [first, prior, stored]: [&Value; 3]) {
-        let mut value = member(&self.plan, attribute.name).clone();
+        let mut value = member(self.decision.content().plan, attribute.name).clone();
         let nulled = with_nulls(&attribute.kind, [&value, prior, stored]);
         // A server that replaces values would store the nulls, so it must first have kept the keys without them.
         if View::of(self.update) != View::Merge && nulled != value {
@@ -308,23 +293,24 @@ impl Repair {
             }
         }
         if value != *first {
-            put(&mut self.plan, attribute.name, value);
-            put(&mut self.prior, attribute.name, prior.clone());
+            self.decision.clear(attribute.name, value);
+            self.decision.assume(attribute.name, prior.clone());
             self.kept.push(attribute.name);
         }
     }
 
-    /// The plan without its explicit nulls, which servers often reject, if it has other repairs too.
-    fn without_nulls(&self) -> Option<Value> {
+    /// The repair without its explicit nulls, which servers often reject, if it has other values to send too.
+    fn without_nulls(&self) -> Option<Decision> {
+        let content = self.decision.content();
         let (nulls, others): (Vec<&str>, Vec<&str>) = self
             .kept
             .iter()
-            .partition(|name| member(&self.plan, name) == &explicit_null());
-        let mut plan = self.plan.clone();
+            .partition(|name| member(content.plan, name) == &explicit_null());
+        let mut decision = self.decision.clone();
         for name in &nulls {
-            put(&mut plan, name, member(&self.prior, name).clone());
+            decision.clear(name, member(content.prior, name).clone());
         }
-        (!nulls.is_empty() && others.len() + self.lost.len() > 0).then_some(plan)
+        (!nulls.is_empty() && others.len() + self.lost.len() > 0).then_some(decision)
     }
 
     /// The first write has succeeded, so a failed repair is a warning.

@@ -2,12 +2,12 @@
 //! happens after an import, to arguments that the document says no read returns. The document may be wrong, so the
 //! response is searched for properties with similar names.
 
-use crate::convergence::observations::chain;
 use crate::declaration::{Attribute, Kind};
-use crate::resource::RestResource;
 use crate::resource::settle::Written;
+use crate::resource::{RestResource, versions};
 use crate::value::secrets::{mask, may_be_secret};
-use crate::value::{Resemblance, decode_quietly, member, pointer, untyped};
+use crate::value::{Resemblance, at, decode_quietly, pointer, untyped};
+use crate::wire::request::address;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Diagnostics, Step, Value};
 use tfsdk_conventions::{fold, id};
@@ -24,16 +24,8 @@ struct Unsent<'a> {
 impl RestResource {
     /// Reads the object, and warns of each argument that was never sent and that the response contradicts.
     pub(super) async fn warn_of_unsent(&self, written: Written<'_>, diagnostics: &mut Diagnostics) {
-        let (exchange, content) = (written.exchange, written.content);
-        let mut unsent = Vec::new();
-        let objects = [content.config, content.prior];
-        let (attributes, root) = (self.declaration.attributes, AttributePath::root());
-        collect_unsent(attributes, &root, objects, true, &mut unsent);
-        let is_sent =
-            |one: &Unsent<'_>| self.was_sent(exchange, &chain(self.declaration, &one.path));
-        unsent.retain(|one| one.attribute.replaces || !is_sent(one));
-        // The ids must be right, since the read found the object by them.
-        unsent.retain(|one| !self.identity().contains(&one.path.to_string().as_str()));
+        let (exchange, attributes) = (written.exchange, self.declaration.attributes);
+        let unsent = self.stored_unsent(written);
         if unsent.is_empty() {
             return;
         }
@@ -57,38 +49,37 @@ impl RestResource {
             diagnostics.attribute_warning(one.path.clone(), summary, detail);
         }
     }
-}
 
-/// Collects the configured values that the prior state lacks because they are declared as not returned.
-fn collect_unsent<'a>(
-    attributes: &'static [Attribute],
-    parent: &AttributePath,
-    [config, prior]: [&'a Value; 2],
-    is_returned: bool,
-    found: &mut Vec<Unsent<'a>>,
-) {
-    for attribute in attributes {
-        let [value, prior] = [config, prior].map(|object| member(object, attribute.name));
-        let is_returned = is_returned && attribute.returned;
-        let is_object = matches!(attribute.kind, Kind::Object(_));
-        if value.is_null()
-            || !is_object && (is_returned || !prior.is_null())
-            || may_be_secret(attribute)
-        {
-            continue;
+    /// The configured values that the prior state lacks because no read returns them, and that no request has had.
+    fn stored_unsent<'a>(&self, written: Written<'a>) -> Vec<Unsent<'a>> {
+        let mut found = Vec::new();
+        if !Kind::Object(self.declaration.attributes).has(|one| !one.returned) {
+            return found;
         }
-        let path = parent.clone().attribute(attribute.name);
-        match attribute.kind {
-            Kind::Object(members) => {
-                collect_unsent(members, &path, [value, prior], is_returned, found)
+        let ledger = written.exchange.writes().ledger.clone();
+        written.decision.walk(&mut |attribute, chain, step| {
+            let address = address(chain);
+            let value = at(written.content.config, &address);
+            if value.is_null() || may_be_secret(attribute) {
+                return false;
             }
-            kind if kind.has(may_be_secret) => {}
-            _ => found.push(Unsent {
-                path,
-                attribute,
-                value,
-            }),
-        }
+            if matches!(attribute.kind, Kind::Object(_)) {
+                return true;
+            }
+            let is_new = step.prior.is_null() && chain.iter().any(|one| !one.returned);
+            let is_sent = !attribute.replaces && ledger.accepted().any(|one| self.had(one, chain));
+            // The ids must be right, since the read found the object by them.
+            let is_id = self.identity().contains(&address.as_str());
+            if is_new && !is_sent && !is_id && !attribute.kind.has(may_be_secret) {
+                found.push(Unsent {
+                    path: versions::path(&address),
+                    attribute,
+                    value,
+                });
+            }
+            false
+        });
+        found
     }
 }
 

@@ -3,9 +3,8 @@
 use crate::declaration::Presence;
 use crate::exchange::{Exchange, Refusal, Reply, Retries};
 use crate::resource::RestResource;
-use crate::resource::write::Write;
 use crate::value::{at, member};
-use crate::wire::request::{Phase, argument};
+use crate::wire::request::{Decision, Phase, argument};
 use std::time::Duration;
 use tfsdk::Value;
 use tfsdk_conventions::id;
@@ -43,14 +42,15 @@ impl RestResource {
         names.filter_map(|name| argument(at(state, name)))
     }
 
-    /// Pauses and returns true if `write` is to be sent again. The first such refusal starts the `retries`.
+    /// Pauses and returns true if the write is to be sent again. The first such refusal starts the `retries`.
     pub(in crate::resource) async fn awaits_reference<'a>(
         &self,
-        write: Write<'a>,
+        exchange: &'a Exchange<'a>,
+        decision: &Decision,
         reply: &Reply,
         retries: &mut Option<Retries<'a>>,
     ) -> bool {
-        let (exchange, content) = (write.exchange, write.content);
+        let content = decision.content();
         let says_absent = match reply {
             // With `patience`, the request has been repeated already.
             Reply::Gone(_)
@@ -74,7 +74,7 @@ impl RestResource {
                     .recent
                     .has_key_within(key, self.lag(exchange))
         };
-        let changes = Vec::from_iter(self.decision(content).changes());
+        let changes = Vec::from_iter(decision.changes());
         let is_due = retries.is_some() && says_absent
             || changes
                 .iter()

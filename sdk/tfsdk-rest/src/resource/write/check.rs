@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::resource::{RestResource, versions};
 use crate::value::secrets::may_be_secret;
 use crate::value::{at, is_zero, member};
-use crate::wire::request::{Content, Phase, View, address, misses_change};
+use crate::wire::request::{Content, Decision, Phase, View, address, misses_change};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Diagnostics, Value};
 
@@ -23,19 +23,14 @@ impl RestResource {
         response: &mut ModifyPlanResponse,
     ) {
         let unchanged = versions::unchanged(self.declaration, &response.plan, request.prior);
-        let planned = Content {
+        let decision = &self.decide(Content {
             unchanged: &unchanged,
             ..Content::update(request.config, &response.plan, request.prior)
-        };
-        let [plan, prior] = self.decide(planned);
-        let content = Content {
-            unchanged: &unchanged,
-            ..Content::update(request.config, &plan, &prior)
-        };
-        for chain in self.uncarried(content, |chain| self.can_update(chain)) {
+        });
+        for chain in self.uncarried(decision, |chain| self.can_update(chain)) {
             warn_of_fixed(&chain, &mut response.diagnostics);
         }
-        for secret in self.secrets_at_risk(content) {
+        for secret in self.secrets_at_risk(decision) {
             let fix = match unchanged.iter().find(|(own, _)| *own == secret) {
                 Some((_, version)) if !at(request.config, &secret).is_null() => format!(
                     "its version is unchanged, so the provider does not send it. Change `{version}` to send it"
@@ -48,7 +43,7 @@ impl RestResource {
                 format!("The request replaces the object that has `{secret}`, and {fix}."),
             );
         }
-        let due = self.update_requests(content).follow_ups;
+        let due = self.update_requests(decision).follow_ups;
         let may_be_due = |then: &Operation| {
             let mut sent = self
                 .in_body(then)
@@ -70,17 +65,18 @@ impl RestResource {
 
     /// The secrets that the requests of an update may erase, and that the object may have: those with a version that a
     /// partial body lacks, and those that an import could not read or the configuration has dropped, until one is left out.
-    pub(in crate::resource) fn secrets_at_risk(&self, content: Content<'_>) -> Vec<String> {
+    pub(in crate::resource) fn secrets_at_risk(&self, decision: &Decision) -> Vec<String> {
+        let content = decision.content();
         let record = self.private.get().clone();
         let is_imported = record.was_imported();
         if !is_imported && content.unchanged.is_empty() {
             return Vec::new();
         }
-        let requests = self.update_requests(content);
+        let requests = self.update_requests(decision);
         let follow_ups = requests.follow_ups.iter().map(|one| one.operation);
         let operations = requests.main.into_iter().chain(follow_ups);
         let all = operations.flat_map(|operation| {
-            let decision = self.decision(content).seen_by(operation);
+            let decision = decision.seen_by(operation);
             let is_main = (requests.main).is_some_and(|main| std::ptr::eq(main, operation));
             let view = match View::of(operation) {
                 View::Whole if is_main && self.keeps_omitted => View::Top,
@@ -107,12 +103,12 @@ impl RestResource {
     /// Fails before any request if a value that reads show changes, and the resource has no update.
     pub(in crate::resource) fn check_updatable_at_all(
         &self,
-        content: Content<'_>,
+        decision: &Decision,
     ) -> Result<(), Failure> {
         if self.declaration.binding.update.is_some() {
             return Ok(());
         }
-        let fixed = self.uncarried(content, |chain| is_unread(chain) || self.can_update(chain));
+        let fixed = self.uncarried(decision, |chain| is_unread(chain) || self.can_update(chain));
         let names = Vec::from_iter(fixed.iter().map(|chain| address(chain))).join("` and `");
         match fixed.is_empty() {
             true => Ok(()),
@@ -127,7 +123,7 @@ impl RestResource {
     pub(in crate::resource) fn warn_of_uncarried(
         &self,
         exchange: &Exchange<'_>,
-        content: Content<'_>,
+        decision: &Decision,
         diagnostics: &mut Diagnostics,
     ) {
         for secret in std::mem::take(&mut exchange.writes().outdated) {
@@ -142,33 +138,23 @@ impl RestResource {
         if is_read && !attributes.has(|one| one.is_argument() && is_unread(&[one])) {
             return;
         }
+        let ledger = exchange.writes().ledger.clone();
         let is_done = |chain: &[&Attribute]| {
             // A value such as the month of a key's rotation only triggers an action when it changes.
-            let is_trigger = content.phase == Phase::Create
+            let is_trigger = decision.phase == Phase::Create
                 && !may_be_secret(chain[0])
                 && self.follow_ups(When::Update).any(|then| {
                     then.method == Method::Post && self.takes(then, chain, Phase::Update)
                 });
-            is_read && !is_unread(chain) || is_trigger || self.was_sent(exchange, chain)
+            is_read && !is_unread(chain)
+                || is_trigger
+                || ledger.accepted().any(|entry| self.had(entry, chain))
         };
-        for chain in self.uncarried(content, is_done) {
+        for chain in self.uncarried(decision, is_done) {
             let detail = "The state has the planned value, but no request had it, and no read shows it. Set it outside \
                           Terraform, or report this to the provider's maintainer.";
             warn(&chain, "was not sent to the API", detail, diagnostics);
         }
-    }
-
-    /// Whether an accepted request of this RPC had the last of `chain`.
-    pub(in crate::resource) fn was_sent(
-        &self,
-        exchange: &Exchange<'_>,
-        chain: &[&Attribute],
-    ) -> bool {
-        let writes = exchange.writes();
-        writes.accepted.iter().any(|(operation, phase, names)| {
-            let has = *phase == Phase::Create || names.contains(&chain[0].name);
-            has && self.takes(operation, chain, *phase) || self.is_parameter(operation, chain)
-        })
     }
 
     /// Whether any request of an update can send the last of `chain`.
@@ -192,11 +178,11 @@ impl RestResource {
     /// The outermost changes for which `is_carried` fails, except those that need no request.
     fn uncarried(
         &self,
-        content: Content<'_>,
+        decision: &Decision,
         is_carried: impl Fn(&[&Attribute]) -> bool,
     ) -> Vec<Chain> {
         let mut found: Vec<Chain> = Vec::new();
-        self.decision(content).walk(&mut |attribute, chain, step| {
+        decision.walk(&mut |attribute, chain, step| {
             if !step.effect(attribute).is_change() {
                 return false;
             }

@@ -1,16 +1,16 @@
-//! Turns a plan into the requests of one write: completes the plan with what the private state knows, and picks the
-//! operations that carry its changes. `check` reports the changes that none carries.
+//! What creates and updates share: one request with its decision, and the operations that can carry an attribute.
+//! `check` reports the changes that none carries.
 
 mod check;
 
 pub(super) use check::warn_of_fixed;
 
 use super::RestResource;
-use super::replacement::is_already_stored;
-use crate::convergence::{keep_open_secrets, own_part, removal};
 use crate::declaration::{Attribute, Body, Kind, Operation, Sent, When};
-use crate::exchange::Exchange;
-use crate::value::{at, configured, member, put};
+use crate::exchange::ledger::Entry;
+use crate::exchange::{Exchange, Reply};
+use crate::failure::Failure;
+use crate::value::{at, configured, put};
 use crate::wire::request::{Content, Decision, Phase, carries, carries_nested, kind};
 use crate::wire::request::{parameter_attribute, path};
 use tfsdk::Value;
@@ -22,7 +22,7 @@ pub(super) struct Write<'a> {
     pub operation: &'static Operation,
     /// The values for the path, query and headers.
     pub arguments: &'a Value,
-    pub content: Content<'a>,
+    pub decision: &'a Decision,
 }
 
 impl<'a> Write<'a> {
@@ -30,19 +30,27 @@ impl<'a> Write<'a> {
         exchange: &'a Exchange<'a>,
         operation: &'static Operation,
         arguments: &'a Value,
-        content: Content<'a>,
+        decision: &'a Decision,
     ) -> Self {
         Self {
             exchange,
             operation,
             arguments,
-            content,
+            decision,
         }
     }
 
-    pub(super) fn changing(self, plan: &'a Value, prior: &'a Value) -> Self {
-        let content = self.content.changing(plan, prior);
-        Self { content, ..self }
+    pub(super) fn with(self, decision: &'a Decision) -> Self {
+        Self { decision, ..self }
+    }
+
+    /// Sends the request as it is decided.
+    pub(super) async fn call(self) -> Result<Reply, Failure> {
+        let decision = Some(self.decision);
+        (self
+            .exchange
+            .call_onto(self.operation, self.arguments, decision, None))
+        .await
     }
 }
 
@@ -53,68 +61,10 @@ pub(super) struct FollowUp {
     pub names: Vec<&'static str>,
 }
 
-/// The requests of an update.
-pub(super) struct Requests {
-    pub main: Option<&'static Operation>,
-    pub follow_ups: Vec<FollowUp>,
-}
-
 impl RestResource {
-    /// The plan and the prior state from which all requests of an update are built. The plan has null for each removed
-    /// argument. The prior state lacks what belongs to others, and has what the server is known to have.
-    pub(super) fn decide(&self, planned: Content<'_>) -> [Value; 2] {
-        let (attributes, memory) = (self.declaration.attributes, self.memory());
-        let mut prior = planned.prior.clone();
-        own_part(attributes, &memory, planned.plan, &mut prior);
-        let (objects, mut plan) = ([planned.plan, planned.prior], self.with_removals(planned));
-        for one in attributes {
-            let [new, old] = objects.map(|object| member(object, one.name));
-            if one.replaces
-                && new != old
-                && is_already_stored(self.declaration, &memory, one.name, objects)
-            {
-                put(&mut prior, one.name, new.clone());
-            }
-        }
-        keep_open_secrets(attributes, planned.prior, &mut plan);
-        [plan, prior]
-    }
-
-    /// The plan with null for every removed argument.
-    pub(super) fn with_removals(&self, content: Content<'_>) -> Value {
-        let (attributes, mut plan) = (self.declaration.attributes, content.plan.clone());
-        removal::mark(attributes, &self.memory(), content.prior, &mut plan);
-        plan
-    }
-
-    pub(super) fn decision<'a>(&self, content: Content<'a>) -> Decision<'a> {
+    /// The decision of a write that the private state cannot affect, such as a create or a delete.
+    pub(super) fn decision(&self, content: Content<'_>) -> Decision {
         Decision::of(self.declaration.attributes, content)
-    }
-
-    /// The operations that carry a change. A `then` without attributes in its body follows every main request.
-    pub(super) fn update_requests(&self, content: Content<'_>) -> Requests {
-        let changes = Vec::from_iter(self.decision(content).changes());
-        let names = |operation: &Operation| {
-            let taken = changes.iter().filter(|one| {
-                carries(operation, one, Phase::Update)
-                    || self.is_parameter(operation, &[one]) && !self.identity().contains(&one.name)
-            });
-            Vec::from_iter(taken.map(|one| one.name))
-        };
-        let update = self.declaration.binding.update.as_ref();
-        let main = update.filter(|update| !names(update).is_empty());
-        let all = self.follow_ups(When::Update);
-        let all = all.map(|operation| FollowUp {
-            operation,
-            names: names(operation),
-        });
-        let is_due = |one: &FollowUp| {
-            !one.names.is_empty() || main.is_some() && self.in_body(one.operation).next().is_none()
-        };
-        Requests {
-            main,
-            follow_ups: all.filter(is_due).collect(),
-        }
     }
 
     /// The requests that complete a new object: an update with the arguments that only it takes, and each `then`.
@@ -183,8 +133,14 @@ impl RestResource {
             || self.is_parameter(operation, chain)
     }
 
+    /// Whether the request of `entry` had the last of `chain`.
+    pub(super) fn had(&self, entry: &Entry, chain: &[&Attribute]) -> bool {
+        self.takes(entry.operation, chain, entry.decision.phase) && entry.has(chain[0])
+            || self.is_parameter(entry.operation, chain)
+    }
+
     /// Whether a parameter of `operation` has the last of `chain`, a part of it, or something around it.
-    fn is_parameter(&self, operation: &Operation, chain: &[&Attribute]) -> bool {
+    pub(super) fn is_parameter(&self, operation: &Operation, chain: &[&Attribute]) -> bool {
         self.parameters(operation).any(|address| {
             let mut steps = address.split('.').zip(chain);
             steps.all(|(step, attribute)| step == attribute.name)

@@ -4,13 +4,12 @@ use super::decision::Decision;
 use super::exclusive::without_rivals;
 use super::json_patch::commands;
 use super::view::{View, kind};
-use super::{Content, Others, echo, encode, form, mask, multipart, stated, version, whole};
-use crate::declaration::{Attribute, Body, Method, Operation};
+use super::{Content, Others, Source, echo, encode, form, mask, multipart, stated, version, whole};
+use crate::declaration::{Body, Method, Operation};
 use crate::failure::Failure;
 use crate::value::{member, pointer};
 use crate::wire::keyed;
 use bytes::Bytes;
-use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder;
 
@@ -62,21 +61,28 @@ impl Encoding {
 /// The body and its media type.
 pub(super) fn build(
     operation: &Operation,
-    attributes: &'static [Attribute],
-    content: Option<Content<'_>>,
-    arguments: &Value,
+    source: Source<'_>,
+    decision: Option<&Decision>,
     others: Others<'_>,
 ) -> Result<Option<(Bytes, String)>, Failure> {
-    let is_read = content.is_none();
+    let attributes = source.attributes;
+    let is_read = decision.is_none();
     let is_stated = matches!(operation.body, Body::Only(_) | Body::Fixed(_));
-    let content = content.or(is_stated.then(|| Content::unchanged(arguments)));
-    let Some(content) = content.filter(|_| kind(operation) != Body::None) else {
-        return Ok(None);
+    let of_read;
+    let decision = match decision {
+        _ if kind(operation) == Body::None => return Ok(None),
+        Some(decision) => decision.seen_by(operation),
+        None if is_stated => {
+            of_read = Decision::of(attributes, Content::unchanged(source.arguments));
+            of_read.seen_by(operation)
+        }
+        None => return Ok(None),
     };
-    let decision = Decision::of(attributes, content).seen_by(operation);
-    let (form, known) = (Encoding::of(operation), [&decision.wanted, content.prior]);
+    let content = decision.content();
+    let wanted = decision.root().wanted;
+    let (form, known) = (Encoding::of(operation), [wanted, content.prior]);
     if let Some(whole) = operation.content {
-        let body = whole::bytes(whole, member(&decision.wanted, whole.attribute()))?;
+        let body = whole::bytes(whole, member(wanted, whole.attribute()))?;
         return Ok(Some((body, operation.media_type.to_owned())));
     }
     if (kind(operation), form) == (Body::Changed, Encoding::JsonPatch) {
@@ -119,7 +125,7 @@ pub(super) fn build(
 /// The JSON inside the envelope, or in the place of `"{*}"`.
 fn unwrapped(
     operation: &Operation,
-    decision: &Decision<'_>,
+    decision: &Decision,
     mut others: Others<'_>,
 ) -> Result<Json, Failure> {
     let (all, step, view) = (
@@ -155,7 +161,7 @@ fn unwrapped(
 
 fn template<'a>(
     operation: &Operation,
-    decision: &'a Decision<'_>,
+    decision: &'a Decision,
     others: Others<'a>,
     rest: Option<&'a Json>,
 ) -> stated::Values<'a> {
@@ -169,15 +175,10 @@ fn template<'a>(
 }
 
 /// The JSON of an object that is an element of a parent: a new one, or `current` with the changes applied.
-pub(crate) fn element_body(
-    attributes: &'static [Attribute],
-    content: Content<'_>,
-    current: Option<&Json>,
-) -> Result<Json, Failure> {
-    let decision = Decision::of(attributes, content);
+pub(crate) fn element_body(decision: &Decision, current: Option<&Json>) -> Result<Json, Failure> {
     let json = match current {
-        None => encode::object(attributes, decision.root(), View::Whole, &[]),
-        Some(current) => echo::of(&decision, current),
+        None => encode::object(decision.attributes, decision.root(), View::Whole, &[]),
+        Some(current) => echo::of(decision, current),
     };
-    Ok(without_rivals(json?, &decision))
+    Ok(without_rivals(json?, decision))
 }

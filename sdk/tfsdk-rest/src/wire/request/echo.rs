@@ -1,7 +1,7 @@
 //! Builds a body from the object that the API returned, with the plan's changes. Properties that Terraform does not
 //! manage are sent back unchanged.
 
-use super::decision::{Decision, Effect, Transition};
+use super::decision::{Decision, Effect, Transition, is_sendable};
 use super::view::View;
 use super::{encode, kept, removed};
 use crate::declaration::{Attribute, Kind, Wire};
@@ -13,8 +13,9 @@ use tfsdk::value::json::Json;
 use tfsdk_conventions::secret;
 
 /// The decision applied to `current`, from which the caller has stripped what reads only [mask](super::Masks).
-pub(super) fn of(decision: &Decision<'_>, current: &Json) -> Result<Json, Failure> {
-    let (attributes, content, mut json) = (decision.attributes, decision.content, current.clone());
+pub(super) fn of(decision: &Decision, current: &Json) -> Result<Json, Failure> {
+    let (attributes, content, mut json) =
+        (decision.attributes, decision.content(), current.clone());
     let mut kept = kept::of(attributes, content, current);
     kept.retain(|one| one.can_be_sent(attributes, content));
     merge(&mut json, attributes, decision.root(), (&kept, ""))?;
@@ -30,9 +31,7 @@ fn merge(
     step: Transition<'_>,
     (kept, at): Place<'_>,
 ) -> Result<(), Failure> {
-    let sendable = attributes
-        .iter()
-        .filter(|one| encode::is_sendable(one, step.phase));
+    let sendable = attributes.iter().filter(|one| is_sendable(one, step.phase));
     // Remove all before any is put back: one attribute's response property may be another's request property.
     let moved = sendable
         .clone()

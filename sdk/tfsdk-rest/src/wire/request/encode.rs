@@ -1,33 +1,13 @@
 //! Encodes the values of a write as the JSON of a request body, in one [`View`].
 
-use super::decision::{Transition, is_of_another_variant};
+use super::decision::{Transition, is_explicit_null, is_of_another_variant, is_sendable};
 use super::view::View;
 use super::{Phase, removed};
-use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Sent};
+use crate::declaration::{Attribute, Clear, Equality, Kind};
 use crate::failure::Failure;
 use crate::value::{configured, pointer, projection, untyped, wire_form};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-
-/// Whether `attribute` may be sent in a body in this phase. Computed attributes never are.
-pub(crate) fn is_sendable(attribute: &Attribute, phase: Phase) -> bool {
-    attribute.presence != Presence::Computed
-        && match attribute.sent {
-            Sent::Always => true,
-            Sent::OnCreate => phase == Phase::Create,
-            Sent::OnUpdate => phase == Phase::Update,
-            Sent::Never => false,
-        }
-}
-
-/// A null that every style of body sends as `null`. Terraform's own nulls never have this type.
-pub(crate) fn explicit_null() -> Value {
-    Value::Dynamic(Box::new((tfsdk::Type::Dynamic, Value::Null)))
-}
-
-pub(crate) fn is_explicit_null(value: &Value) -> bool {
-    matches!(value, Value::Dynamic(inner) if matches!(**inner, (tfsdk::Type::Dynamic, Value::Null)))
-}
 
 /// The JSON object of `attributes`. It has those in `repeated` even if they are unchanged or computed.
 pub(super) fn object<'a>(

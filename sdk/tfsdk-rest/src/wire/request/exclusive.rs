@@ -8,10 +8,10 @@ use crate::value::{decode_quietly, is_zero, member, pointer};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-pub(super) fn without_rivals(mut json: Json, decision: &Decision<'_>) -> Json {
+pub(super) fn without_rivals(mut json: Json, decision: &Decision) -> Json {
     let kind = Kind::Object(decision.attributes);
     if kind.has(Attribute::has_exclusions) {
-        inside(&mut json, &kind, decision.root(), decision.content.config);
+        inside(&mut json, &kind, decision.root(), decision.content().config);
     }
     json
 }

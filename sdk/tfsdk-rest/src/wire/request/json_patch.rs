@@ -1,6 +1,6 @@
 //! Updates as JSON Patch (RFC 6902).
 
-use super::decision::{Decision, Transition};
+use super::decision::{Decision, Transition, is_sendable};
 use super::view::View;
 use super::{Others, encode};
 use crate::declaration::{Attribute, Kind};
@@ -11,7 +11,7 @@ use tfsdk::value::json::Json;
 
 /// The JSON Patch that turns the prior object into the wanted one. `add` replaces what is there.
 pub(super) fn commands(
-    decision: &Decision<'_>,
+    decision: &Decision,
     others: Others<'_>,
     around: &str,
 ) -> Result<Json, Failure> {
@@ -20,7 +20,7 @@ pub(super) fn commands(
         remove_inlined(inlined, step.of(inlined.name), around, &mut commands);
     }
     let changes = decision.changes();
-    for attribute in changes.filter(|one| encode::is_sendable(one, step.phase)) {
+    for attribute in changes.filter(|one| is_sendable(one, step.phase)) {
         let value = encode::member(attribute, step.of(attribute.name), View::Whole)?;
         let values = match value {
             // The members of a variant are properties of the object itself.
@@ -56,7 +56,7 @@ fn remove_inlined(inlined: &Attribute, step: Transition<'_>, around: &str, all: 
         let part = step.of(member.name);
         if member.inline {
             remove_inlined(member, part, around, all);
-        } else if part.is_removal(member) && encode::is_sendable(member, step.phase) {
+        } else if part.is_removal(member) && is_sendable(member, step.phase) {
             places.push(pointer::in_request(member));
         }
     }

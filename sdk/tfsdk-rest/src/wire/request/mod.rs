@@ -28,8 +28,7 @@ pub(crate) mod whole;
 
 pub(crate) use arguments::parameter_attribute;
 pub(crate) use body::{element_body, is_further_read, is_json_object, is_merge_patch};
-pub(crate) use decision::{Decision, Effect, is_of_another_variant};
-pub(crate) use encode::explicit_null;
+pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
 pub(crate) use masks::{Masks, unseen_secrets};
 pub(crate) use part::misses_change;
 pub(crate) use path::argument;
@@ -120,62 +119,6 @@ impl<'a> Others<'a> {
     }
 }
 
-/// Whether the request creates or updates an object.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Phase {
-    Create,
-    Update,
-}
-
-/// The values from which a body is built.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Content<'a> {
-    pub phase: Phase,
-    pub config: &'a Value,
-    pub plan: &'a Value,
-    /// Null for a create.
-    pub prior: &'a Value,
-    /// The addresses of the write-only values whose version does not change, each with that of the version.
-    pub unchanged: &'a [(&'static str, &'static str)],
-}
-
-impl<'a> Content<'a> {
-    pub(crate) fn update(config: &'a Value, plan: &'a Value, prior: &'a Value) -> Self {
-        Self {
-            phase: Phase::Update,
-            config,
-            plan,
-            prior,
-            unchanged: &[],
-        }
-    }
-
-    pub(crate) fn create(config: &'a Value, plan: &'a Value) -> Self {
-        Self {
-            phase: Phase::Create,
-            ..Self::update(config, plan, &Value::Null)
-        }
-    }
-
-    /// The content of a request without a plan or a prior state, such as a search or an action.
-    pub(crate) fn of_arguments(arguments: &'a Value) -> Self {
-        Self::create(arguments, arguments)
-    }
-
-    /// The content of a request that changes no attribute, such as a read or a delete.
-    pub(crate) fn unchanged(state: &'a Value) -> Self {
-        Self::update(state, state, state)
-    }
-
-    /// An update with the same configuration.
-    pub(crate) fn changing(self, plan: &'a Value, prior: &'a Value) -> Self {
-        Self {
-            unchanged: self.unchanged,
-            ..Self::update(self.config, plan, prior)
-        }
-    }
-}
-
 impl Request {
     /// Builds the request for `operation`. `content` has the values for its body.
     pub(crate) fn build(
@@ -183,21 +126,21 @@ impl Request {
         source: Source<'_>,
         content: Option<Content<'_>>,
     ) -> Result<Self, Failure> {
-        Self::build_onto(operation, source, content, Others::default())
+        let decision = content.map(|content| Decision::of(source.attributes, content));
+        Self::build_onto(operation, source, decision.as_ref(), Others::default())
     }
 
-    /// Like `build`, with what a read has shown of others.
+    /// Builds the request for a `decision`, with what a read has shown of others.
     pub(crate) fn build_onto(
         operation: &'static Operation,
         source: Source<'_>,
-        content: Option<Content<'_>>,
+        decision: Option<&Decision>,
         others: Others<'_>,
     ) -> Result<Self, Failure> {
         let (path, fixed_query) = path::expand(operation.path, |parameter| {
             arguments::path_value(parameter, source)
         })?;
-        let (attributes, known) = (source.attributes, source.arguments);
-        let body = body::build(operation, attributes, content, known, others)?;
+        let body = body::build(operation, source, decision, others)?;
         let (body, media_type) = match body {
             Some((body, media_type)) => (Some(body), media_type),
             None => (None, "application/json".to_owned()),
@@ -209,12 +152,12 @@ impl Request {
             ))
         })?;
         let mut query = arguments::query(operation, source)?;
-        query.extend(mask::query(operation, source.attributes, content));
+        query.extend(mask::query(operation, decision));
         let mut headers = arguments::headers(operation, source)?;
         let key = key::header(operation)?;
         let repeatable = operation.method != Method::Post || key.is_some();
         headers.extend(key);
-        let planned = content.map_or(&Value::Null, |content| content.plan);
+        let planned = decision.map_or(&Value::Null, |one| one.content().plan);
         Ok(Self {
             repeatable,
             keyed: Keyed::of(operation, source.attributes, &[planned, source.arguments]),

@@ -1,6 +1,6 @@
 //! What a body has for a removed attribute, variant or key.
 
-use super::decision::Transition;
+use super::decision::{Transition, is_sendable};
 use super::view::View;
 use super::{Phase, encode};
 use crate::declaration::{Attribute, Clear, Kind, Validator};
@@ -35,7 +35,7 @@ pub(super) fn of_former_variants<'a>(
         is_object && step.of(one.name).is_removal(one)
     });
     let members = former.flat_map(|variant| variant.kind.members());
-    let sent = members.filter(|one| one.is_shown() && encode::is_sendable(one, step.phase));
+    let sent = members.filter(|one| one.is_shown() && is_sendable(one, step.phase));
     sent.collect()
 }
 
@@ -45,7 +45,7 @@ pub(crate) fn with_nulls(kind: &Kind, values: [&Value; 3]) -> Value {
     match (kind, values) {
         (Kind::Object(attributes), [Value::Object(planned), ..]) => {
             let mut members = planned.clone();
-            let is_sent = |one: &&Attribute| encode::is_sendable(one, Phase::Update);
+            let is_sent = |one: &&Attribute| is_sendable(one, Phase::Update);
             for attribute in attributes.iter().filter(is_sent) {
                 if let Some(own) = members.get_mut(attribute.name) {
                     let values = values.map(|value| member(value, attribute.name));

@@ -48,7 +48,7 @@ pub(super) fn put(
 mod tests {
     use super::*;
     use crate::declaration::{Body, integer, object, patch, put, string};
-    use crate::wire::request::{Request, Source};
+    use crate::wire::request::{Decision, Request, Source};
     use tfsdk::Value;
 
     static META: &[Attribute] = &[integer("revision").computed().changes_on_update()];
@@ -84,7 +84,7 @@ mod tests {
         let request = Request::build_onto(
             operation,
             source,
-            Some(content),
+            Some(&Decision::of(ATTRIBUTES, content)),
             crate::wire::request::Others::echoing(&current),
         );
         let body = request.unwrap().body.unwrap_or_default();

@@ -7,13 +7,12 @@
 //! | `Merge` | Merge patch (RFC 7396) | The changes at every depth, and changed lists whole | Null |
 
 use super::body::Encoding;
-use super::decision::{Decision, Effect};
-use super::encode::is_sendable;
+use super::decision::{Decision, Effect, is_explicit_null, is_sendable};
 use super::{Masks, Phase, encode, stated};
 use crate::declaration::{Attribute, Body, Kind, Method, Operation};
 use crate::value::secrets::may_be_secret;
-use crate::value::{at, is_empty, pointer, put, secrets::mask};
-use tfsdk::Value;
+use crate::value::{is_empty, pointer, secrets::mask};
+use std::borrow::Cow;
 use tfsdk_conventions::placeholder::has_others;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,22 +62,20 @@ pub(crate) fn carries_nested(operation: &Operation, chain: &[&Attribute], phase:
     }
 }
 
-impl Decision<'_> {
-    /// The decision for the body of `operation`. A partial one lacks the write-only values with an unchanged version
-    /// that the user sets: those have no digest, so they may differ from the ones that were sent, as ephemeral ones do.
-    pub(crate) fn seen_by(mut self, operation: &Operation) -> Self {
-        for (secret, version) in self.content.unchanged {
-            if View::of(operation) != View::Whole && !at(self.content.config, version).is_null() {
-                put(&mut self.wanted, secret, Value::Null);
-            }
+impl Decision {
+    /// The decision for the body of `operation`. A partial one lacks the write-only values that may not have changed.
+    pub(crate) fn seen_by(&self, operation: &Operation) -> Cow<'_, Self> {
+        match View::of(operation) {
+            View::Whole => Cow::Borrowed(self),
+            View::Top | View::Merge => self.without_unchanged_secrets(),
         }
-        self
     }
 
     /// The top-level attributes that the body of `operation` sets, removes or repeats.
     pub(crate) fn sent_by(&self, operation: &Operation) -> Vec<&'static str> {
-        let sent = self.replaced_by(operation).into_iter().filter(|one| {
-            let effect = self.effect(one);
+        let decision = self.seen_by(operation);
+        let sent = decision.replaced_by(operation).into_iter().filter(|one| {
+            let effect = decision.effect(one);
             effect.is_change() || effect == Effect::Keep && kind(operation) != Body::Echo
         });
         sent.map(|one| one.name).collect()
@@ -93,7 +90,7 @@ impl Decision<'_> {
         };
         let replaced = self.attributes.iter().filter(|one| {
             kind(operation) != Body::None
-                && carries(operation, one, self.content.phase)
+                && carries(operation, one, self.phase)
                 && (!is_partial
                     || self.effect(one).is_change()
                     || repeated.contains(&one.name)
@@ -110,7 +107,7 @@ impl Decision<'_> {
             let around = |one: &Attribute| {
                 let place = pointer::in_request(one);
                 let (outer, _) = place.strip_prefix('/')?.split_once('/')?;
-                is_sendable(one, self.content.phase).then(|| outer.to_owned())
+                is_sendable(one, self.phase).then(|| outer.to_owned())
             };
             let objects = Vec::from_iter(self.changes().filter_map(around));
             let all = self.attributes.iter().filter(|_| !objects.is_empty());
@@ -148,7 +145,7 @@ impl Decision<'_> {
                 let [old, new] = [step.prior, step.wanted].map(|one| json(one).unwrap_or_default());
                 !Masks::default().erased(&old, &new).is_empty()
             };
-            let is_lost = !is_kept && is_unread && !encode::is_explicit_null(step.wanted);
+            let is_lost = !is_kept && is_unread && !is_explicit_null(step.wanted);
             let is_hidden = || may_be_secret(attribute) || attribute.is_kept_unread();
             if is_replaced && (drops_mask || is_lost && is_hidden()) {
                 found.push(address(chain));

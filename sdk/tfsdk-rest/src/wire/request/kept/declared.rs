@@ -1,5 +1,6 @@
 //! Finds what others have in declared attributes: arguments without a planned value, and further members of subsets.
 
+use super::super::decision::is_sendable;
 use super::super::{Phase, encode};
 use super::{Finder, Kept, is_another, is_follow_up, is_subset};
 use crate::declaration::{Attribute, Kind, Presence, Validator};
@@ -22,7 +23,7 @@ impl Finder {
             one.is_argument()
                 && one.returned
                 && !one.inline
-                && encode::is_sendable(one, phase)
+                && is_sendable(one, phase)
                 && !conflicts_with_others(one)
         });
         for attribute in sendable {
@@ -106,8 +107,7 @@ impl Finder {
     ) {
         let at = format!("{at}{}", pointer::in_request(one));
         let values @ [plan, _, stored] = objects.map(|object| member(object, one.name));
-        let is_sent =
-            one.returned && encode::is_sendable(one, self.phase) && self.phase == Phase::Update;
+        let is_sent = one.returned && is_sendable(one, self.phase) && self.phase == Phase::Update;
         // Removing an argument that is not computed removes the whole document.
         let has_subset =
             is_subset(one) && (!plan.is_null() || one.presence == Presence::OptionalComputed);

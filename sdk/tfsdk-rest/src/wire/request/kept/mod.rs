@@ -3,6 +3,7 @@
 
 mod declared;
 
+use super::decision::is_sendable;
 use super::{Content, Phase, encode};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::followers::{Changes, Tie};
@@ -160,7 +161,7 @@ pub(crate) fn of(
     finder.object(attributes, current, &[], "", [&plan, content.prior]);
     for attribute in attributes {
         finder.member(attribute, "", [content.plan, content.prior, &stored], false);
-        if !attribute.inline && !encode::is_sendable(attribute, content.phase) {
+        if !attribute.inline && !is_sendable(attribute, content.phase) {
             let place = pointer::in_request(attribute) + "/";
             let inside = (finder.found.iter_mut()).filter(|one| one.pointer.starts_with(&place));
             inside.for_each(|one| one.reason = Reason::FollowUp);
@@ -174,7 +175,7 @@ fn is_follow_up(attribute: &Attribute, phase: Phase) -> bool {
     attribute.is_argument()
         && !attribute.replaces
         && !attribute.inline
-        && !encode::is_sendable(attribute, phase)
+        && !is_sendable(attribute, phase)
 }
 
 pub(crate) fn is_subset(attribute: &Attribute) -> bool {
@@ -212,9 +213,7 @@ impl Finder {
                     self.add(at, json.clone())
                 }
                 Claim::Around => self.object(attributes, json, &path, &at, values),
-                Claim::Attribute(own)
-                    if own.is_argument() && encode::is_sendable(own, self.phase) =>
-                {
+                Claim::Attribute(own) if own.is_argument() && is_sendable(own, self.phase) => {
                     let values = values.map(|object| member(object, own.name));
 
                     match is_unreadable(own, json, values) {

@@ -1,11 +1,16 @@
-//! Decides once what a write does to each attribute. Every request is a [`View`](super::view::View) of this decision.
+//! Decides once what a write does to each attribute. Every request is a [`View`](super::view::View) of this decision,
+//! after the `edits` that its attempt needs.
 
-use super::encode::{explicit_null, is_explicit_null, is_sendable};
-use super::{Content, Phase, argument};
+mod content;
+mod edits;
+
+pub(crate) use content::{Content, Phase, explicit_null, is_explicit_null, is_sendable};
+
+use super::path::argument;
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
 use crate::value::{at, changed, configured, elements, member, pair, put};
-use std::borrow::Cow;
+use std::sync::{Arc, OnceLock};
 use tfsdk::Value;
 
 /// What a write does to one attribute.
@@ -21,37 +26,93 @@ pub(crate) enum Effect {
     Leave,
 }
 
-/// What the object must hold after a write, and what it held before.
-pub(crate) struct Decision<'a> {
+/// What the object must hold after a write, and what it held before. Copies share their values.
+#[derive(Clone, Debug)]
+pub(crate) struct Decision {
     pub(super) attributes: &'static [Attribute],
-    pub(super) content: Content<'a>,
-    /// The plan, with the configuration's write-only values.
-    pub(super) wanted: Value,
-    /// The prior state, with the write-only values that do not change.
-    prior: Cow<'a, Value>,
+    pub(crate) phase: Phase,
+    config: Arc<Value>,
+    plan: Arc<Value>,
+    prior: Arc<Value>,
+    unchanged: Vec<(&'static str, &'static str)>,
+    sides: Arc<OnceLock<Sides>>,
 }
 
-impl<'a> Decision<'a> {
-    pub(crate) fn of(attributes: &'static [Attribute], content: Content<'a>) -> Self {
-        let mut prior = Cow::Borrowed(content.prior);
-        for (secret, version) in content.unchanged {
-            if !at(content.prior, version).is_null() {
-                put(prior.to_mut(), secret, at(content.config, secret).clone());
-            }
-        }
+/// Both sides of a decision with their write-only values, which no plan or state has.
+#[derive(Clone, Debug)]
+struct Sides {
+    wanted: Value,
+    /// The prior state, with the write-only values that do not change.
+    held: Arc<Value>,
+}
+
+impl Decision {
+    pub(crate) fn of(attributes: &'static [Attribute], content: Content<'_>) -> Self {
+        let plan = Arc::new(content.plan.clone());
+        let shared = |value: &Value| match std::ptr::eq(value, content.plan) {
+            true => plan.clone(),
+            false => Arc::new(value.clone()),
+        };
         Self {
             attributes,
-            content,
-            wanted: wanted(attributes, content.config, content.plan),
-            prior,
+            phase: content.phase,
+            config: shared(content.config),
+            prior: shared(content.prior),
+            plan,
+            unchanged: content.unchanged.to_vec(),
+            sides: Arc::default(),
         }
     }
 
-    pub(super) fn root(&self) -> Transition<'_> {
-        Transition {
-            phase: self.content.phase,
-            wanted: &self.wanted,
+    /// An update from `prior` to `plan`, with the configuration of `content`.
+    pub(crate) fn between(
+        attributes: &'static [Attribute],
+        content: Content<'_>,
+        plan: Value,
+        prior: Value,
+    ) -> Self {
+        Self {
+            attributes,
+            phase: Phase::Update,
+            config: Arc::new(content.config.clone()),
+            plan: Arc::new(plan),
+            prior: Arc::new(prior),
+            unchanged: content.unchanged.to_vec(),
+            sides: Arc::default(),
+        }
+    }
+
+    /// The values as they are decided, without the write-only ones in the plan.
+    pub(crate) fn content(&self) -> Content<'_> {
+        Content {
+            phase: self.phase,
+            config: &self.config,
+            plan: &self.plan,
             prior: &self.prior,
+            unchanged: &self.unchanged,
+        }
+    }
+
+    fn sides(&self) -> &Sides {
+        self.sides.get_or_init(|| {
+            let mut held = self.prior.clone();
+            for (secret, version) in &self.unchanged {
+                if !at(&self.prior, version).is_null() {
+                    let value = at(&self.config, secret).clone();
+                    put(Arc::make_mut(&mut held), secret, value);
+                }
+            }
+            let wanted = wanted(self.attributes, &self.config, &self.plan);
+            Sides { wanted, held }
+        })
+    }
+
+    pub(super) fn root(&self) -> Transition<'_> {
+        let sides = self.sides();
+        Transition {
+            phase: self.phase,
+            wanted: &sides.wanted,
+            prior: &sides.held,
         }
     }
 
@@ -64,6 +125,18 @@ impl<'a> Decision<'a> {
     pub(crate) fn changes(&self) -> impl Iterator<Item = &'static Attribute> {
         let all = self.attributes.iter();
         all.filter(|one| self.effect(one).is_change())
+    }
+
+    /// The top-level attributes in which the state will differ, and so a read may. Write-only values do not count.
+    pub(crate) fn state_changes(&self) -> impl Iterator<Item = &'static Attribute> {
+        let differs = |one: &&Attribute| {
+            changed(
+                one,
+                member(&self.plan, one.name),
+                member(&self.prior, one.name),
+            )
+        };
+        self.attributes.iter().filter(differs)
     }
 
     /// Visits the attributes at every depth, parents first.

@@ -1,0 +1,76 @@
+//! The writes of one RPC that the server has accepted or may have applied, each with its decision. The checks after a
+//! write, and the state after a failure, learn what was sent only from here.
+
+use super::{Refusal, Reply};
+use crate::declaration::{Attribute, Operation};
+use crate::failure::Failure;
+use crate::wire::request::{Decision, Phase};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Outcome {
+    Accepted,
+    /// The response was a 5xx, or there was none.
+    Doubtful,
+}
+
+impl Outcome {
+    /// `None` if the request has certainly changed nothing.
+    pub(crate) fn of(reply: &Result<Reply, Failure>) -> Option<Self> {
+        match reply {
+            Ok(Reply::Accepted(_)) => Some(Self::Accepted),
+            Ok(Reply::Refused(_, Refusal::Fault)) => Some(Self::Doubtful),
+            Err(failure) if failure.is_unanswered() => Some(Self::Doubtful),
+            _ => None,
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Entry {
+    pub operation: &'static Operation,
+    pub decision: Decision,
+    pub outcome: Outcome,
+    /// Whether a partial body had the unchanged arguments too, because the server had rejected it without them.
+    pub had_all: bool,
+}
+
+impl Entry {
+    /// The top-level attributes in the body of an update.
+    pub(crate) fn names(&self) -> Vec<&'static str> {
+        match self.decision.phase {
+            Phase::Create => Vec::new(),
+            Phase::Update => self.decision.sent_by(self.operation),
+        }
+    }
+
+    /// Whether the body had a value for the top-level attribute, or removed it.
+    pub(crate) fn has(&self, attribute: &Attribute) -> bool {
+        self.decision.phase == Phase::Create || self.names().contains(&attribute.name)
+    }
+
+    pub(crate) fn is_of(&self, operation: &Operation) -> bool {
+        std::ptr::eq(self.operation, operation)
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Ledger(Vec<Entry>);
+
+impl Ledger {
+    pub(crate) fn add(&mut self, entry: Entry) {
+        self.0.push(entry);
+    }
+
+    /// In the order in which they were sent.
+    pub(crate) fn entries(&self) -> &[Entry] {
+        &self.0
+    }
+
+    pub(crate) fn accepted(&self) -> impl Iterator<Item = &Entry> {
+        (self.0.iter()).filter(|one| one.outcome == Outcome::Accepted)
+    }
+
+    pub(crate) fn has_accepted(&self, operation: &Operation) -> bool {
+        self.accepted().any(|one| one.is_of(operation))
+    }
+}

@@ -1,0 +1,183 @@
+//! The first step of an update: decides what happens to each attribute, which operations carry that, and in which ways a
+//! request can express it. Nothing here sends a request.
+
+use crate::convergence::plan::echo_versions;
+use crate::convergence::removal::{self, Removal};
+use crate::convergence::{Followers, Memory, keep_open_secrets, own_part, restore_filled};
+use crate::declaration::{Attribute, Body, Operation, When};
+use crate::resource::RestResource;
+use crate::resource::replacement::is_already_stored;
+use crate::resource::write::{FollowUp, Write};
+use crate::value::{is_zero, member, put};
+use crate::wire::request::{Content, Decision, Phase, carries, kind};
+use tfsdk::Value;
+
+/// The requests of an update.
+pub(in crate::resource) struct Requests {
+    pub main: Option<&'static Operation>,
+    pub follow_ups: Vec<FollowUp>,
+}
+
+impl RestResource {
+    /// The decision from which all requests of an update are built. It removes each argument that the plan returns to
+    /// the server's choice, leaves alone what belongs to others, and takes the server to have what it is known to have.
+    pub(in crate::resource) fn decide(&self, planned: Content<'_>) -> Decision {
+        let (attributes, memory) = (self.declaration.attributes, self.memory());
+        let mut plan = self.with_removals(planned);
+        keep_open_secrets(attributes, planned.prior, &mut plan);
+        let mut prior = planned.prior.clone();
+        own_part(attributes, &memory, planned.plan, &mut prior);
+        let objects = [planned.plan, planned.prior];
+        for one in attributes {
+            let [new, old] = objects.map(|object| member(object, one.name));
+            if one.replaces
+                && new != old
+                && is_already_stored(self.declaration, &memory, one.name, objects)
+            {
+                put(&mut prior, one.name, new.clone());
+            }
+        }
+        Decision::between(attributes, planned, plan, prior)
+    }
+
+    /// The plan with null for every removed argument.
+    pub(in crate::resource) fn with_removals(&self, content: Content<'_>) -> Value {
+        let (attributes, mut plan) = (self.declaration.attributes, content.plan.clone());
+        removal::mark(attributes, &self.memory(), content.prior, &mut plan);
+        plan
+    }
+
+    /// The operations that carry a change. A `then` without attributes in its body follows every main request.
+    pub(in crate::resource) fn update_requests(&self, decision: &Decision) -> Requests {
+        let changes = Vec::from_iter(decision.changes());
+        let names = |operation: &Operation| {
+            let taken = changes.iter().filter(|one| {
+                carries(operation, one, Phase::Update)
+                    || self.is_parameter(operation, &[one]) && !self.identity().contains(&one.name)
+            });
+            Vec::from_iter(taken.map(|one| one.name))
+        };
+        let update = self.declaration.binding.update.as_ref();
+        let main = update.filter(|update| !names(update).is_empty());
+        let all = self.follow_ups(When::Update);
+        let all = all.map(|operation| FollowUp {
+            operation,
+            names: names(operation),
+        });
+        let is_due = |one: &FollowUp| {
+            !one.names.is_empty() || main.is_some() && self.in_body(one.operation).next().is_none()
+        };
+        Requests {
+            main,
+            follow_ups: all.filter(is_due).collect(),
+        }
+    }
+
+    /// The values for path, query and header parameters: the prior identity, and otherwise the plan.
+    pub(in crate::resource) fn update_arguments(&self, content: Content<'_>) -> Value {
+        let mut arguments = content.prior.clone();
+        let identity = self.identity();
+        for attribute in self.declaration.attributes {
+            let planned = content.plan.attribute(attribute.name);
+            let planned = planned.filter(|value| !value.is_unknown());
+            if let Some(planned) = planned.filter(|_| !identity.contains(&attribute.name)) {
+                put(&mut arguments, attribute.name, planned.clone());
+            }
+        }
+        arguments
+    }
+
+    /// The ways to send a planned write, in the order in which they are tried. Documents rarely say how a value is
+    /// cleared, or whether the server needs the values that it has chosen itself.
+    pub(super) fn ways_to_send(&self, write: Write<'_>) -> Vec<Decision> {
+        let (update, content) = (write.operation, write.decision.content());
+        let (attributes, memory) = (self.declaration.attributes, self.memory());
+        let completed = self.with_servers_values(write, &memory);
+        let plan = completed.content().plan;
+        let removal = self.removal(update, &memory, content.prior);
+        let first = completed.clearing(removal.first(plan));
+        let other_removals = removal.after_rejection(plan).into_iter();
+        let mut ways = Vec::from_iter(other_removals.map(|how| completed.clearing(how)));
+        let zeros = removal::echoed_zeros(attributes, first.content());
+        if kind(update) == Body::Full && !zeros.is_empty() {
+            let mut without_zeros = first.clone();
+            for name in zeros {
+                without_zeros.adjust(|object| put(object, name, Value::Null));
+            }
+            ways.push(without_zeros);
+        }
+        let followers = self.followers(&memory, content);
+        if followers.names().next().is_some() {
+            // The server may require the slug.
+            let mut with_slugs = first.clone();
+            with_slugs.send_back(|plan| followers.send_back(plan));
+            ways.push(with_slugs);
+        }
+        // Another attempt must change this request, and not another of the same update.
+        ways.retain(|way| {
+            let differs = |one: &Attribute| {
+                member(way.content().plan, one.name) != member(first.content().plan, one.name)
+            };
+            self.in_body(update).any(differs)
+        });
+        ways.insert(0, first);
+        ways
+    }
+
+    /// The decision with the unconfigured values that the server has filled in, and that a request must not erase.
+    fn with_servers_values(&self, write: Write<'_>, memory: &Memory) -> Decision {
+        let (attributes, content) = (self.declaration.attributes, write.decision.content());
+        let mut decision = write.decision.clone();
+        if memory.has_values() {
+            decision.adjust(|object| restore_filled(attributes, memory, content.prior, object));
+        }
+        decision.send_back(|plan| echo_versions(attributes, content.prior, plan));
+        if memory.blanks_omitted() && write.exchange.is_main(write.operation) {
+            for name in self.attributes_to_resend(decision.content(), true) {
+                let now = decision.content();
+                if member(now.plan, name) == member(now.prior, name) {
+                    decision.resend(name);
+                }
+            }
+        }
+        decision
+    }
+
+    /// The attributes that a partial update repeats for a server that needs the whole object.
+    pub(super) fn attributes_to_resend(
+        &self,
+        content: Content<'_>,
+        blanks_omitted: bool,
+    ) -> Vec<&'static str> {
+        let identity = self.identity();
+        let resent = self.declaration.attributes.iter().filter(|one| {
+            let has_value = !member(content.config, one.name).is_null()
+                || !is_zero(member(content.plan, one.name));
+            one.is_argument()
+                && has_value
+                && !one.replaces
+                && (one.returned || blanks_omitted)
+                && !identity.contains(&one.name)
+        });
+        resent.map(|one| one.name).collect()
+    }
+
+    pub(super) fn followers<'a>(&self, memory: &'a Memory, content: Content<'a>) -> Followers<'a> {
+        let objects = [content.config, content.prior];
+        Followers::of(self.declaration.attributes, memory, objects)
+    }
+
+    pub(super) fn removal<'a>(
+        &self,
+        update: &'a Operation,
+        memory: &'a Memory,
+        prior: &'a Value,
+    ) -> Removal<'a> {
+        Removal {
+            attributes: self.declaration.attributes,
+            update,
+            memory,
+            prior,
+        }
+    }
+}

@@ -1,0 +1,217 @@
+//! The last step of an update: reads the object, compares it with the plan, and sets the state.
+//!
+//! `settle` judges what reads show, and sends a `repair` if a value is missing. For all other values, the ledger must
+//! have an accepted request. Each change that fails both tests gets a warning.
+
+use super::progress::Progress;
+use crate::convergence::Carried;
+use crate::declaration::{Body, Presence, Sent};
+use crate::exchange::ledger::Entry;
+use crate::exchange::{check_types, warn_of_misfits};
+use crate::failure::{Failure, Observation, Trait};
+use crate::resource::RestResource;
+use crate::resource::settle::{Written, plan_or_prior};
+use crate::resource::write::Write;
+use crate::value::{declared, member, put};
+use crate::wire::request::{Content, Phase, is_merge_patch, kind};
+use crate::wire::response::Decoded;
+use std::collections::BTreeSet;
+use tfsdk::Value;
+use tfsdk::resource::UpdateResponse;
+
+impl RestResource {
+    pub(super) async fn verify(
+        &self,
+        written: Written<'_>,
+        progress: Progress,
+        response: &mut UpdateResponse,
+    ) -> Result<(), Failure> {
+        let memory = self.memory();
+        let issued = self.confirm_by_read(written, progress, response).await?;
+        if written.exchange.writes().has_leftovers {
+            self.private.get().memory = memory;
+            return Err(Failure::new(
+                "The update was accepted, but removed values may remain. The state keeps them, so plan and apply again.",
+            ));
+        }
+        self.warn_of_uncarried(
+            written.exchange,
+            written.decision,
+            &mut response.diagnostics,
+        );
+        let Some(first) = issued.first() else {
+            return Ok(());
+        };
+        let names = issued.join("`, `");
+        let failure = Failure::new(format!(
+            "The update was accepted and renewed `{names}`, which the plan showed as unchanged. The \
+             state has the new value. Apply again to update the resources that refer to it."
+        ));
+        let observed = Observation::Attribute(first.to_string(), Trait::ComputedChanged);
+        Err(failure.suggest(self.declaration.type_name, Some(observed)))
+    }
+
+    /// Reads the object, compares it with the plan, and sets the state. Returns the attributes with a new secret that the
+    /// plan did not expect.
+    async fn confirm_by_read(
+        &self,
+        written: Written<'_>,
+        progress: Progress,
+        response: &mut UpdateResponse,
+    ) -> Result<Vec<&'static str>, Failure> {
+        let (exchange, planned, known) = (written.exchange, written.content, written.known);
+        let attributes = self.declaration.attributes;
+        let has_written = progress.main.is_some() || progress.has_followed;
+        let read = self
+            .read_updated(written, progress.returned, has_written, &mut response.state)
+            .await;
+        if read.is_err() && exchange.is_cut_short() {
+            response.state = plan_or_prior(attributes, known, planned.prior);
+            self.warn_of_unconfirmed("updated", &mut response.diagnostics);
+            return Ok(Vec::new());
+        }
+        let before = match progress.has_followed {
+            true => known,
+            false => planned.prior,
+        };
+        let Some(mut stored) = read? else {
+            response.state = plan_or_prior(attributes, planned.plan, before);
+            return Ok(Vec::new());
+        };
+        if let Some(update) = progress.main {
+            let write = Write::new(exchange, update, known, written.decision);
+            stored = Box::pin(self.retry_without_aliases(write, stored)).await;
+        }
+        let diagnostics = &mut response.diagnostics;
+        check_types(exchange, &stored)?;
+        warn_of_misfits(exchange, &stored, diagnostics);
+
+        let mut plan = self.with_unread_values(written, before);
+        let issued = match progress.has_followed {
+            true => self.take_issued_secrets(known, &stored.value, &mut plan),
+            false => Vec::new(),
+        };
+        let written = Written {
+            content: Content {
+                plan: &plan,
+                ..planned
+            },
+            ..written
+        };
+        (response.state, _) = self.settle(written, stored.value, diagnostics).await;
+        self.warn_of_unsent(written, diagnostics).await;
+        self.warn_of_erased(exchange, known, written.decision, diagnostics)
+            .await;
+        Ok(issued)
+    }
+
+    /// The object after the update. It is read unless the response had all of it.
+    async fn read_updated(
+        &self,
+        written: Written<'_>,
+        returned: Option<Decoded>,
+        has_written: bool,
+        state: &mut Value,
+    ) -> Result<Option<Decoded>, Failure> {
+        let (exchange, known) = (written.exchange, written.known);
+        // The response to an update may leave out the parents that a read expands.
+        let blanks_parent = |returned: &Decoded| {
+            self.declaration.attributes.iter().any(|one| {
+                one.returned
+                    && one.presence == Presence::Required
+                    && one.sent == Sent::Never
+                    && !self.identity().contains(&one.name)
+                    && member(&returned.value, one.name).is_null()
+            })
+        };
+        if returned
+            .as_ref()
+            .is_some_and(|one| one.lacks.is_empty() && !blanks_parent(one))
+            || self.declaration.binding.read.is_none()
+        {
+            return Ok(returned);
+        }
+        match (self.fetch(exchange, known).await?, has_written) {
+            (Some(mut found), true) => {
+                let mut retries = self.read_retries(exchange);
+                while self.lacks_update(written, &found.value) && retries.pause().await {
+                    found = self.fetch(exchange, known).await?.unwrap_or(found);
+                }
+                self.read_until_stable(exchange, known, found)
+                    .await
+                    .map(Some)
+            }
+            (Some(found), false) => Ok(Some(found)),
+            (None, _) => {
+                if let Some(moved) = Box::pin(self.find_moved(exchange, known, None)).await {
+                    self.check_changed_ids(exchange, known, &moved, state)
+                        .await?;
+                }
+                Err(Failure::new(
+                    "The update was accepted, but the API now reports that the object does not exist. Plan and apply again to \
+                     recreate it. If the update has given it a new ID, run `terraform state rm` and import that ID instead.",
+                ))
+            }
+        }
+    }
+
+    /// The plan, in which each value that no read returns is known: null if it was removed, or else as it was `before`.
+    fn with_unread_values(&self, written: Written<'_>, before: &Value) -> Value {
+        let mut plan = self.with_known_unreturned(written.content.plan, before);
+        let decided = written.decision.content().plan;
+        for attribute in self.declaration.attributes {
+            if !attribute.returned && member(decided, attribute.name).is_null() {
+                put(&mut plan, attribute.name, Value::Null);
+            }
+        }
+        plan
+    }
+
+    /// Puts the secrets that a follow-up request has renewed into `plan`, and returns their names. Only the state can keep
+    /// a secret that no read shows, also against the plan.
+    fn take_issued_secrets(
+        &self,
+        known: &Value,
+        stored: &Value,
+        plan: &mut Value,
+    ) -> Vec<&'static str> {
+        let mut issued = Vec::new();
+        for name in self.declaration.attributes.iter().map(|one| one.name) {
+            let [planned, new, read] = [&*plan, known, stored].map(|one| member(one, name));
+            if planned != new && planned.is_wholly_known() && ![planned, new].contains(&read) {
+                put(plan, name, member(known, name).clone());
+                issued.push(name);
+            }
+        }
+        issued
+    }
+
+    /// The attributes that the requests of this write have sent so far. Only from those does the provider learn how
+    /// the server rewrites values.
+    pub(in crate::resource) fn carried_by(&self, written: Written<'_>) -> Carried {
+        if written.content.phase == Phase::Create {
+            return Carried::Everything;
+        }
+        let writes = written.exchange.writes();
+        let contested = writes.contested.clone();
+        let mut names = BTreeSet::from_iter(written.decision.state_changes().map(|one| one.name));
+        if !writes.is_stale {
+            names.extend(writes.ledger.accepted().flat_map(Entry::names));
+        }
+        // The server derives these attributes from the sent ones, as a slug from a name.
+        names.extend(self.followers(&self.memory(), written.content).names());
+        // A set that is edited one member at a time keeps what someone else added, so it was not sent in full.
+        let has_members = |name| {
+            declared(self.declaration.attributes, name).is_some_and(|one| self.has_members(one))
+        };
+        names.retain(|name| !contested.contains(name) || !has_members(*name));
+        let update = self.declaration.binding.update.as_ref();
+        let body = update.map_or(Body::Changed, kind);
+        Carried::Update {
+            names,
+            contested,
+            is_partial: matches!(body, Body::Changed | Body::JsonPatch),
+            has_only_changes: body == Body::Echo || update.is_some_and(is_merge_patch),
+        }
+    }
+}
