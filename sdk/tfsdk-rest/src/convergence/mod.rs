@@ -11,6 +11,7 @@ mod comparison;
 pub(crate) mod create_only;
 pub mod findings;
 mod followers;
+pub(crate) mod ignored;
 mod import;
 mod memory;
 pub(crate) mod observations;

@@ -37,6 +37,8 @@ pub(crate) struct Record {
     pub memory: Arc<Memory>,
     /// The values that renew and close an ephemeral resource. Terraform never writes these to a file.
     pub open: Option<Json>,
+    /// The outline of the configuration that an update was planned from. Only a plan has it, and no state.
+    pub planned: Option<Json>,
     /// Set by the import of a singleton: every attribute may be null, and an import must store something.
     pub singleton: bool,
     /// What an interrupted run was waiting for.
@@ -66,6 +68,7 @@ impl Record {
             imported: json("imported").is_some(),
             memory: Arc::new(json("observed").map(Memory::decode).unwrap_or_default()),
             open: json("open"),
+            planned: json("planned"),
             singleton: json("singleton").is_some(),
             underway: json("underway").and_then(Underway::decode),
             unread_since: string("unread_since").and_then(|time| time.parse().ok()),
@@ -115,6 +118,9 @@ impl Record {
         }
         if self.open != loaded.open {
             set("open", self.open.clone());
+        }
+        if self.planned != loaded.planned {
+            set("planned", self.planned.clone());
         }
         if self.unread_since != loaded.unread_since {
             let time = self.unread_since.map(|time| time.to_string());

@@ -10,6 +10,7 @@
 //! | A deleted object that is still readable is waited for | `waiting::lingering` |
 //! | No delete hits the object of another instance | `instances` |
 //! | A request carries each planned change, or the plan or the apply says so | `write` |
+//! | An update takes no value from the configuration that `ignore_changes` kept out of its plan | `convergence::ignored` |
 //! | A write preserves unconfigured and unreadable values | `keeping`, `update::aliases` |
 //! | Only a proven change replaces an object | `plan`, `replacement`, `headers` |
 //! | A shared list never reports a change or an absence | `from_list` |
@@ -71,6 +72,7 @@ pub(crate) use import::parse_template;
 pub(crate) use upgrade::move_state;
 
 use crate::client::Client;
+use crate::convergence::ignored::{self, Ignored};
 use crate::convergence::plan::is_idle;
 use crate::convergence::{
     Memory, create_only, hide_added, make_configurable, presume_defaults, takeover, variants,
@@ -267,8 +269,9 @@ impl Resource for RestResource {
             self.warn_of_unapplied(&record, &request, response);
             self.warn_of_failed_status(request.prior, &mut response.diagnostics);
             if response.plan != *request.prior {
-                *self.private.get() = record;
-                self.check_planned_update(&request, response);
+                let open = self.private.open(response, |one| &mut one.private);
+                self.private.get().planned = Some(ignored::outline(attributes, config));
+                self.check_planned_update(&request, open.response);
             }
         }
     }
@@ -360,12 +363,21 @@ impl Resource for RestResource {
         let open = self.private.open(response, |one| &mut one.private);
         let response = &mut *open.response;
         let limits = timeouts::given(self.declaration, request.plan);
-        let config = request.config;
+        let outline = self.private.get().planned.take();
+        let (config, ignored) = match outline {
+            Some(outline) => {
+                let attributes = self.declaration.attributes;
+                ignored::as_planned(attributes, &outline, request.config, request.plan)
+            }
+            None => (request.config.clone(), Ignored::new()),
+        };
+        let config = &config;
+        let request = UpdateRequest { config, ..request };
         if self.memory().is_imported() {
             self.private.get().imported = true;
         }
         let writing = self.begin_write();
-        match self.update_object(request, response).await {
+        match self.update_object(request, ignored, response).await {
             Ok(()) => {
                 let mut record = self.private.get();
                 versions::remember(self.declaration, config, &mut record.write_only);

@@ -200,7 +200,7 @@ impl RestResource {
             state: prior.clone(),
             ..UpdateResponse::default()
         };
-        self.update_locked(update, &mut updated)
+        self.update_locked(update, Default::default(), &mut updated)
             .await
             .map_err(|failure| {
                 failure.and(&format!(

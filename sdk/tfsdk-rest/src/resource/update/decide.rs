@@ -1,6 +1,7 @@
 //! The first step of an update: decides what happens to each attribute, which operations carry that, and in which ways a
 //! request can express it. Nothing here sends a request.
 
+use crate::convergence::ignored::Ignored;
 use crate::convergence::plan::echo_versions;
 use crate::convergence::removal::{self, Removal};
 use crate::convergence::{Followers, Memory, keep_open_secrets, own_part, restore_filled};
@@ -21,7 +22,7 @@ pub(in crate::resource) struct Requests {
 impl RestResource {
     /// The decision from which all requests of an update are built. It removes each argument that the plan returns to
     /// the server's choice, leaves alone what belongs to others, and takes the server to have what it is known to have.
-    pub(in crate::resource) fn decide(&self, planned: Content<'_>) -> Decision {
+    pub(in crate::resource) fn decide(&self, planned: Content<'_>, ignored: Ignored) -> Decision {
         let (attributes, memory) = (self.declaration.attributes, self.memory());
         let mut plan = self.with_removals(planned);
         keep_open_secrets(attributes, planned.prior, &mut plan);
@@ -37,7 +38,7 @@ impl RestResource {
                 put(&mut prior, one.name, new.clone());
             }
         }
-        Decision::between(attributes, planned, plan, prior)
+        Decision::between(attributes, planned, plan, prior, ignored)
     }
 
     /// The plan with null for every removed argument.

@@ -21,6 +21,7 @@ pub(super) use rejection::Adaptations;
 
 use super::settle::Written;
 use super::{RestResource, versions};
+use crate::convergence::ignored::Ignored;
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::wire::request::Content;
@@ -31,11 +32,12 @@ impl RestResource {
     pub(super) async fn update_object(
         &self,
         request: UpdateRequest<'_>,
+        ignored: Ignored,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
         let objects = [request.prior, request.plan];
         let _locks = self.lock(request.context, &objects).await?;
-        self.update_locked(request, response).await?;
+        self.update_locked(request, ignored, response).await?;
         self.note_found(self.client()?, &response.state);
         Ok(())
     }
@@ -45,6 +47,7 @@ impl RestResource {
     pub(super) async fn update_locked(
         &self,
         request: UpdateRequest<'_>,
+        ignored: Ignored,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
         let (config, plan, prior) = (request.config, request.plan, request.prior);
@@ -56,7 +59,7 @@ impl RestResource {
             unchanged: &unchanged,
             ..Content::update(config, plan, prior)
         };
-        let decision = &self.decide(content);
+        let decision = &self.decide(content, ignored);
         let mut members = self.changed_members(plan, prior);
         let steps = async {
             let sent = self.send_requests(exchange, &request, decision, &mut members, response);

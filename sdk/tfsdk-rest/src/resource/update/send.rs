@@ -62,7 +62,9 @@ impl RestResource {
         response: &mut UpdateResponse,
     ) -> Result<Option<(Value, Progress)>, Failure> {
         self.check_updatable_at_all(decision)?;
-        let left_out = self.secrets_at_risk(decision);
+        let mut left_out = self.secrets_at_risk(decision);
+        let diagnostics = &mut response.diagnostics;
+        left_out.extend(self.warn_of_ignored_secrets(decision, &left_out, diagnostics));
         let (attributes, content) = (self.declaration.attributes, decision.content());
         let requests = self.update_requests(decision);
         let due = &requests.follow_ups;

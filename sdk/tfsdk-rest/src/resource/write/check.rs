@@ -23,10 +23,11 @@ impl RestResource {
         response: &mut ModifyPlanResponse,
     ) {
         let unchanged = versions::unchanged(self.declaration, &response.plan, request.prior);
-        let decision = &self.decide(Content {
+        let planned = Content {
             unchanged: &unchanged,
             ..Content::update(request.config, &response.plan, request.prior)
-        });
+        };
+        let decision = &self.decide(planned, Default::default());
         for chain in self.uncarried(decision, |chain| self.can_update(chain)) {
             warn_of_fixed(&chain, &mut response.diagnostics);
         }
@@ -72,25 +73,61 @@ impl RestResource {
         if !is_imported && content.unchanged.is_empty() {
             return Vec::new();
         }
+        let mut all = self.secrets_left_out(decision);
+        all.retain(|secret| {
+            let is_versioned = content.unchanged.iter().any(|(own, _)| own == secret);
+            (is_imported || is_versioned) && !record.left_out.contains(secret)
+                || is_versioned && !at(content.config, secret).is_null()
+        });
+        all
+    }
+
+    /// The secrets that a request of the update lacks, although it replaces the object around them.
+    fn secrets_left_out(&self, decision: &Decision) -> Vec<String> {
         let requests = self.update_requests(decision);
         let follow_ups = requests.follow_ups.iter().map(|one| one.operation);
         let operations = requests.main.into_iter().chain(follow_ups);
         let all = operations.flat_map(|operation| {
-            let decision = decision.seen_by(operation);
             let is_main = (requests.main).is_some_and(|main| std::ptr::eq(main, operation));
             let view = match View::of(operation) {
                 View::Whole if is_main && self.keeps_omitted => View::Top,
                 view => view,
             };
-            decision.omitted_secrets(operation, view, record.memory.blanks_omitted())
+            let replaces_all = self.memory().blanks_omitted();
+            (decision.seen_by(operation)).omitted_secrets(operation, view, replaces_all)
         });
-        let mut all = Vec::from_iter(all.filter(|secret| {
-            let is_versioned = content.unchanged.iter().any(|(own, _)| own == secret);
-            (is_imported || is_versioned) && !record.left_out.contains(secret)
-                || is_versioned && !at(content.config, secret).is_null()
-        }));
+        let mut all = Vec::from_iter(all);
         all.dedup();
         all
+    }
+
+    /// Warns of the secrets under `ignore_changes` that the update may erase, unless the plan has `announced` that. A plan
+    /// cannot tell them from those that were never configured. Returns their addresses.
+    pub(in crate::resource) fn warn_of_ignored_secrets(
+        &self,
+        decision: &Decision,
+        announced: &[String],
+        diagnostics: &mut Diagnostics,
+    ) -> Vec<String> {
+        if !decision.has_ignored() {
+            return Vec::new();
+        }
+        let mut secrets = self.secrets_left_out(decision);
+        secrets.retain(|secret| {
+            decision.is_ignored(secret)
+                && !announced.contains(secret)
+                && !self.private.get().left_out.contains(secret)
+        });
+        for secret in &secrets {
+            diagnostics.warning(
+                "The update may erase a secret",
+                format!(
+                    "The request replaces the object that has `{secret}`, and `ignore_changes` keeps its value from the \
+                     provider. Check it in the API. To send it with each update, remove it from `ignore_changes`."
+                ),
+            );
+        }
+        secrets
     }
 
     /// Records that an update has left out `secrets`, so that later plans do not warn again unless they were set since.

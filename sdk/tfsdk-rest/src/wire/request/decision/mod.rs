@@ -10,6 +10,7 @@ use super::path::argument;
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
 use crate::value::{at, changed, configured, elements, member, pair, put};
+use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use tfsdk::Value;
 
@@ -35,6 +36,8 @@ pub(crate) struct Decision {
     plan: Arc<Value>,
     prior: Arc<Value>,
     unchanged: Vec<(&'static str, &'static str)>,
+    /// The addresses of the values that are under `ignore_changes`, as far as the configuration shows that.
+    ignored: Arc<BTreeSet<String>>,
     sides: Arc<OnceLock<Sides>>,
 }
 
@@ -60,6 +63,7 @@ impl Decision {
             prior: shared(content.prior),
             plan,
             unchanged: content.unchanged.to_vec(),
+            ignored: Arc::default(),
             sides: Arc::default(),
         }
     }
@@ -70,6 +74,7 @@ impl Decision {
         content: Content<'_>,
         plan: Value,
         prior: Value,
+        ignored: BTreeSet<String>,
     ) -> Self {
         Self {
             attributes,
@@ -77,6 +82,7 @@ impl Decision {
             config: Arc::new(content.config.clone()),
             plan: Arc::new(plan),
             prior: Arc::new(prior),
+            ignored: Arc::new(ignored),
             unchanged: content.unchanged.to_vec(),
             sides: Arc::default(),
         }
@@ -91,6 +97,18 @@ impl Decision {
             prior: &self.prior,
             unchanged: &self.unchanged,
         }
+    }
+
+    /// Whether Terraform ignores changes of the attribute at the dotted `address`, or of one around it.
+    pub(crate) fn is_ignored(&self, address: &str) -> bool {
+        self.ignored.iter().any(|one| {
+            let rest = address.strip_prefix(one.as_str());
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        })
+    }
+
+    pub(crate) fn has_ignored(&self) -> bool {
+        !self.ignored.is_empty()
     }
 
     fn sides(&self) -> &Sides {
