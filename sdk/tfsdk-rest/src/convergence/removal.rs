@@ -190,7 +190,8 @@ impl Removal<'_> {
         let is_stated = matches!(kind(self.update), Body::Only(_) | Body::Fixed(_));
         let is_merged =
             may_be_merged(self.update) || is_stated && View::of(self.update) == View::Top;
-        let may_stay = !is_top && !peers.listed && is_merged && !attribute.returned;
+        let is_unread = !attribute.returned || peers.prior.is_unknown();
+        let may_stay = !is_top && !peers.listed && is_merged && is_unread;
         if !attribute.is_reset() {
             return may_stay.then(explicit_null);
         }
@@ -203,7 +204,7 @@ impl Removal<'_> {
         // A plain PATCH has no defined meaning for null, and a value that is not returned cannot be checked.
         // An omitted map that survives would need two more requests: the empty map, and its keys as null.
         let is_map = matches!(attribute.kind, Kind::Map(_)) && kind(self.update) == Body::Full;
-        let needs_value = is_top && (may_be_merged(self.update) || is_map) || !attribute.returned;
+        let needs_value = is_top && (may_be_merged(self.update) || is_map) || is_unread;
         let has_empty = matches!(
             attribute.kind,
             Kind::String | Kind::Boolean | Kind::List(_) | Kind::Set(_) | Kind::Map(_)

@@ -1,10 +1,10 @@
 //! Adds the values that the server once filled in to a request, so that an update that replaces the object does not
 //! erase them. The state hides these values; the *memory*, a part of the private state, has them.
 
-use super::memory::Memory;
+use super::memory::{Fact, Memory};
 use super::plan::stale_members;
-use super::visit::{Peers, attribute_key, entry_key, visit};
-use crate::declaration::{Attribute, Equality, Kind};
+use super::visit::{NEW, Peers, attribute_key, entry_key, visit};
+use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::equality::json_text;
 use crate::value::followers::{Changes, Tie};
 use crate::value::{changed, elements, is_zero, member, pair, pointer};
@@ -45,6 +45,22 @@ pub(crate) fn unite_subsets(attributes: &'static [Attribute], prior: &Value, sta
             *value = both.unwrap_or_else(|| peers.prior.clone());
         }
         value != peers.prior
+    });
+}
+
+/// Records which optional and computed arguments `config` sets, as a successful write does.
+pub(crate) fn mark_configured(
+    attributes: &'static [Attribute],
+    [config, prior]: [&Value; 2],
+    memory: &mut Memory,
+) {
+    let (root, copy) = (Peers::root(prior, &Value::Null), &mut config.clone());
+    visit(attributes, copy, &root, &mut |attribute, value, peers| {
+        let is_reset = attribute.presence == Presence::OptionalComputed && attribute.is_reset();
+        if is_reset && !value.is_null() && !peers.key.starts_with(NEW) {
+            memory.mark(&peers.key, Fact::Configured);
+        }
+        true
     });
 }
 

@@ -1,10 +1,11 @@
 //! The writes of one RPC that the server has accepted or may have applied, each with its decision. The checks after a
 //! write, and the state after a failure, learn what was sent only from here.
 
-use super::{Refusal, Reply};
+use super::{Exchange, Refusal, Reply};
 use crate::declaration::{Attribute, Operation};
 use crate::failure::Failure;
 use crate::wire::request::{Decision, Phase};
+use tfsdk::Value;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
@@ -15,10 +16,12 @@ pub(crate) enum Outcome {
 
 impl Outcome {
     /// `None` if the request has certainly changed nothing.
-    pub(crate) fn of(reply: &Result<Reply, Failure>) -> Option<Self> {
+    pub(crate) fn of(exchange: &Exchange<'_>, reply: &Result<Reply, Failure>) -> Option<Self> {
         match reply {
             Ok(Reply::Accepted(_)) => Some(Self::Accepted),
             Ok(Reply::Refused(_, Refusal::Fault)) => Some(Self::Doubtful),
+            // A retry may be refused because its first attempt was applied.
+            Ok(Reply::Refused(..)) if exchange.is_doubtful() => Some(Self::Doubtful),
             Err(failure) if failure.is_unanswered() => Some(Self::Doubtful),
             _ => None,
         }
@@ -32,6 +35,8 @@ pub(crate) struct Entry {
     pub outcome: Outcome,
     /// Whether a partial body had the unchanged arguments too, because the server had rejected it without them.
     pub had_all: bool,
+    /// Whether further changes were left to later requests of the operation.
+    pub has_more: bool,
 }
 
 impl Entry {
@@ -54,20 +59,32 @@ impl Entry {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Ledger(Vec<Entry>);
+pub(crate) struct Ledger {
+    entries: Vec<Entry>,
+    /// The elements that a request of their own has added to a set, or may have added.
+    added: Vec<(&'static Attribute, Value)>,
+}
 
 impl Ledger {
     pub(crate) fn add(&mut self, entry: Entry) {
-        self.0.push(entry);
+        self.entries.push(entry);
+    }
+
+    pub(crate) fn add_element(&mut self, set: &'static Attribute, element: Value) {
+        self.added.push((set, element));
+    }
+
+    pub(crate) fn added_elements(&self) -> &[(&'static Attribute, Value)] {
+        &self.added
     }
 
     /// In the order in which they were sent.
     pub(crate) fn entries(&self) -> &[Entry] {
-        &self.0
+        &self.entries
     }
 
     pub(crate) fn accepted(&self) -> impl Iterator<Item = &Entry> {
-        (self.0.iter()).filter(|one| one.outcome == Outcome::Accepted)
+        (self.entries.iter()).filter(|one| one.outcome == Outcome::Accepted)
     }
 
     pub(crate) fn has_accepted(&self, operation: &Operation) -> bool {

@@ -41,6 +41,8 @@ pub(crate) struct Record {
     pub planned: Option<Json>,
     /// Set by the import of a singleton: every attribute may be null, and an import must store something.
     pub singleton: bool,
+    /// The addresses of the values that a request may have changed, although neither the state nor a read shows that.
+    pub unconfirmed: BTreeSet<String>,
     /// What an interrupted run was waiting for.
     pub underway: Option<Underway>,
     /// The Unix time of the create in microseconds, until an update or a refresh that finds a change.
@@ -61,6 +63,7 @@ impl Record {
         Self {
             create_only: strings("create_only"),
             left_out: strings("left_out"),
+            unconfirmed: strings("unconfirmed"),
             created: json("created").is_some(),
             endpoint: string("endpoint"),
             etag: string("etag"),
@@ -97,6 +100,7 @@ impl Record {
         for (key, all, before) in [
             ("create_only", &self.create_only, &loaded.create_only),
             ("left_out", &self.left_out, &loaded.left_out),
+            ("unconfirmed", &self.unconfirmed, &loaded.unconfirmed),
         ] {
             if all != before {
                 let texts = all.iter().map(|one| string(one));

@@ -3,6 +3,7 @@
 use super::{RestResource, write::Write};
 use crate::convergence::is_respelled;
 use crate::declaration::{Attribute, Body, Kind, Operation, Step};
+use crate::exchange::ledger::Outcome;
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
@@ -204,10 +205,12 @@ impl RestResource {
         let arguments = edit.arguments(known, attribute, element);
         let decision = decision.of_element(known, attribute, element);
         let request = async {
-            let reply = Write::new(exchange, operation, &arguments, &decision)
-                .call()
-                .await?;
-            let accepted = match (edit, reply) {
+            let write = Write::new(exchange, operation, &arguments, &decision);
+            let reply = write.call().await;
+            if edit == Edit::Add && Outcome::of(exchange, &reply).is_some() {
+                (exchange.writes().ledger).add_element(attribute, element.clone());
+            }
+            let accepted = match (edit, reply?) {
                 (Edit::Remove, Reply::Gone(_)) => return Ok(()),
                 // A retry finds what its first attempt added. The read that follows confirms it.
                 (Edit::Add, Reply::Refused(_, Refusal::Conflict)) if exchange.is_doubtful() => {

@@ -11,6 +11,7 @@
 //! | No delete hits the object of another instance | `instances` |
 //! | A request carries each planned change, or the plan or the apply says so | `write` |
 //! | An update takes no value from the configuration that `ignore_changes` kept out of its plan | `convergence::ignored` |
+//! | A value that only a failed or unechoed request had is sent again, or plans warn | `unconfirmed` |
 //! | A write preserves unconfigured and unreadable values | `keeping`, `update::aliases` |
 //! | Only a proven change replaces an object | `plan`, `replacement`, `headers` |
 //! | A shared list never reports a change or an absence | `from_list` |
@@ -61,6 +62,7 @@ mod similarities;
 mod stopped;
 mod system_keys;
 mod then;
+mod unconfirmed;
 mod unreturned;
 mod update;
 mod upgrade;
@@ -268,10 +270,16 @@ impl Resource for RestResource {
         if is_update && response.requires_replace.is_empty() {
             self.warn_of_unapplied(&record, &request, response);
             self.warn_of_failed_status(request.prior, &mut response.diagnostics);
+            if response.plan != *request.prior || !record.unconfirmed.is_empty() {
+                self.private.get().clone_from(&record);
+                self.check_planned_update(&request, response);
+            }
             if response.plan != *request.prior {
-                let open = self.private.open(response, |one| &mut one.private);
-                self.private.get().planned = Some(ignored::outline(attributes, config));
-                self.check_planned_update(&request, open.response);
+                let planned = Record {
+                    planned: Some(ignored::outline(attributes, config)),
+                    ..record.clone()
+                };
+                planned.save(&record, &mut response.private);
             }
         }
     }

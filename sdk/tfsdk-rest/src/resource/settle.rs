@@ -135,6 +135,7 @@ impl RestResource {
             observed.compared.learned.mark_blanks_omitted();
         }
         self.record_substitutes(written, &mut observed);
+        self.note_omitted(written, &observed.compared.differences, &observed.stored);
         let not_reset = self.not_reset(written, &observed);
         let Compared {
             value,

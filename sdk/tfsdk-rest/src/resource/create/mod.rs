@@ -98,6 +98,7 @@ impl RestResource {
             decision: decision.clone(),
             outcome: Outcome::Accepted,
             had_all: false,
+            has_more: false,
         });
         let creation = Creation {
             exchange: &exchange,

@@ -41,6 +41,15 @@ impl RestResource {
         Decision::between(attributes, planned, plan, prior, ignored)
     }
 
+    /// Adds the values that an earlier request may have changed, although the state does not show that.
+    pub(in crate::resource) fn add_unconfirmed(&self, decision: &mut Decision) {
+        for one in self.unconfirmed(decision) {
+            if one.can_be_sent && !decision.is_ignored(&one.address) {
+                decision.doubt(&one.address);
+            }
+        }
+    }
+
     /// The plan with null for every removed argument.
     pub(in crate::resource) fn with_removals(&self, content: Content<'_>) -> Value {
         let (attributes, mut plan) = (self.declaration.attributes, content.plan.clone());

@@ -59,7 +59,9 @@ impl RestResource {
             unchanged: &unchanged,
             ..Content::update(config, plan, prior)
         };
-        let decision = &self.decide(content, ignored);
+        let mut decision = self.decide(content, ignored);
+        self.add_unconfirmed(&mut decision);
+        let decision = &decision;
         let mut members = self.changed_members(plan, prior);
         let steps = async {
             let sent = self.send_requests(exchange, &request, decision, &mut members, response);
@@ -74,11 +76,16 @@ impl RestResource {
             };
             self.verify(written, progress, response).await
         };
-        let updated = steps.await;
-        if updated.is_err() {
-            members.keep_in(&mut response.state);
-            self.record_doubts(exchange, content, &mut response.state);
-        }
-        updated
+        let Err(failure) = steps.await else {
+            return Ok(());
+        };
+        let ledger = exchange.writes().ledger.clone();
+        members.keep_in(&mut response.state);
+        self.record_doubts(&ledger, (content, decision), &mut response.state);
+        let stored = self.stored_by_batches(&ledger).join("`, `");
+        Err(match stored.is_empty() {
+            true => failure,
+            false => failure.and(&format!("Earlier requests have updated `{stored}`.")),
+        })
     }
 }

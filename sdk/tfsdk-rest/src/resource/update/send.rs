@@ -37,7 +37,6 @@ struct Attempt<'a> {
 impl Attempt<'_> {
     fn choose(&mut self, way: usize) {
         self.way = way;
-        self.sent.clear();
         self.pauses = None;
     }
 }
@@ -151,7 +150,7 @@ impl RestResource {
         let reply = self
             .send_attempts(write, &ways, LastResort::PlainestBody)
             .await;
-        if Outcome::of(&reply) == Some(Outcome::Doubtful) {
+        if Outcome::of(write.exchange, &reply) == Some(Outcome::Doubtful) {
             Arc::make_mut(&mut self.private.get().memory).mark_missed_write();
         }
         reply
@@ -183,7 +182,9 @@ impl RestResource {
             let (batch, later) = self.next_batch(way, &attempt.sent);
             let decision = self.decision_of(way, &attempt, &later);
             let write = way.with(&decision);
-            let reply = self.send_attempt(write, attempt.adaptations).await?;
+            let reply = self
+                .send_attempt(write, attempt.adaptations, !later.is_empty())
+                .await?;
             if self
                 .awaits_reference(way.exchange, &decision, &reply, &mut attempt.pauses)
                 .await
@@ -239,6 +240,7 @@ impl RestResource {
         &self,
         write: Write<'_>,
         adaptations: Adaptations,
+        has_more: bool,
     ) -> Result<Reply, Failure> {
         let exchange = write.exchange;
         // A repeated request may replace more than the first.
@@ -247,12 +249,13 @@ impl RestResource {
             Box::pin(self.read_before_write(write)).await?;
         }
         let reply = self.send_write(write).await;
-        if let Some(outcome) = Outcome::of(&reply) {
+        if let Some(outcome) = Outcome::of(exchange, &reply) {
             exchange.writes().ledger.add(Entry {
                 operation: write.operation,
                 decision: write.decision.clone(),
                 outcome,
                 had_all: adaptations.sends_all,
+                has_more,
             });
         }
         reply

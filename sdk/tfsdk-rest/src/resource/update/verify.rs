@@ -27,6 +27,7 @@ impl RestResource {
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
         let memory = self.memory();
+        self.private.get().unconfirmed.clear();
         let issued = self.confirm_by_read(written, progress, response).await?;
         if written.exchange.writes().has_leftovers {
             self.private.get().memory = memory;

@@ -27,7 +27,13 @@ impl RestResource {
             unchanged: &unchanged,
             ..Content::update(request.config, &response.plan, request.prior)
         };
-        let decision = &self.decide(planned, Default::default());
+        let mut decision = self.decide(planned, Default::default());
+        self.warn_of_unconfirmed_values(&decision, &mut response.diagnostics);
+        if response.plan == *request.prior {
+            return;
+        }
+        self.add_unconfirmed(&mut decision);
+        let decision = &decision;
         for chain in self.uncarried(decision, |chain| self.can_update(chain)) {
             warn_of_fixed(&chain, &mut response.diagnostics);
         }

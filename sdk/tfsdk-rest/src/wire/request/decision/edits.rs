@@ -28,6 +28,12 @@ impl Decision {
         put(self.prior_mut(), address, value);
     }
 
+    /// Sends the value at `address`, or its removal, because the object may have any value there.
+    pub(crate) fn doubt(&mut self, address: &str) {
+        self.assume(address, Value::unknown());
+        self.unchanged.retain(|(secret, _)| *secret != address);
+    }
+
     /// Clears the removed parts of the top-level attribute by sending `how`.
     pub(crate) fn clear(&mut self, name: &str, how: Value) {
         put(self.plan_mut(), name, how);

@@ -1,0 +1,113 @@
+//! Handles the values that a request may have changed, although neither the state nor a read shows that: an update failed
+//! after it was sent, or responses omit the property. If the configuration then equals the state, Terraform plans nothing.
+//! So plans warn, and the next update sends the value or its removal.
+
+use super::RestResource;
+use super::settle::Written;
+use crate::convergence::findings::Mismatch;
+use crate::convergence::{Difference, observations};
+use crate::declaration::{Attribute, Clear, Presence};
+use crate::value::{declared, pointer};
+use crate::wire::request::{Decision, Effect, address};
+use std::collections::BTreeMap;
+use tfsdk::{Diagnostics, Value};
+
+/// An unconfirmed value that the plan does not change.
+pub(super) struct Unconfirmed {
+    pub address: String,
+    is_configured: bool,
+    /// Whether an update can bring it in line with the configuration.
+    pub can_be_sent: bool,
+}
+
+impl RestResource {
+    /// The unconfirmed values for which `decision` has no change, and which it does not leave to the server.
+    pub(super) fn unconfirmed(&self, decision: &Decision) -> Vec<Unconfirmed> {
+        let addresses = self.private.get().unconfirmed.clone();
+        if addresses.is_empty() {
+            return Vec::new();
+        }
+        // A value that an import could not read may be somebody else's.
+        let is_imported = self.private.get().was_imported();
+        // The elements of a collection share an address, and a change of one sends all.
+        let mut found: BTreeMap<String, Option<Unconfirmed>> = BTreeMap::new();
+        decision.walk(&mut |attribute, chain, step| {
+            let address = address(chain);
+            if !addresses.contains(&address) {
+                return true;
+            }
+            let effect = step.effect(attribute);
+            let is_configured = effect == Effect::Keep;
+            if effect.is_change() {
+                found.insert(address, None);
+            } else if is_configured || is_cleared_on_removal(attribute) {
+                let is_single = declared(self.declaration.attributes, &address).is_some();
+                let can_be_sent =
+                    is_single && self.can_update(chain) && (is_configured || !is_imported);
+                found.entry(address.clone()).or_insert(Some(Unconfirmed {
+                    address,
+                    is_configured,
+                    can_be_sent,
+                }));
+            }
+            false
+        });
+        found.into_values().flatten().collect()
+    }
+
+    /// Warns in a plan. `decision` has only the changes that the plan shows.
+    pub(super) fn warn_of_unconfirmed_values(
+        &self,
+        decision: &Decision,
+        diagnostics: &mut Diagnostics,
+    ) {
+        for one in self.unconfirmed(decision) {
+            let problem = match one.is_configured {
+                true => "may not have its configured value: a failed update may have changed it",
+                false => {
+                    "is not configured, but the API may still have the value of an earlier request"
+                }
+            };
+            let remedy = match (one.can_be_sent, one.is_configured) {
+                (false, _) => "Check it in the API. This warning ends with the next update.",
+                (true, true) => "The next update of this object sends it again.",
+                (true, false) => {
+                    "The next update of this object clears it, unless `ignore_changes` lists it."
+                }
+            };
+            diagnostics.warning(
+                "The API may have another value than the state",
+                format!(
+                    "`{}` {problem}, and no read shows it. {remedy}",
+                    one.address
+                ),
+            );
+        }
+    }
+
+    /// Records the values that a write has sent, and of which the response has no trace.
+    pub(super) fn note_omitted(
+        &self,
+        written: Written<'_>,
+        differences: &[Difference],
+        stored: &Value,
+    ) {
+        let missing = differences.iter().filter(|one| {
+            one.mismatch == Mismatch::Missing && stored.get(&one.path).is_none_or(Value::is_null)
+        });
+        for difference in missing {
+            let chain = observations::chain(self.declaration, &difference.path);
+            let place = String::from_iter(chain.iter().map(|one| pointer::of_attribute(one)));
+            // A null in the response says that the server has no value.
+            let response = written.exchange.last_json();
+            if response.is_none_or(|json| json.pointer(&place).is_none()) {
+                self.private.get().unconfirmed.insert(address(&chain));
+            }
+        }
+    }
+}
+
+fn is_cleared_on_removal(attribute: &Attribute) -> bool {
+    let is_kept = attribute.presence == Presence::OptionalComputed && !attribute.is_reset();
+    attribute.is_argument() && !is_kept && !attribute.write_only && attribute.clear != Clear::Omit
+}
