@@ -22,6 +22,7 @@ mod restore;
 mod secrets;
 pub(crate) mod substitutes;
 pub(crate) mod takeover;
+mod theirs;
 pub(crate) mod variants;
 mod visit;
 
@@ -41,3 +42,4 @@ pub(crate) use secrets::{
     drop_masks, expect_new_secrets, forget_unread, is_unread, keep_open_secrets, keep_secrets,
     renew_secrets,
 };
+pub(crate) use theirs::Theirs;

@@ -296,15 +296,18 @@ pub(crate) fn follow_server(
 pub(crate) fn echo_versions(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
     let root = Peers::root(prior, &Value::Null);
     visit(attributes, plan, &root, &mut |attribute, value, peers| {
-        let is_version = match attribute.name {
-            "version" => matches!(attribute.kind, Kind::Integer),
-            name => matches!(name, "resource_version" | "lock_version" | "row_version"),
-        };
-        if value.is_unknown() && is_version {
+        if value.is_unknown() && is_version(attribute) {
             *value = peers.prior.clone();
         }
         matches!(attribute.kind, Kind::Object(_))
     });
+}
+
+pub(super) fn is_version(attribute: &Attribute) -> bool {
+    match attribute.name {
+        "version" => matches!(attribute.kind, Kind::Integer),
+        name => matches!(name, "resource_version" | "lock_version" | "row_version"),
+    }
 }
 
 /// The last two segments of the path that reads the object, as in `/widgets/7`.

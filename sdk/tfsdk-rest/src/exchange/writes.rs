@@ -3,6 +3,7 @@
 
 use super::ledger::Ledger;
 use super::{Exchange, Reply, Retries};
+use crate::convergence::Theirs;
 use crate::declaration::{Kind, Method, Operation};
 use crate::failure::Failure;
 use crate::value::secrets::{Secrets, may_be_secret};
@@ -46,6 +47,10 @@ pub(crate) struct Writes {
     pub contested: BTreeSet<&'static str>,
     /// The state according to that read.
     pub theirs: Value,
+    /// The prior state of an update, until a read before its first write has been compared with it.
+    pub unchecked_prior: Option<Value>,
+    /// The unconfigured values that this read has found changed, which the requests keep.
+    pub changes_of_others: Option<Theirs>,
     /// For how long a write is repeated after a 404, because its object or parent is new.
     pub patience: Option<Duration>,
     /// If `Some`, receives the JSON of the next object that is decoded.

@@ -24,13 +24,16 @@ impl RestResource {
         }
         let completed = completed?;
         let write = write.with(completed.as_ref().unwrap_or(write.decision));
-        let content = write.decision.content();
         if self.declaration.binding.element.is_some() {
             return self.send_as(write, Intent::Put).await;
         }
         let read = match (kind(update), &self.declaration.binding.read) {
             (Body::Echo, Some(read)) => read,
-            _ => return Ok(explain_version_conflict(write.call().await?, update)),
+            _ => {
+                let decision = self.keeping_changes_of_others(write);
+                let reply = write.with(&decision).call().await?;
+                return Ok(explain_version_conflict(reply, update));
+            }
         };
         let accepted = match exchange.call(read, arguments, None).await? {
             gone @ Reply::Gone(_) => return Ok(gone),
@@ -50,9 +53,12 @@ impl RestResource {
         };
         let stored = response::decode(attributes, current, "").value;
         exchange.mask_secrets_of(&stored);
-        let current = self.unmasked(exchange, &Masks::of(attributes, content, &stored), current);
+        self.note_changes_of_others(write, &stored);
+        let decision = self.keeping_changes_of_others(write);
+        let masks = Masks::of(attributes, decision.content(), &stored);
+        let current = self.unmasked(exchange, &masks, current);
         let reply = exchange
-            .call_onto(update, arguments, Some(write.decision), Some(&current))
+            .call_onto(update, arguments, Some(&decision), Some(&current))
             .await?;
         Ok(explain_version_conflict(reply, update))
     }

@@ -148,6 +148,9 @@ impl RestResource {
                 stored = decoded;
             }
         }
+        if !stored.is_null() {
+            self.note_changes_of_others(write, &stored);
+        }
         Ok(Masks::of(attributes, write.decision.content(), &stored))
     }
 
@@ -159,7 +162,8 @@ impl RestResource {
         parent: &mut Json,
         intent: Intent,
     ) -> Result<Option<Failure>, Failure> {
-        let (exchange, arguments, decision) = (write.exchange, write.arguments, write.decision);
+        let (exchange, arguments) = (write.exchange, write.arguments);
+        let decision = &self.keeping_changes_of_others(write);
         let attributes = self.declaration.attributes;
         let at = pointer::of(element.at);
         let map = read.entries.filter(|_| entries::bare_key(read).is_none());

@@ -56,6 +56,7 @@ impl RestResource {
             .await
             .map_err(unread)?;
         Ok(found.map(|(current, json)| {
+            self.note_changes_of_others(write, &current);
             self.keep_unmanaged(exchange, content, &json);
             current
         }))

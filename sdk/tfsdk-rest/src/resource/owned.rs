@@ -13,7 +13,7 @@ use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
     Decision, Masks, Phase, View, is_json_object, is_of_another_variant, unseen_secrets,
 };
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -117,6 +117,7 @@ impl RestResource {
             return Ok(None);
         };
         exchange.mask_secrets_of(&current.value);
+        self.note_changes_of_others(write, &current.value);
         let mut masks = Masks::of(attributes, content, &current.value);
         masks.is_foreign = true;
         let mut decision = write.decision.clone();
@@ -133,8 +134,23 @@ impl RestResource {
             let foreign =
                 masks.strip_value(&untyped::json(&foreign).unwrap_or_default(), attribute);
             let foreign = typed(&attribute.kind, &foreign);
+            let arrange =
+                |managed: &Value| places_of_foreign(attribute, managed, stored, [plan, prior]);
+            if attribute.kind.has(|one| one.write_only) {
+                decision.make_room(name, &arrange(plan));
+            }
             decision.adjust(|object| {
-                let all = joined(at(object, name).clone(), &foreign);
+                let managed = at(object, name);
+                let all = match (managed, &foreign) {
+                    (Value::List(own), Value::List(foreign)) => {
+                        let mut all = own.clone();
+                        for (place, element) in arrange(managed).into_iter().zip(foreign) {
+                            all.insert(place, element.clone());
+                        }
+                        Value::List(all)
+                    }
+                    _ => joined(managed.clone(), &foreign),
+                };
                 if !all.is_null() {
                     put_into(attributes, object, name, all);
                 }
@@ -199,6 +215,34 @@ fn partition_elements(attribute: &Attribute, known: &[&Value], stored: &Value) -
     }
 }
 
+/// The index that each foreign element of the list `stored` gets among the `managed` ones, in ascending order. It stays
+/// between the same managed elements, and behind those that take the place of removed ones.
+fn places_of_foreign(
+    attribute: &Attribute,
+    managed: &Value,
+    stored: &Value,
+    known: [&Value; 2],
+) -> Vec<usize> {
+    let (Kind::List(element), Value::List(managed)) = (attribute.kind, managed) else {
+        return Vec::new();
+    };
+    let key = |value: &Value| identifying(attribute, element, value);
+    let own = BTreeSet::from_iter(known.into_iter().flat_map(elements).map(key));
+    let positions = BTreeMap::from_iter(managed.iter().map(key).zip(0_usize..));
+    let staying = BTreeSet::from_iter(elements(stored).iter().map(key));
+    let is_new =
+        |index: usize| (managed.get(index)).is_some_and(|one| !staying.contains(&key(one)));
+    let (mut places, mut passed) = (Vec::new(), 0);
+    for one in elements(stored).iter().map(key) {
+        match positions.get(&one) {
+            Some(position) => passed = passed.max(position + 1),
+            None if own.contains(&one) => passed += usize::from(is_new(passed)),
+            None => places.push(passed + places.len()),
+        }
+    }
+    places
+}
+
 /// Null if the collection is not configured, else `managed`.
 fn unless_unconfigured(known: &[&Value], managed: Value) -> Value {
     match known.iter().all(|value| value.is_null()) {
@@ -221,5 +265,41 @@ fn joined(managed: Value, foreign: &Value) -> Value {
             Value::set(managed.into_iter().chain(foreign.clone()))
         }
         (managed, _) => managed,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::{STRING, list};
+
+    /// Capital letters are the elements of others.
+    fn written(stored: &str, plan: &str) -> String {
+        let value =
+            |text: &str| Value::list(text.chars().map(|one| Value::string(one.to_string())));
+        let prior = value(&stored.replace(char::is_uppercase, ""));
+        let (rules, planned) = (list("rules", &STRING), value(plan));
+        let places = places_of_foreign(&rules, &planned, &value(stored), [&planned, &prior]);
+        let mut all = plan.to_owned();
+        for (place, foreign) in places.into_iter().zip(stored.matches(char::is_uppercase)) {
+            all.insert_str(place, foreign);
+        }
+        all
+    }
+
+    #[test]
+    fn the_elements_of_others_keep_their_places() {
+        for (stored, plan, expected) in [
+            ("XaYbZ", "ab", "XaYbZ"),
+            ("XaYbZ", "b", "XYbZ"),
+            ("aX", "b", "bX"),
+            ("aX", "ab", "aXb"),
+            ("Xa", "ba", "Xba"),
+            ("aXb", "ba", "baX"),
+            ("XY", "a", "XYa"),
+            ("abX", "", "X"),
+        ] {
+            assert_eq!(written(stored, plan), expected, "{stored} to {plan}");
+        }
     }
 }

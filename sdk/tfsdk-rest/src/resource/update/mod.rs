@@ -54,6 +54,7 @@ impl RestResource {
         let known = Known::nothing().config(config).plan(plan).prior(prior);
         let exchange = &self.exchange(self.client()?, request.context, known);
         exchange.writes().patience = self.lag_left(exchange);
+        exchange.writes().unchecked_prior = Some(prior.clone());
         let unchanged = versions::unchanged(self.declaration, plan, prior);
         let content = Content {
             unchanged: &unchanged,

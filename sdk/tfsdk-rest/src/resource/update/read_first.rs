@@ -1,11 +1,13 @@
 //! Reads the object before an update where that is needed: to send back the properties that the update would erase, or
 //! to notice changes that someone else has made since the plan. Most partial updates need no read.
 
+use crate::convergence::Theirs;
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
 use crate::value::{changed, is_empty, member};
+use crate::wire::request::Decision;
 use tfsdk::Value;
 
 impl RestResource {
@@ -29,6 +31,35 @@ impl RestResource {
             self.mark_contested(exchange, left_to_server, content.prior, current);
         }
         Ok(())
+    }
+
+    /// Records the unconfigured values that someone else has changed since the plan. `current` was read for `write`.
+    pub(in crate::resource) fn note_changes_of_others(&self, write: Write<'_>, current: &Value) {
+        let (exchange, decision) = (write.exchange, write.decision);
+        let prior = exchange.writes().unchecked_prior.take();
+        // After a write, the server itself may have changed them.
+        let (Some(prior), []) = (prior, exchange.writes().ledger.clone().entries()) else {
+            return;
+        };
+        let current = self.refreshed(&prior, current.clone());
+        let objects = [decision.content().config, &prior];
+        let is_ignored = |address: &str| decision.is_ignored(address);
+        if let Some(theirs) =
+            Theirs::find(self.declaration.attributes, objects, current, is_ignored)
+        {
+            let mut writes = exchange.writes();
+            writes.contested.extend(theirs.names());
+            writes.changes_of_others = Some(theirs);
+        }
+    }
+
+    /// The decision of `write` with those values in place of the planned ones.
+    pub(in crate::resource) fn keeping_changes_of_others(&self, write: Write<'_>) -> Decision {
+        let mut decision = write.decision.clone();
+        if let Some(theirs) = &write.exchange.writes().changes_of_others {
+            decision.adjust(|object| theirs.put_into(object));
+        }
+        decision
     }
 
     /// Records which of `attributes` someone else has changed since the plan.

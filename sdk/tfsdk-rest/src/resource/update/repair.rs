@@ -5,16 +5,16 @@ use super::send::LastResort;
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::removal::null_members;
-use crate::convergence::{Against, compare, own_part, restore_blanked, restore_filled};
-use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
+use crate::convergence::{Against, Theirs, compare, own_part, restore_blanked, restore_filled};
+use crate::declaration::{Attribute, Body, Operation, Presence, Step};
 use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::settle::{Observed, Written};
 use crate::resource::{RestResource, write::Write};
-use crate::value::{at, changed, elements, is_zero, member, put, put_into};
+use crate::value::{at, changed, is_zero, member, put, put_into};
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
-    Decision, Phase, View, carries, explicit_null, kind, may_be_merged, with_nulls,
+    Decision, Phase, View, carries, explicit_null, is_merge_patch, kind, may_be_merged, with_nulls,
 };
 use crate::wire::response::Decoded;
 use tfsdk::{Diagnostics, Value};
@@ -183,8 +183,8 @@ impl RestResource {
         }
     }
 
-    /// The attributes that the update omitted and that now differ. Someone changed them since the plan, so a repair
-    /// must not overwrite them. Empty if the server seems to reset omitted values, as it may then be the cause.
+    /// The attributes that someone else has changed since the plan, so that a repair must not overwrite them: those that a
+    /// read before the update has found changed, and those that it omitted and that differ now, unless they look reset.
     fn changed_by_others(
         &self,
         written: Written<'_>,
@@ -192,33 +192,38 @@ impl RestResource {
         has_lost_filled: bool,
     ) -> Vec<&'static str> {
         let (carried, memory) = (self.carried_by(written), self.memory());
+        let theirs = written.exchange.writes().changes_of_others.clone();
+        let mut names = Vec::from_iter(theirs.iter().flat_map(Theirs::names));
+        if has_lost_filled || memory.blanks_omitted() {
+            return names;
+        }
         let attributes = self.declaration.attributes.iter();
         let omitted = attributes.filter(|one| one.is_argument() && !carried.has(one.name));
         let (differing, unchanged): (Vec<&Attribute>, Vec<&Attribute>) = omitted
             .partition(|one| changed(one, member(refreshed, one.name), member(target, one.name)));
-        let is_default = |one: &&Attribute| is_default(one, &memory, member(refreshed, one.name));
+        let is_configured = |one: &Attribute| !member(written.content.config, one.name).is_null();
+        let is_default = |one: &Attribute| is_default(one, &memory, member(refreshed, one.name));
         // A server that resets omitted values resets them all, so one that remains shows that it does not.
         let has_survivor = unchanged.iter().any(|one| {
             let is_resettable = one.presence != Presence::Required && !one.replaces && one.returned;
-            is_resettable && !member(written.content.config, one.name).is_null() && !is_default(one)
+            is_resettable && is_configured(one) && !is_default(one)
         });
-        let may_be_default = |one: &&Attribute| {
-            let is_scalar = matches!(
-                one.kind,
-                Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
-            );
-            let is_configured = !member(written.content.config, one.name).is_null();
-            // Some servers reset just one list, to undocumented default elements.
-            let stored = elements(member(refreshed, one.name));
-            let has_lost_elements = elements(member(target, one.name))
-                .iter()
-                .any(|element| !stored.contains(element));
-            is_default(one) || is_configured && (is_scalar && !has_survivor || has_lost_elements)
+        let update = self.declaration.binding.update.iter();
+        let keeps_by_standard = update.clone().any(is_merge_patch)
+            || update.clone().any(|one| kind(one) == Body::JsonPatch);
+        // An undocumented default looks like a change of others, until the previous update has also changed a value.
+        let findings = self.private.get().findings.clone();
+        let is_recurring = findings.iter().any(|one| one.mismatch == Mismatch::Changed);
+        let looks_reset = |one: &Attribute| match keeps_by_standard {
+            true => is_default(one) && !has_survivor,
+            false => is_default(one) || is_recurring && is_configured(one),
         };
-        match has_lost_filled || memory.blanks_omitted() || differing.iter().any(may_be_default) {
-            true => Vec::new(),
-            false => differing.iter().map(|one| one.name).collect(),
-        }
+        let resets_all = !has_survivor && differing.iter().any(|one| looks_reset(one));
+        let others = differing
+            .iter()
+            .filter(|one| !resets_all && !looks_reset(one));
+        names.extend(others.map(|one| one.name));
+        names
     }
 
     /// Whether `update` with all values differs from the requests that were sent. A follow-up request may be an action,

@@ -60,6 +60,19 @@ impl Decision {
         edit(self.prior_mut());
     }
 
+    /// Announces that the planned list at `address` gets elements of others at these ascending `places`, so that each
+    /// configured write-only value stays with its element.
+    pub(crate) fn make_room(&mut self, address: &str, places: &[usize]) {
+        let config = self.aligned.get_or_insert_with(|| self.config.clone());
+        if let Value::List(mut all) = at(config, address).clone() {
+            for place in places {
+                all.insert(all.len().min(*place), Value::Null);
+            }
+            put(Arc::make_mut(config), address, Value::List(all));
+            self.sides = Arc::default();
+        }
+    }
+
     /// Drops the changes that one request cannot have: those that were `sent` before it, and those that `wait`.
     pub(crate) fn only(&self, sent: &[&Attribute], wait: &[&Attribute]) -> Self {
         let stored = sent.iter().map(|one| {

@@ -33,6 +33,8 @@ pub(crate) struct Decision {
     pub(super) attributes: &'static [Attribute],
     pub(crate) phase: Phase,
     config: Arc<Value>,
+    /// The configuration with a gap for each element of others in the plan, if there are any beside write-only values.
+    aligned: Option<Arc<Value>>,
     plan: Arc<Value>,
     prior: Arc<Value>,
     unchanged: Vec<(&'static str, &'static str)>,
@@ -60,6 +62,7 @@ impl Decision {
             attributes,
             phase: content.phase,
             config: shared(content.config),
+            aligned: None,
             prior: shared(content.prior),
             plan,
             unchanged: content.unchanged.to_vec(),
@@ -80,6 +83,7 @@ impl Decision {
             attributes,
             phase: Phase::Update,
             config: Arc::new(content.config.clone()),
+            aligned: None,
             plan: Arc::new(plan),
             prior: Arc::new(prior),
             ignored: Arc::new(ignored),
@@ -120,7 +124,8 @@ impl Decision {
                     put(Arc::make_mut(&mut held), secret, value);
                 }
             }
-            let wanted = wanted(self.attributes, &self.config, &self.plan);
+            let config = self.aligned.as_ref().unwrap_or(&self.config);
+            let wanted = wanted(self.attributes, config, &self.plan);
             Sides { wanted, held }
         })
     }
@@ -300,7 +305,7 @@ fn wanted(attributes: &[Attribute], config: &Value, plan: &Value) -> Value {
     }))
 }
 
-/// A planned value with the write-only ones inside. Sets cannot hold any, and others' elements end a list.
+/// A planned value with the write-only ones inside. Sets cannot hold any.
 fn completed(kind: &Kind, config: &Value, plan: &Value) -> Value {
     match (kind, config, plan) {
         _ if !kind.has(|one| one.write_only) => plan.clone(),

@@ -1,0 +1,90 @@
+//! Keeps the values that someone else has changed between the plan and the apply, if the configuration does not set them.
+//! A request that replaces an object would otherwise send the planned ones back.
+
+use super::plan::is_version;
+use super::visit::{Peers, visit};
+use crate::declaration::Attribute;
+use crate::value::secrets::may_be_secret;
+use crate::value::{changed, member};
+use tfsdk::Value;
+
+/// The changes of others to one object.
+#[derive(Clone, Debug)]
+pub(crate) struct Theirs {
+    attributes: &'static [Attribute],
+    prior: Value,
+    /// The prior state with those changes.
+    current: Value,
+}
+
+impl Theirs {
+    /// Compares `current`, the state that a refresh would give now, with `prior`. `None` if only configured values differ.
+    pub(crate) fn find(
+        attributes: &'static [Attribute],
+        [config, prior]: [&Value; 2],
+        mut current: Value,
+        is_ignored: impl Fn(&str) -> bool,
+    ) -> Option<Self> {
+        let (root, mut has_any) = (Peers::root(prior, config), false);
+        visit(
+            attributes,
+            &mut current,
+            &root,
+            &mut |attribute, value, peers| {
+                let is_open = peers.other.is_null() && attribute.provider_default().is_none()
+                    || is_ignored(&peers.address());
+                let is_theirs = is_open
+                    && !peers.guessed
+                    && can_be_theirs(attribute)
+                    && !value.is_null()
+                    && changed(attribute, value, peers.prior);
+                has_any |= is_theirs;
+                let has_parts = !is_open && !attribute.kind.members().is_empty();
+                if !is_theirs && !has_parts {
+                    value.clone_from(peers.prior);
+                }
+                has_parts && value != peers.prior
+            },
+        );
+        has_any.then(|| Self {
+            attributes,
+            prior: prior.clone(),
+            current,
+        })
+    }
+
+    /// The top-level attributes that have such a change.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
+        let names = self.attributes.iter().map(|one| one.name);
+        names.filter(|name| member(&self.current, name) != member(&self.prior, name))
+    }
+
+    /// Puts their values into `object`, a plan or a prior state, where that has the prior one.
+    pub(crate) fn put_into(&self, object: &mut Value) {
+        let root = Peers::root(&self.prior, &self.current);
+        visit(
+            self.attributes,
+            object,
+            &root,
+            &mut |attribute, value, peers| {
+                if peers.other == peers.prior || peers.other.is_null() || peers.renamed {
+                    return false;
+                }
+                let has_parts = !attribute.kind.members().is_empty() && !peers.prior.is_null();
+                if !has_parts && value == peers.prior && !peers.excluded {
+                    value.clone_from(peers.other);
+                }
+                has_parts
+            },
+        );
+    }
+}
+
+fn can_be_theirs(attribute: &Attribute) -> bool {
+    let is_hidden = |one: &Attribute| !one.returned || may_be_secret(one);
+    attribute.is_argument()
+        && !attribute.inline
+        && !attribute.has_exclusions()
+        && !is_version(attribute)
+        && !is_hidden(attribute)
+}
