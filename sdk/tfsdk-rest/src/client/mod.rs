@@ -7,6 +7,7 @@ mod codec;
 pub(crate) mod connection;
 pub(crate) mod crypto;
 pub(crate) mod deletions;
+pub(crate) mod edits;
 pub(crate) mod endpoint;
 mod limit;
 mod limits;
@@ -78,6 +79,7 @@ pub struct Client {
     /// The number of successful responses so far.
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
+    pub(crate) edits: edits::Edits,
     pub(crate) deletions: deletions::Deletions,
     pub(crate) provider: Option<&'static crate::declaration::Provider>,
     /// A cache that lasts until the next request that is not a `GET`.
@@ -108,6 +110,7 @@ impl Client {
             http,
             successes: AtomicU64::new(0),
             recent: recent::Recent::default(),
+            edits: edits::Edits::default(),
             deletions: deletions::Deletions::default(),
             provider: None,
             until_write: read_cache::ReadCache::default(),

@@ -150,6 +150,8 @@ impl<'a> Exchange<'a> {
         object: &Json,
         base: &str,
     ) -> Result<Decoded, Failure> {
+        let caught_up = self.caught_up(object);
+        let object = caught_up.as_ref().unwrap_or(object);
         let changed = self.after_hooks(object)?;
         let object = changed.as_ref().unwrap_or(object);
         let decoded = response::decode(attributes, object, base);
@@ -270,7 +272,7 @@ impl<'a> Exchange<'a> {
         self
     }
 
-    fn source<'v>(&self, arguments: &'v Value) -> Source<'v> {
+    pub(crate) fn source<'v>(&self, arguments: &'v Value) -> Source<'v> {
         Source {
             attributes: self.attributes,
             path_parameters: self.path_parameters,

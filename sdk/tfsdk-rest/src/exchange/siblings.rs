@@ -62,6 +62,14 @@ impl Writing {
         progress.overlapped_at_start || self.siblings.writes.borrow().begun > progress.number
     }
 
+    /// Waits for a lock. Its holder may be a sibling that waits for the running writes, so this one is none meanwhile.
+    pub(crate) async fn standing_by<T>(&self, lock: impl Future<Output = T>) -> T {
+        self.suspend();
+        let lock = lock.await;
+        self.resume();
+        lock
+    }
+
     fn resume(&self) {
         let mut progress = self.progress();
         self.siblings.writes.send_modify(|writes| {

@@ -3,10 +3,12 @@
 
 use super::ledger::Ledger;
 use super::{Exchange, Reply, Retries};
+use crate::client::edits::Recorded;
 use crate::convergence::Theirs;
 use crate::declaration::{Kind, Method, Operation};
 use crate::failure::Failure;
 use crate::value::secrets::{Secrets, may_be_secret};
+use crate::wire::edit::Edit;
 use crate::wire::request::kept::Kept;
 use crate::wire::request::{Masks, Request};
 use crate::wire::response::Response;
@@ -55,6 +57,8 @@ pub(crate) struct Writes {
     pub patience: Option<Duration>,
     /// If `Some`, receives the JSON of the next object that is decoded.
     pub object: Option<Json>,
+    /// The edits of this run, which are applied to that object before it is decoded.
+    pub edits: Vec<Recorded>,
     /// Whether the last error response says that something does not exist.
     pub says_absent: bool,
     /// The words of the last error response, normalised by `fold`.
@@ -100,6 +104,33 @@ impl Exchange<'_> {
         if let Some(wanted) = &mut self.writes().object {
             wanted.clone_from(object);
         }
+    }
+
+    /// Records the edits of an accepted write, for the later writes of `object` in this run.
+    pub(crate) fn record_edits(&self, object: &str, edits: Vec<Edit>) {
+        self.client.edits.add(object, edits, &self.secrets);
+    }
+
+    /// Applies the `edits` that `object` lacks, because it was read too soon after them. Returns whether there were any.
+    pub(crate) fn catch_up(&self, edits: &[Recorded], object: &mut Json) -> bool {
+        let mut was_stale = false;
+        for one in edits {
+            if one.edit.apply(object) {
+                one.secrets.teach(&self.foreign);
+                was_stale = true;
+            }
+        }
+        was_stale
+    }
+
+    /// `object` with the edits that the next write must not undo; `None` if it has them.
+    pub(super) fn caught_up(&self, object: &Json) -> Option<Json> {
+        let edits = std::mem::take(&mut self.writes().edits);
+        if edits.is_empty() {
+            return None;
+        }
+        let mut object = object.clone();
+        self.catch_up(&edits, &mut object).then_some(object)
     }
 
     /// Adds the attributes `names` of a further read to the kept JSON, if a write replaces one of its parts.

@@ -51,6 +51,9 @@ impl RestResource {
                 accepted.call
             )));
         };
+        let mut current = current.clone();
+        exchange.catch_up(&self.recent_edits(write), &mut current);
+        let current = &self.without_secrets_of_elements(write, current);
         let stored = response::decode(attributes, current, "").value;
         exchange.mask_secrets_of(&stored);
         self.note_changes_of_others(write, &stored);

@@ -1,15 +1,17 @@
 //! Writes a resource that is one element of a list or map in a parent object, such as a rule of a firewall: reads the
 //! parent, changes the element, and writes the parent back. Other elements and unmanaged properties are preserved.
 
-use super::{RestResource, find, lock, write::Write};
+use super::{RestResource, find, write::Write};
 use crate::declaration::{Element, Kind, Method, Operation};
 use crate::exchange::{Accepted, Refusal, Reply};
 use crate::failure::Failure;
 use crate::value::{decode_quietly, entries, look_up, pointer};
+use crate::wire::edit::{Edit, Matcher};
 use crate::wire::request::{
     Content, Masks, Phase, Request, argument, element_body, is_merge_patch, unseen_secrets,
 };
 use crate::wire::response::parse_quietly;
+use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -29,48 +31,24 @@ impl RestResource {
         element: &Element,
         intent: Intent,
     ) -> Result<Reply, Failure> {
-        let (exchange, arguments, operation) = (write.exchange, write.arguments, write.operation);
+        let (exchange, operation) = (write.exchange, write.operation);
         let Some(read) = &self.declaration.binding.read else {
             return Err(Failure::new(
                 "The resource has no operation to read its parent object. This is a bug in the \
                  provider; report it to the provider's maintainer.",
             ));
         };
-        let mut request = exchange.request(operation, arguments, None)?;
-        let parent = format!("{} {}", request.server, request.path);
-        let _turn = lock::acquire(&parent, exchange.context).await?;
-        let (mut tries, mut is_partial) = (0, false);
+        let mut request = exchange.request(operation, write.arguments, None)?;
+        let _turn = self.take_turn(exchange, write.arguments).await?;
+        let mut pauses = self.read_retries(exchange);
+        let (mut has_retried, mut is_partial) = (false, false);
         loop {
-            tries += 1;
-            let accepted = match exchange.call(read, arguments, None).await? {
-                Reply::Gone(failure) => match intent {
-                    Intent::Remove => return Ok(Reply::Gone(failure)),
-                    Intent::Put => {
-                        return Err(failure.advise(
-                            "The parent object does not exist. Nothing was changed. Create it \
-                             first, or correct the arguments that refer to it.",
-                        ));
-                    }
-                },
-                reply => reply.accepted().map_err(|failure| {
-                    failure.and(
-                        "The provider must read the parent object before updating it. \
-                        Nothing was changed.",
-                    )
-                })?,
+            let accepted = match exchange.call(read, write.arguments, None).await? {
+                gone @ Reply::Gone(_) if intent == Intent::Remove => return Ok(gone),
+                reply => parent_read(reply)?,
             };
-            let json = exchange.json(read, &accepted, self.declaration.attributes)?;
-            let parent = json.and_then(|mut json| {
-                let found = json.pointer_mut(&pointer::of(element.parent))?;
-                Some(std::mem::replace(found, Json::Null))
-            });
-            let Some(shown @ Json::Object(_)) = parent else {
-                return Err(Failure::new(format!(
-                    "{} returned no parent object to update. Nothing was changed. Report this to \
-                     the provider's maintainer.",
-                    accepted.call
-                )));
-            };
+            let mut shown = self.parent_in(write, (read, element), &accepted)?;
+            let was_stale = exchange.catch_up(&self.recent_edits(write), &mut shown);
             let masks = self.masks_of_parent(write, &shown, (read, element))?;
             let mut parent = masks.strip(&shown);
             // A key such as `*` is no mask.
@@ -78,23 +56,34 @@ impl RestResource {
             if let Some(keys) = entries::bare_key(read).and(shown.pointer(&at)) {
                 parent.insert(&at, keys.clone());
             }
+            let before = parent.clone();
             let place = (read, element, &accepted);
-            let before = is_merge_patch(operation).then(|| parent.clone());
             if let Some(gone) = self.change_element(write, place, &mut parent, intent)? {
                 return Ok(Reply::Gone(gone));
             }
-            if let Some(before) = &before {
-                entries::mark_removed(&mut parent, before);
-            }
-            let own = usize::from(intent == Intent::Put);
-            let has_others = elements_of(&parent, element).count() > own;
             let others = other_properties(&parent, &at);
-            if let (true, Json::Object(all)) = (is_partial, &mut parent) {
+            let mut body = parent.clone();
+            if is_merge_patch(operation) {
+                entries::mark_removed(&mut body, &before);
+            }
+            let has_others =
+                elements_of(&body, element).count() > usize::from(intent == Intent::Put);
+            if let (true, Json::Object(all)) = (is_partial, &mut body) {
                 all.retain(|name, _| !others.contains(name));
             }
-            request.write(operation, parent, accepted.response.header("etag"));
-            return match exchange.send(&request).await? {
-                Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
+            request.write(operation, body, accepted.response.header("etag"));
+            match exchange.send(&request).await? {
+                Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
+                    // A read that lags has the old ETag too.
+                    let awaits_read = was_stale && pauses.pause().await;
+                    if !awaits_read && std::mem::replace(&mut has_retried, true) {
+                        return Err(failure.and(&format!(
+                            "The provider tried twice to update the parent object {}, and another client changed it \
+                             each time.",
+                            accepted.call.trim_start_matches("GET ")
+                        )));
+                    }
+                }
                 // Some `PATCH`es erase what they lack, so the other properties are left out only if the API refuses one.
                 Reply::Refused(failure, Refusal::Other)
                     if !is_partial
@@ -102,33 +91,95 @@ impl RestResource {
                         && failure.is_invalid_request()
                         && others.iter().any(|name| exchange.writes().is_named(name)) =>
                 {
-                    tries = 0;
+                    has_retried = false;
                     is_partial = true;
-                    continue;
-                }
-                Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
-                    Err(failure.and(&format!(
-                        "The provider tried twice to update the parent object {}, and another client \
-                 changed it each time.",
-                        accepted.call.trim_start_matches("GET ")
-                    )))
                 }
                 Reply::Accepted(accepted) => {
-                    // Without the parent in the response, any secret that was left out may be gone.
                     let json = parse_quietly(&accepted.response.body).unwrap_or_default();
                     let after = json.pointer(&pointer::of(element.parent));
-                    let after = after.filter(|one| one.pointer(&pointer::of(element.at)).is_some());
+                    let after = after.filter(|one| one.pointer(&at).is_some());
+                    // Without the parent in the response, any secret that was left out may be gone.
                     let mut erased = masks.erased(&shown, after.unwrap_or(&masks.strip(&shown)));
-                    if has_others && !(before.is_some() && read.entries.is_some()) {
+                    if has_others && !(is_merge_patch(operation) && read.entries.is_some()) {
                         let attributes = self.declaration.attributes;
                         erased.extend(unseen_secrets(attributes, &shown, element.at));
                     }
                     exchange.writes().erased.extend(erased);
-                    Ok(Reply::Accepted(accepted))
+                    self.record_element(write, (read, element), [&shown, &before, &parent], after);
+                    return Ok(Reply::Accepted(accepted));
                 }
-                reply => Ok(reply),
-            };
+                reply => return Ok(reply),
+            }
         }
+    }
+
+    /// The parent object in the response to its read.
+    fn parent_in(
+        &self,
+        write: Write<'_>,
+        (read, element): (&'static Operation, &Element),
+        accepted: &Accepted,
+    ) -> Result<Json, Failure> {
+        let json = (write.exchange).json(read, accepted, self.declaration.attributes)?;
+        let parent = json.and_then(|mut json| {
+            let found = json.pointer_mut(&pointer::of(element.parent))?;
+            Some(std::mem::take(found))
+        });
+        parent
+            .filter(|one| one.as_object().is_some())
+            .ok_or_else(|| {
+                Failure::new(format!(
+                    "{} returned no parent object to update. Nothing was changed. Report this to \
+                 the provider's maintainer.",
+                    accepted.call
+                ))
+            })
+    }
+
+    /// Records the accepted change of the element. The parent was `shown`, then `stripped` of its masks, and `sent` with the
+    /// change. If it was `returned`, that has what the server has added to the element.
+    fn record_element(
+        &self,
+        write: Write<'_>,
+        (read, element): (&'static Operation, &Element),
+        [shown, stripped, sent]: [&Json; 3],
+        returned: Option<&Json>,
+    ) {
+        let Some(object) = self.shared_object(write.exchange, write.arguments) else {
+            return;
+        };
+        let at = pointer::of(element.at);
+        if read.entries.is_some() && entries::bare_key(read).is_none() {
+            let empty = Json::object();
+            let map = |parent| Json::pointer(parent, &at).filter(|one| !one.is_null());
+            let [before, after] = [stripped, sent].map(|parent| map(parent).unwrap_or(&empty));
+            return (write.exchange).record_edits(&object, Edit::between(&at, before, after));
+        }
+        let (attributes, known) = (self.declaration.attributes, write.arguments.clone());
+        let is_own: Matcher = Arc::new(move |json| {
+            let keyed = entries::bare_key(read).map(|place| entries::element(json.clone(), place));
+            let wanted = find::criteria(attributes, read, &known).unwrap_or_default();
+            !wanted.is_empty()
+                && wanted
+                    .iter()
+                    .all(|one| one.is_in(keyed.as_ref().unwrap_or(json)))
+        });
+        let own = |parent: &Json| {
+            elements_of(parent, element)
+                .find(|one| is_own(one))
+                .cloned()
+        };
+        let before = own(shown).unwrap_or_default();
+        let returned = returned.and_then(own).filter(|one| *one != before);
+        let edit = Edit {
+            pointer: at,
+            after: own(sent)
+                .map(|sent| returned.unwrap_or(sent))
+                .unwrap_or_default(),
+            before,
+            element: Some(is_own),
+        };
+        write.exchange.record_edits(&object, vec![edit]);
     }
 
     /// What the read `parent` masks, judged by this resource's own element. Hides the secrets that it shows.
@@ -268,6 +319,19 @@ impl RestResource {
             None => write.call().await,
             Some(element) => self.write_element(write, element, intent).await,
         }
+    }
+}
+
+/// The response to the read of a parent that is to be written.
+fn parent_read(reply: Reply) -> Result<Accepted, Failure> {
+    match reply {
+        Reply::Gone(failure) => Err(failure.advise(
+            "The parent object does not exist. Nothing was changed. Create it first, or correct the arguments that \
+             refer to it.",
+        )),
+        reply => reply.accepted().map_err(|failure| {
+            failure.and("The provider must read the parent object before updating it. Nothing was changed.")
+        }),
     }
 }
 

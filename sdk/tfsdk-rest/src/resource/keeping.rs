@@ -51,12 +51,14 @@ impl RestResource {
         if !replaces_any || !is_json_object(operation) || is_read {
             return Ok(None);
         }
+        exchange.writes().edits = self.recent_edits(write);
         let found = self
             .read_whole(exchange, write.arguments)
             .await
             .map_err(unread)?;
         Ok(found.map(|(current, json)| {
             self.note_changes_of_others(write, &current);
+            let json = self.without_secrets_of_elements(write, json);
             self.keep_unmanaged(exchange, content, &json);
             current
         }))
@@ -105,6 +107,7 @@ impl RestResource {
         if planned.is_some() {
             self.private.get().etag = planned;
         }
+        exchange.writes().edits.clear();
         let json = exchange.writes().object.take();
         Ok(found?.map(|found| (found.value, json.unwrap_or_default())))
     }

@@ -16,21 +16,28 @@ static ALL: Mutex<BTreeMap<String, Weak<AsyncMutex<()>>>> = Mutex::new(BTreeMap:
 
 pub(super) type Lock = OwnedMutexGuard<()>;
 
+fn mutex(name: &str) -> Arc<AsyncMutex<()>> {
+    let mut all = ALL.lock().unwrap_or_else(PoisonError::into_inner);
+    all.retain(|_, mutex| mutex.strong_count() > 0);
+    let known = all.get(name).and_then(Weak::upgrade);
+    known.unwrap_or_else(|| {
+        let mutex = Arc::<AsyncMutex<()>>::default();
+        all.insert(name.to_owned(), Arc::downgrade(&mutex));
+        mutex
+    })
+}
+
+/// The lock `name`, if it is free.
+pub(super) fn try_acquire(name: &str) -> Option<Lock> {
+    mutex(name).try_lock_owned().ok()
+}
+
 /// Waits for the lock `name`.
 ///
 /// # Errors
 /// The RPC is cancelled or times out first.
 pub(super) async fn acquire(name: &str, context: &Context) -> Result<Lock, Failure> {
-    let mutex = {
-        let mut all = ALL.lock().unwrap_or_else(PoisonError::into_inner);
-        all.retain(|_, mutex| mutex.strong_count() > 0);
-        let known = all.get(name).and_then(Weak::upgrade);
-        known.unwrap_or_else(|| {
-            let mutex = Arc::<AsyncMutex<()>>::default();
-            all.insert(name.to_owned(), Arc::downgrade(&mutex));
-            mutex
-        })
-    };
+    let mutex = mutex(name);
     tokio::select! {
         biased;
         () = context.cancelled() => Err(Failure::new(format!(

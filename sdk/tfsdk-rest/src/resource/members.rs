@@ -218,6 +218,7 @@ impl RestResource {
                 }
                 (_, reply) => reply.accepted_write()?,
             };
+            self.record_member(exchange, known, (attribute, edit, element));
             let waited = self.await_follow_up(exchange, step, &accepted, known);
             waited.await.map_err(WaitFailure::failure)
         };

@@ -12,6 +12,7 @@
 //! | A request carries each planned change, or the plan or the apply says so | `write` |
 //! | An update takes no value from the configuration that `ignore_changes` kept out of its plan | `convergence::ignored` |
 //! | A value that only a failed or unechoed request had is sent again, or plans warn | `unconfirmed` |
+//! | No write of a run undoes another to the same object | `shared_object` |
 //! | A write preserves unconfigured and unreadable values | `keeping`, `update::aliases` |
 //! | Only a proven change replaces an object | `plan`, `replacement`, `headers` |
 //! | A shared list never reports a change or an absence | `from_list` |
@@ -57,6 +58,7 @@ mod read;
 mod refusals;
 mod replacement;
 mod settle;
+mod shared_object;
 mod siblings;
 mod similarities;
 mod stopped;

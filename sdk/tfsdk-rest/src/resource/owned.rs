@@ -108,11 +108,14 @@ impl RestResource {
             return Ok(None);
         }
         exchange.writes().object = Some(Json::Null);
+        exchange.writes().edits = self.recent_edits(write);
         let found = self
             .fetch(exchange, write.arguments)
             .await
             .map_err(unread)?;
+        exchange.writes().edits.clear();
         let json = exchange.writes().object.take().unwrap_or_default();
+        let json = self.without_secrets_of_elements(write, json);
         let Some(current) = found else {
             return Ok(None);
         };

@@ -56,6 +56,7 @@ impl RestResource {
         if self.declaration.binding.read.is_none() {
             return Ok(());
         }
+        self.client()?.edits.forget();
         let loaded = self.private.get().clone();
         let known = Known::nothing().prior(request.prior);
         let exchange = self.exchange(self.client()?, request.context, known);

@@ -14,14 +14,11 @@ impl RestResource {
         let create = binding.create.as_ref();
         let create = create.filter(|_| binding.lock.is_empty())?;
         let writing = Arc::new(Writing::begin(client.base_url(create)?, create));
-        // An element's write holds its parent's lock. Waiting for siblings that need that lock would deadlock.
-        if binding.element.is_none() {
-            *self.writing.lock().unwrap_or_else(PoisonError::into_inner) = Arc::downgrade(&writing);
-        }
+        *self.writing.lock().unwrap_or_else(PoisonError::into_inner) = Arc::downgrade(&writing);
         Some(writing)
     }
 
-    /// The write of this RPC, if it may wait for its siblings.
+    /// The write of this RPC, unless a declared lock prevents overlaps.
     pub(super) fn writing(&self) -> Option<Arc<Writing>> {
         let writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
         writing.upgrade()

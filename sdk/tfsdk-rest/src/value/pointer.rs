@@ -46,6 +46,17 @@ pub(crate) fn insert(json: &mut Json, pointer: &str, value: Json, has_indices: b
     json.insert(pointer, value);
 }
 
+/// Removes the member of an object at `place`.
+pub(crate) fn remove(object: &mut Json, place: &str) {
+    let Some((around, last)) = place.rsplit_once('/') else {
+        return;
+    };
+    let name = unescape(last);
+    if let Some(members) = object.pointer_mut(around).and_then(Json::as_object_mut) {
+        members.shift_remove(&name);
+    }
+}
+
 /// Where a request body has `attribute`, in the shape of [`crate::value::projection::written`].
 pub(crate) fn in_request(attribute: &Attribute) -> String {
     match attribute.wire {

@@ -1,5 +1,6 @@
 //! HTTP messages as data: builds requests from values, and interprets responses and their pages. Pure.
 
+pub(crate) mod edit;
 mod identity;
 pub(crate) mod keyed;
 pub(crate) mod location;

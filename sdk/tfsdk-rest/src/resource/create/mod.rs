@@ -54,7 +54,7 @@ impl RestResource {
         let (parameters, values) = (binding.path_parameters, known.values());
         Exchange::new(client, context, attributes, parameters, &values)
             .for_resource(self.declaration, self.private.clone())
-            .among_siblings(self.writing())
+            .among_siblings(self.writing().filter(|_| binding.element.is_none()))
             .with_hooks(Owner::Resource(self.declaration), known)
     }
 

@@ -250,6 +250,9 @@ impl RestResource {
         }
         let reply = self.send_write(write).await;
         if let Some(outcome) = Outcome::of(exchange, &reply) {
+            if outcome == Outcome::Accepted {
+                self.record_update(write);
+            }
             exchange.writes().ledger.add(Entry {
                 operation: write.operation,
                 decision: write.decision.clone(),

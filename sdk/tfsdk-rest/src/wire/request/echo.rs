@@ -37,7 +37,7 @@ fn merge(
         .clone()
         .filter(|one| matches!(one.wire, Wire::Different(_)));
     for attribute in moved.chain(removed::of_former_variants(attributes, step)) {
-        remove(object, &pointer::of_attribute(attribute));
+        pointer::remove(object, &pointer::of_attribute(attribute));
     }
     for attribute in sendable {
         let (part, place) = (step.of(attribute.name), pointer::in_request(attribute));
@@ -49,7 +49,7 @@ fn merge(
             (attribute.kind, part.prior, attribute.inline)
         {
             let gone = prior.keys().filter(|key| part.of(key).wanted.is_null());
-            gone.for_each(|key| remove(object, &pointer::of(key)));
+            gone.for_each(|key| pointer::remove(object, &pointer::of(key)));
         }
         let (at, is_kept) = (format!("{at}{place}"), effect == Effect::Keep);
         if let Some(current) = object.pointer_mut(&place)
@@ -61,7 +61,7 @@ fn merge(
         match encode::defaulted(attribute, part, View::Whole)? {
             Some(value) if is_kept && !is_hidden(attribute, &value, shown) => continue,
             Some(value) => encode::put(object, attribute, value),
-            None => remove(object, &place),
+            None => pointer::remove(object, &place),
         }
         // A changed list or document is replaced, but others' members of it stay.
         if let Some(replaced) = object.pointer_mut(&place) {
@@ -126,14 +126,4 @@ fn is_hidden(attribute: &Attribute, value: &Json, shown: &Json) -> bool {
 fn moves(attribute: &Attribute) -> bool {
     let is_moved = |one: &Attribute| matches!(one.wire, Wire::Different(_));
     is_moved(attribute) || attribute.kind.has(is_moved)
-}
-
-pub(super) fn remove(object: &mut Json, place: &str) {
-    let Some((around, last)) = place.rsplit_once('/') else {
-        return;
-    };
-    let name = pointer::unescape(last);
-    if let Some(members) = object.pointer_mut(around).and_then(Json::as_object_mut) {
-        members.shift_remove(&name);
-    }
 }

@@ -2,7 +2,6 @@
 //! the one that is not configured would then be sent back.
 
 use super::decision::{Decision, Transition};
-use super::echo::remove;
 use crate::declaration::{Attribute, Clear, Kind};
 use crate::value::{decode_quietly, is_zero, member, pointer};
 use tfsdk::Value;
@@ -67,7 +66,7 @@ fn drop_rivals(json: &mut Json, members: &[Attribute], step: Transition<'_>, con
     let mut kept = Vec::new();
     for ((is_unconfigured, _), one) in sent {
         match is_unconfigured && kept.iter().any(|other| one.excludes(other)) {
-            true => remove(json, &pointer::in_request(one)),
+            true => pointer::remove(json, &pointer::in_request(one)),
             false => kept.push(*one),
         }
     }

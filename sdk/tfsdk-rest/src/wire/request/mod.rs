@@ -137,9 +137,7 @@ impl Request {
         decision: Option<&Decision>,
         others: Others<'_>,
     ) -> Result<Self, Failure> {
-        let (path, fixed_query) = path::expand(operation.path, |parameter| {
-            arguments::path_value(parameter, source)
-        })?;
+        let (path, fixed_query) = expanded_path(operation, source)?;
         let body = body::build(operation, source, decision, others)?;
         let (body, media_type) = match body {
             Some((body, media_type)) => (Some(body), media_type),
@@ -174,6 +172,11 @@ impl Request {
             from: From::Endpoint,
             signing: operation.signing,
         })
+    }
+
+    /// The path of the request for `operation`, without its query.
+    pub(crate) fn path_of(operation: &Operation, source: Source<'_>) -> Result<String, Failure> {
+        expanded_path(operation, source).map(|(path, _)| path)
     }
 
     /// A `GET` with the server and security of `operation`. The caller sets its path.
@@ -230,6 +233,15 @@ impl Request {
     pub(crate) fn describe(&self, secrets: &Secrets) -> String {
         format!("{} {}", self.method.http(), secrets.mask(&self.path))
     }
+}
+
+fn expanded_path(
+    operation: &Operation,
+    source: Source<'_>,
+) -> Result<(String, Option<&'static str>), Failure> {
+    path::expand(operation.path, |parameter| {
+        arguments::path_value(parameter, source)
+    })
 }
 
 /// The headers that the HTTP client derives from the URL, the body and the connection. Nobody else may set them.

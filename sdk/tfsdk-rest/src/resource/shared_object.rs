@@ -1,0 +1,257 @@
+//! Keeps the writes of one run from undoing each other where several resources read one object and write it back: a
+//! parent and its elements, or the owners of a shared collection. They write in turn, and each applies the others' latest
+//! edits to its read, which may lag behind them.
+
+use super::in_list::in_path;
+use super::lock::{self, Lock};
+use super::members::Edit as MemberEdit;
+use super::{RestResource, write::Write};
+use crate::client::edits::Recorded;
+use crate::declaration::{Attribute, Kind, Operation, Resource};
+use crate::exchange::{Exchange, further_reads};
+use crate::failure::Failure;
+use crate::value::{at, declared, decode_quietly, identifying, pointer, untyped};
+use crate::wire::edit::Edit;
+use crate::wire::request::{Content, Masks, Request, View, element_body, path, unseen_secrets};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+impl RestResource {
+    /// The resource types that are elements of this one's objects.
+    fn element_types(&self) -> impl Iterator<Item = &'static Resource> {
+        let binding = self.declaration.binding;
+        let read = binding.read.as_ref().filter(|_| binding.element.is_none());
+        let provider = self.client.as_ref().and_then(|client| client.provider);
+        let all = provider
+            .into_iter()
+            .flat_map(|one| one.resources.iter().copied());
+        all.filter(move |other| {
+            let reads = read.zip(other.binding.read.as_ref());
+            other.binding.element.is_some()
+                && reads.is_some_and(|(own, other)| has_same_path(own, other))
+        })
+    }
+
+    /// Names the object that `known` is or belongs to, if other requests of this run may write it too.
+    pub(super) fn shared_object(&self, exchange: &Exchange<'_>, known: &Value) -> Option<String> {
+        let binding = self.declaration.binding;
+        let read = binding.read.as_ref()?;
+        let has_members = || {
+            self.declaration
+                .attributes
+                .iter()
+                .any(|one| self.has_members(one))
+        };
+        let is_shared = binding.element.is_some()
+            || read.among.is_empty()
+                && (!binding.owns_listed.is_empty()
+                    || has_members()
+                    || self.element_types().next().is_some());
+        if !is_shared {
+            return None;
+        }
+        let source = exchange.source(known);
+        let path = Request::path_of(read, source).ok()?;
+        let url = exchange.client.base_url(read)?;
+        // The path of such a read may be that of many objects.
+        let keys = self
+            .identity()
+            .into_iter()
+            .filter(|_| binding.element.is_none());
+        let keys = keys.filter(|name| !in_path(self.declaration, read).contains(name));
+        let keys = keys.map(|name| {
+            untyped::json(at(known, name))
+                .unwrap_or_default()
+                .to_string()
+        });
+        Some(url + &path + &String::from_iter(keys))
+    }
+
+    /// Waits until no other resource of this process writes the object.
+    pub(super) async fn take_turn(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Option<Lock>, Failure> {
+        let Some(object) = self.shared_object(exchange, known) else {
+            return Ok(None);
+        };
+        if let Some(lock) = lock::try_acquire(&object) {
+            return Ok(Some(lock));
+        }
+        let lock = lock::acquire(&object, exchange.context);
+        match self.writing() {
+            Some(writing) => writing.standing_by(lock).await.map(Some),
+            None => lock.await.map(Some),
+        }
+    }
+
+    /// The edits of this run that a read for `write` may still lack.
+    pub(super) fn recent_edits(&self, write: Write<'_>) -> Vec<Recorded> {
+        let (exchange, edits) = (write.exchange, &write.exchange.client.edits);
+        let object = self.shared_object(exchange, write.arguments);
+        object.map_or_else(Vec::new, |object| edits.within(&object, self.lag(exchange)))
+    }
+
+    /// Records what an accepted update has changed.
+    pub(super) fn record_update(&self, write: Write<'_>) {
+        let (exchange, decision) = (write.exchange, write.decision);
+        if self.declaration.binding.element.is_some() {
+            return;
+        }
+        let Some(object) = self.shared_object(exchange, write.arguments) else {
+            return;
+        };
+        let unchanged = self.decision(Content::unchanged(decision.content().prior));
+        let [before, after] =
+            [&unchanged, decision].map(|one| element_body(one, None).unwrap_or_default());
+        let (sent, mut edits) = (decision.sent_by(write.operation), Vec::new());
+        for attribute in decision
+            .changes()
+            .filter(|one| sent.contains(&one.name) && !one.inline)
+        {
+            let place = pointer::in_request(attribute);
+            let [before, after] =
+                [&before, &after].map(|one| one.pointer(&place).unwrap_or(&Json::Null));
+            edits.extend(self.edits_of(attribute.name, &place, [before, after]));
+        }
+        exchange.record_edits(&object, edits);
+    }
+
+    /// The edits of the attribute at `address`. Those of a shared collection leave the elements of others alone.
+    fn edits_of(&self, address: &str, place: &str, [before, after]: [&Json; 2]) -> Vec<Edit> {
+        let listed = self.declaration.binding.owns_listed;
+        let Some(attribute) = declared(self.declaration.attributes, address) else {
+            return Vec::new();
+        };
+        let is_listed = listed.contains(&address);
+        match attribute.kind {
+            Kind::List(_) | Kind::Set(_) if is_listed => {
+                edits_of_elements(attribute, place, [before, after])
+            }
+            Kind::Object(members) if self.is_around_shared(address) => {
+                let edits = members.iter().flat_map(|member| {
+                    let inner = pointer::in_request(member);
+                    let values =
+                        [before, after].map(|one| one.pointer(&inner).unwrap_or(&Json::Null));
+                    self.edits_of(
+                        &format!("{address}.{}", member.name),
+                        &format!("{place}{inner}"),
+                        values,
+                    )
+                });
+                edits.collect()
+            }
+            _ if is_listed || self.is_shared(attribute) => {
+                let empty = Json::object();
+                let [before, after] =
+                    [before, after].map(|one| if one.is_null() { &empty } else { one });
+                Edit::between(place, before, after)
+            }
+            _ => Edit::between(place, before, after),
+        }
+    }
+
+    fn is_around_shared(&self, address: &str) -> bool {
+        let mut listed = self.declaration.binding.owns_listed.iter();
+        listed.any(|name| {
+            name.strip_prefix(address)
+                .is_some_and(|rest| rest.starts_with('.'))
+        })
+    }
+
+    /// Records an accepted request for one member of `set`, if a write of the object may send that set back.
+    pub(super) fn record_member(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        (set, edit, element): (&'static Attribute, MemberEdit, &Value),
+    ) {
+        let mut supplied = further_reads::of(self.declaration).flat_map(further_reads::supplied);
+        let is_plain = set.returned
+            && pointer::split_projection(set.wire.in_response())
+                .1
+                .is_empty();
+        if !is_plain || supplied.any(|name| *name == set.name) {
+            return;
+        }
+        let Some(object) = self.shared_object(exchange, known) else {
+            return;
+        };
+        let one = Json::Array(Vec::from_iter(untyped::json(element)));
+        let values = match edit {
+            MemberEdit::Add => [&Json::Null, &one],
+            MemberEdit::Remove => [&one, &Json::Null],
+        };
+        exchange.record_edits(
+            &object,
+            edits_of_elements(set, &pointer::of_attribute(set), values),
+        );
+    }
+
+    /// `json`, the object as just read, without the masks in the elements that other resources manage. Records the secrets
+    /// in them that `write` cannot send back.
+    pub(super) fn without_secrets_of_elements(&self, write: Write<'_>, mut json: Json) -> Json {
+        if View::of(write.operation) != View::Whole || !write.exchange.is_main(write.operation) {
+            return json;
+        }
+        for resource in self.element_types() {
+            let name = resource.binding.element.map_or("", |element| element.at);
+            let place = pointer::of(name);
+            let Some(stored) = json.pointer_mut(&place).filter(|one| has_elements(one)) else {
+                continue;
+            };
+            let masks = Masks::of(
+                resource.attributes,
+                Content::unchanged(&Value::Null),
+                &Value::Null,
+            );
+            let stripped = masks.strip(stored);
+            let masked = masks.erased(stored, &stripped).into_iter();
+            let name = name.trim_start_matches('/');
+            let erased = &mut write.exchange.writes().erased;
+            erased.extend(masked.map(|path| format!("{name}/{path}")));
+            erased.extend(unseen_secrets(resource.attributes, stored, name));
+            *stored = stripped;
+        }
+        json
+    }
+}
+
+fn has_elements(json: &Json) -> bool {
+    json.as_array().is_some_and(|all| !all.is_empty())
+        || json.as_object().is_some_and(|all| !all.is_empty())
+}
+
+/// Whether both operations have one path, apart from the names of its parameters.
+fn has_same_path(one: &Operation, other: &Operation) -> bool {
+    let shape = |operation: &Operation| {
+        let segments = path::segments(operation.path);
+        Vec::from_iter(segments.map(|one| if one.starts_with('{') { "{}" } else { one }))
+    };
+    one.server == other.server && shape(one) == shape(other)
+}
+
+/// One edit for each element that differs between the two lists of `attribute`.
+fn edits_of_elements(attribute: &'static Attribute, place: &str, lists: [&Json; 2]) -> Vec<Edit> {
+    let kind = attribute.kind.element().unwrap_or(&attribute.kind);
+    let key = move |json: &Json| identifying(attribute, kind, &decode_quietly(kind, json));
+    let [before, after] = lists.map(|list| {
+        let all = list.as_array().unwrap_or_default().iter();
+        BTreeMap::from_iter(all.map(|one| (key(one), one)))
+    });
+    let added = after.keys().filter(|one| !before.contains_key(one));
+    let edits = before.keys().chain(added).filter_map(|own| {
+        let [before, after] = [&before, &after].map(|all| all.get(own).copied().cloned());
+        let own = own.clone();
+        (before != after).then(|| Edit {
+            pointer: place.to_owned(),
+            element: Some(Arc::new(move |json| key(json) == own)),
+            before: before.unwrap_or_default(),
+            after: after.unwrap_or_default(),
+        })
+    });
+    edits.collect()
+}
