@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use tfsdk::Value;
 
 #[derive(Debug, Default)]
 pub(crate) struct Recent(Mutex<Creates>);
@@ -10,21 +11,28 @@ pub(crate) struct Recent(Mutex<Creates>);
 #[derive(Debug, Default)]
 struct Creates {
     last: Option<Instant>,
-    /// The create time of each object in Unix microseconds. It also tells apart two resources that claim one object.
-    by_object: BTreeMap<String, u64>,
+    by_object: BTreeMap<String, Created>,
     /// When an object was last created that others refer to by this value.
     by_key: BTreeMap<String, Instant>,
 }
 
+#[derive(Debug)]
+pub(crate) struct Created {
+    /// In Unix microseconds. It also tells apart two resources that claim one object.
+    pub time: u64,
+    /// The new state, if the object has collections that several resources may share.
+    pub state: Value,
+}
+
 impl Recent {
-    /// Records a create and returns its time. `object` is the object's key, or `None` if nothing identifies it.
-    pub(crate) fn add(&self, object: Option<String>) -> u64 {
+    /// Records a create and returns its time. `object` is the object's key.
+    pub(crate) fn add(&self, object: String, state: Value) -> u64 {
         let since = SystemTime::now().duration_since(UNIX_EPOCH);
         let since = since.unwrap_or_default();
         let time = u64::try_from(since.as_micros()).unwrap_or_default();
         let mut creates = self.lock();
         creates.last = Some(Instant::now());
-        creates.by_object.extend(object.map(|key| (key, time)));
+        creates.by_object.insert(object, Created { time, state });
         time
     }
 
@@ -46,11 +54,11 @@ impl Recent {
         last.is_some_and(|last| last.elapsed() < duration)
     }
 
-    /// Removes an object, and returns the time of its create.
-    pub(crate) fn take(&self, object: impl FnOnce() -> Option<String>) -> Option<u64> {
+    /// Removes an object, and returns its create.
+    pub(crate) fn take(&self, object: impl FnOnce() -> String) -> Option<Created> {
         let mut creates = self.lock();
         creates.last?;
-        creates.by_object.remove(&object()?)
+        creates.by_object.remove(&object())
     }
 
     fn lock(&self) -> MutexGuard<'_, Creates> {

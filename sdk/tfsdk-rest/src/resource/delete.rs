@@ -40,12 +40,18 @@ impl RestResource {
         self.check_destroy_allowed(request.prior)?;
         let _locks = self.lock(request.context, &[request.prior]).await?;
         let binding = self.declaration.binding;
-        let known = Known::nothing().prior(request.prior);
-        if binding.on_destroy != OnDestroy::Forget
-            && self.is_taken_over(request.prior, &mut response.diagnostics)
-        {
+        let successor = match binding.on_destroy {
+            OnDestroy::Forget => None,
+            _ => self.taken_over(request.prior),
+        };
+        let rest = (successor.as_ref()).and_then(|one| self.left_behind(request.prior, one));
+        if successor.is_some() && rest.is_none() {
+            self.warn_of_takeover(&mut response.diagnostics);
             return Ok(());
         }
+        let prior = rest.as_ref().unwrap_or(request.prior);
+        let request = DeleteRequest { prior, ..request };
+        let known = Known::nothing().prior(prior);
         match (binding.on_destroy, &binding.delete) {
             (OnDestroy::Forget, _) => {
                 let type_name = self.declaration.type_name;
@@ -59,7 +65,12 @@ impl RestResource {
             }
             (OnDestroy::Reset(values), _) => {
                 let exchange = self.exchange(self.client()?, request.context, known);
-                self.reset(&exchange, &request, values).await
+                let mut values = values.to_vec();
+                if successor.is_some() {
+                    values.retain(|(name, _)| binding.owns_listed.contains(name));
+                }
+                let _turn = self.take_turn(&exchange, prior).await?;
+                self.reset(&exchange, &request, &values).await
             }
             (OnDestroy::Delete | OnDestroy::Error, None) | (OnDestroy::Error, Some(_)) => {
                 Err(Failure::new(

@@ -4,10 +4,11 @@
 use super::RestResource;
 use super::evidence::Likeness;
 use crate::client::Client;
-use crate::declaration::{Method, Presence};
+use crate::declaration::{Attribute, Body, Method, OnDestroy, Operation, Presence};
 use crate::exchange::Exchange;
 use crate::value::time::creation_time;
-use crate::value::{at, declared, untyped};
+use crate::value::{at, declared, is_empty, put, untyped};
+use crate::wire::request::Phase;
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -22,25 +23,51 @@ fn found() -> MutexGuard<'static, BTreeSet<u64>> {
 }
 
 impl RestResource {
-    /// The values by which the read addresses the object; `None` if they may address several.
-    fn object_key(&self, state: &Value) -> Option<String> {
+    /// The values by which requests address the object.
+    fn object_key(&self, state: &Value) -> String {
         let binding = self.declaration.binding;
-        let read = binding
+        let mut names = self.identity();
+        let plain_read = binding
             .read
             .as_ref()
-            .filter(|read| read.method == Method::Get && binding.owns_listed.is_empty())?;
-        let parameters = read.query.iter().chain(read.headers).chain(read.cookies);
-        let sources = parameters.filter_map(|(_, one)| one.source());
-        let names = self.identity().into_iter().chain(sources);
-        let values =
-            Json::from_iter(names.map(|name| untyped::json(at(state, name)).unwrap_or_default()));
-        Some(format!("{} {values}", self.declaration.type_name))
+            .filter(|read| read.method == Method::Get);
+        names.extend(
+            plain_read
+                .into_iter()
+                .flat_map(|read| self.parameters(read)),
+        );
+        if plain_read.is_none() || !binding.owns_listed.is_empty() {
+            // An optional argument of a delete, such as `force`, does not choose the object.
+            let keys = self.declaration.attributes.iter().filter(|one| {
+                let mut operations = binding.read.iter().chain(&binding.delete);
+                (one.presence == Presence::Required || one.replaces)
+                    && !binding.owns_listed.contains(&one.name)
+                    && operations.any(|operation| self.names(operation, one))
+            });
+            names.extend(keys.map(|one| one.name));
+        }
+        let values = names
+            .iter()
+            .map(|name| untyped::json(at(state, name)).unwrap_or_default());
+        format!("{} {}", self.declaration.type_name, Json::from_iter(values))
+    }
+
+    /// Whether a parameter of `operation`, or a body that lists its values, has the top-level `attribute`.
+    fn names(&self, operation: &Operation, attribute: &Attribute) -> bool {
+        let is_stated = matches!(operation.body, Body::Only(_) | Body::Fixed(_));
+        self.is_parameter(operation, &[attribute])
+            || is_stated && self.takes(operation, &[attribute], Phase::Update)
     }
 
     /// Records that this instance has just created or adopted the object.
     pub(super) fn note_created(&self, client: &Client, state: &Value) {
         client.recent.add_keys(self.referable_values(state));
-        self.private.get().unread_since = Some(client.recent.add(self.object_key(state)));
+        let shared = match self.declaration.binding.owns_listed {
+            [] => Value::Null,
+            _ => state.clone(),
+        };
+        let time = client.recent.add(self.object_key(state), shared);
+        self.private.get().unread_since = Some(time);
     }
 
     /// Records that a refresh or an update has found the object, which is therefore no longer new.
@@ -58,20 +85,42 @@ impl RestResource {
         (!found().contains(&created)).then(|| UNIX_EPOCH + Duration::from_micros(created))
     }
 
-    /// Whether another instance has taken the object over in this run, as the replacement does under
-    /// `create_before_destroy` if its create adopts. Warns if so.
-    pub(super) fn is_taken_over(&self, prior: &Value, diagnostics: &mut Diagnostics) -> bool {
-        let client = self.client.as_ref();
-        let created = client.and_then(|client| client.recent.take(|| self.object_key(prior)));
-        let is_taken_over = created.is_some() && created != self.private.get().unread_since;
-        if is_taken_over {
-            diagnostics.warning(
-                format!("{} was not destroyed", self.declaration.type_name),
-                "A create in this run has returned the same object, which the new instance now manages. To replace \
-                 the object itself, remove `create_before_destroy` or give the new object another name.",
-            );
+    /// The new state of another instance that has taken the object over in this run, as the replacement does under
+    /// `create_before_destroy` if its create adopts. It is null unless the object has shared collections.
+    pub(super) fn taken_over(&self, prior: &Value) -> Option<Value> {
+        let created = self
+            .client
+            .as_ref()?
+            .recent
+            .take(|| self.object_key(prior))?;
+        (Some(created.time) != self.private.get().unread_since).then_some(created.state)
+    }
+
+    /// What is left to destroy of an object that `successor` has taken over: its state, with only the elements of `prior`
+    /// that it lacks. `None` if there are none, or if no request can remove just those.
+    pub(super) fn left_behind(&self, prior: &Value, successor: &Value) -> Option<Value> {
+        let binding = self.declaration.binding;
+        let is_removed = |name: &str| match (binding.on_destroy, &binding.delete) {
+            (OnDestroy::Reset(values), _) => values.iter().any(|(own, _)| *own == name),
+            (_, Some(delete)) => declared(self.declaration.attributes, name)
+                .is_some_and(|one| self.names(delete, one)),
+            (_, None) => false,
+        };
+        let (mut rest, mut has_any) = (successor.clone(), false);
+        for name in binding.owns_listed.iter().filter(|name| is_removed(name)) {
+            let elements = self.without_elements_of(name, prior, successor);
+            has_any |= !is_empty(&elements);
+            put(&mut rest, name, elements);
         }
-        is_taken_over
+        has_any.then_some(rest)
+    }
+
+    pub(super) fn warn_of_takeover(&self, diagnostics: &mut Diagnostics) {
+        diagnostics.warning(
+            format!("{} was not destroyed", self.declaration.type_name),
+            "A create in this run has returned the same object, which the new instance now manages. To replace \
+             the object itself, remove `create_before_destroy` or give the new object another name.",
+        );
     }
 
     /// Whether the server has given the id of a deleted object to `found`: it is younger, and has another name.

@@ -71,6 +71,13 @@ impl RestResource {
         }
     }
 
+    /// The shared collection of `state` at `address`, without the elements that `other` has there.
+    pub(super) fn without_elements_of(&self, address: &str, state: &Value, other: &Value) -> Value {
+        declared(self.declaration.attributes, address).map_or(Value::Null, |attribute| {
+            partition_elements(attribute, &[at(other, address)], at(state, address)).1
+        })
+    }
+
     /// Adds to the shared collections of `state` the elements that only `other` has.
     pub(super) fn unite_shared(&self, other: &Value, state: &mut Value) {
         let shared = self.shared_collections();

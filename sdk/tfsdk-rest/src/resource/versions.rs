@@ -3,10 +3,10 @@
 
 use super::{RestResource, write::warn_of_fixed};
 use crate::convergence::observations::chain;
-use crate::declaration::{Resource, Sent};
+use crate::declaration::{Attribute, Clear, Resource, Sent};
 use crate::private_state::Record;
 use crate::value::{at, declared, digest, put, untyped};
-use crate::wire::request::is_of_another_variant;
+use crate::wire::request::{Content, is_of_another_variant};
 use std::collections::BTreeMap;
 use tfsdk::collect::IntoMap as _;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -56,6 +56,7 @@ impl RestResource {
                 }
                 _ if !value.is_wholly_known() => Value::unknown(),
                 None if is_in_other_variant(resource, secret, &response.plan) => Value::Null,
+                None if self.clears(secret) => Value::Null,
                 None => prior.clone(),
                 Some(_) => next(prior),
             };
@@ -70,6 +71,29 @@ impl RestResource {
             }
             put(&mut response.plan, version, planned);
         }
+    }
+
+    /// Whether the mapping says how to clear the write-only value at `address`, and an update can do that.
+    fn clears(&self, address: &str) -> bool {
+        let chain = chain(self.declaration, &path(address));
+        let has_way = |one: &&Attribute| matches!(one.clear, Clear::Null | Clear::Empty);
+        chain.last().is_some_and(has_way) && self.can_update(&chain)
+    }
+
+    /// The write-only values that an update clears: they are no longer configured, and their version changes.
+    pub(super) fn removed_secrets(
+        &self,
+        content: Content<'_>,
+    ) -> impl Iterator<Item = &'static str> {
+        let versions = self.declaration.binding.versions.iter();
+        let removed = versions.filter(move |(secret, version)| {
+            let prior = at(content.prior, version);
+            at(content.config, secret).is_null()
+                && !prior.is_null()
+                && at(content.plan, version) != prior
+                && self.clears(secret)
+        });
+        removed.map(|(secret, _)| *secret)
     }
 }
 

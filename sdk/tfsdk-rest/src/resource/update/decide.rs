@@ -10,7 +10,7 @@ use crate::resource::RestResource;
 use crate::resource::replacement::is_already_stored;
 use crate::resource::write::{FollowUp, Write};
 use crate::value::{is_zero, member, put};
-use crate::wire::request::{Content, Decision, Phase, carries, kind};
+use crate::wire::request::{Content, Decision, Phase, carries, explicit_null, kind};
 use tfsdk::Value;
 
 /// The requests of an update.
@@ -38,7 +38,13 @@ impl RestResource {
                 put(&mut prior, one.name, new.clone());
             }
         }
-        Decision::between(attributes, planned, plan, prior, ignored)
+        let mut decision = Decision::between(attributes, planned, plan, prior, ignored);
+        for secret in self.removed_secrets(planned) {
+            if !decision.is_ignored(secret) {
+                decision.clear(secret, explicit_null());
+            }
+        }
+        decision
     }
 
     /// Adds the values that an earlier request may have changed, although the state does not show that.

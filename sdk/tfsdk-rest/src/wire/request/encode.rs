@@ -81,6 +81,9 @@ pub(super) fn member(
     view: View,
 ) -> Result<Option<Json>, Failure> {
     let value = step.wanted;
+    if is_explicit_null(value) && attribute.write_only && attribute.clear == Clear::Empty {
+        return Ok(removed::value(attribute, view));
+    }
     if is_explicit_null(value) {
         return Ok(Some(Json::Null));
     }

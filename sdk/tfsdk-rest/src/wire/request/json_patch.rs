@@ -9,7 +9,8 @@ use crate::value::{pointer, projection};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The JSON Patch that turns the prior object into the wanted one. `add` replaces what is there.
+/// The JSON Patch that turns the prior object into the wanted one. `add` replaces a member of an object, but
+/// inserts into an array (RFC 6902, 4.1), so an element that exists gets `replace`.
 pub(super) fn commands(
     decision: &Decision,
     others: Others<'_>,
@@ -19,6 +20,7 @@ pub(super) fn commands(
     for inlined in decision.attributes.iter().filter(|one| one.inline) {
         remove_inlined(inlined, step.of(inlined.name), around, &mut commands);
     }
+    let (mut new_elements, mut removed_elements) = (Vec::new(), Vec::new());
     let changes = decision.changes();
     for attribute in changes.filter(|one| is_sendable(one, step.phase)) {
         let value = encode::member(attribute, step.of(attribute.name), View::Whole)?;
@@ -39,8 +41,28 @@ pub(super) fn commands(
             value
                 .iter_mut()
                 .for_each(|json| others.add_to(json, &place));
-            commands.push(command(format!("{around}{place}"), value));
+            let path = format!("{around}{place}");
+            let exists = !step.of(attribute.name).prior.is_null();
+            // A variant or an inlined map may have a property that is named like an index.
+            match (index_of(&path).filter(|_| !attribute.inline), value) {
+                (Some(index), None) => removed_elements.push((index, path)),
+                (Some(_), Some(value)) if exists => {
+                    commands.push(command("replace", path, Some(value)))
+                }
+                (Some(index), Some(value)) => new_elements.push((index, path, value)),
+                (None, Some(value)) => commands.push(command("add", path, Some(value))),
+                (None, None) => commands.push(command("remove", path, None)),
+            }
         }
+    }
+    // Each of these moves the elements behind it.
+    new_elements.sort_by_key(|(index, ..)| *index);
+    removed_elements.sort_by_key(|(index, _)| std::cmp::Reverse(*index));
+    for (_, path, value) in new_elements {
+        commands.push(command("add", path, Some(value)));
+    }
+    for (_, path) in removed_elements {
+        commands.push(command("remove", path, None));
     }
     Ok(Json::Array(commands))
 }
@@ -61,11 +83,15 @@ fn remove_inlined(inlined: &Attribute, step: Transition<'_>, around: &str, all: 
         }
     }
     let places = places.into_iter().filter(|_| !step.wanted.is_unknown());
-    all.extend(places.map(|place| command(format!("{around}{place}"), None)));
+    all.extend(places.map(|place| command("remove", format!("{around}{place}"), None)));
 }
 
-fn command(path: String, value: Option<Json>) -> Json {
-    let name = if value.is_some() { "add" } else { "remove" };
+/// The index at the end of a pointer to an element.
+fn index_of(path: &str) -> Option<usize> {
+    path.rsplit('/').next()?.parse().ok()
+}
+
+fn command(name: &str, path: String, value: Option<Json>) -> Json {
     let mut command = vec![
         ("op", Json::String(name.to_owned())),
         ("path", Json::String(path)),

@@ -34,9 +34,9 @@ impl Decision {
         self.unchanged.retain(|(secret, _)| *secret != address);
     }
 
-    /// Clears the removed parts of the top-level attribute by sending `how`.
-    pub(crate) fn clear(&mut self, name: &str, how: Value) {
-        put(self.plan_mut(), name, how);
+    /// Clears the removed parts of the attribute at `address` by sending `how`.
+    pub(crate) fn clear(&mut self, address: &str, how: Value) {
+        put(self.plan_mut(), address, how);
     }
 
     /// A copy that clears all removed values as the object `how` does.
