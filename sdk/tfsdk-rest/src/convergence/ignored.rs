@@ -57,6 +57,15 @@ pub(crate) fn as_planned(
     (root.object(attributes, &mut ignored), ignored)
 }
 
+/// The values of `state` that a configuration with `outline` has set.
+pub(crate) fn configured_part(
+    attributes: &'static [Attribute],
+    outline: &Json,
+    state: &Value,
+) -> Value {
+    as_planned(attributes, outline, state, state).0
+}
+
 #[derive(Clone, Copy)]
 struct Place<'a> {
     address: &'a str,
@@ -93,7 +102,11 @@ impl Place<'_> {
             if place.outline.is_null() != place.config.is_null() {
                 ignored.insert(address.clone());
             }
-            if place.outline.is_null() {
+            // The plan keeps such a value as if it were not ignored, and it must not count as configured.
+            let is_left_to_server = place.config.is_null()
+                && attribute.may_be_computed()
+                && attribute.provider_default().is_none();
+            if place.outline.is_null() || is_left_to_server {
                 put(&mut object, attribute.name, Value::Null);
             } else if !attribute.write_only {
                 let value = place.value(attribute, &attribute.kind, ignored);

@@ -19,6 +19,8 @@ use tfsdk::value::json::Json;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Record {
+    /// The outline of the configuration that was last applied.
+    pub configured: Option<Json>,
     /// Terraform created the object, so null for an attribute that reads do not return means "not set". Creates are
     /// marked rather than imports, so that setting such an attribute never replaces an object of unknown origin.
     pub created: bool,
@@ -47,6 +49,8 @@ pub(crate) struct Record {
     pub underway: Option<Underway>,
     /// The Unix time of the create in microseconds, until an update or a refresh that finds a change.
     pub unread_since: Option<u64>,
+    /// The write-only values that an earlier mapping may have sent without a version, until the next update.
+    pub untracked: BTreeSet<String>,
     /// Digests of the write-only values that were last sent, by address.
     pub write_only: BTreeMap<String, String>,
 }
@@ -61,9 +65,11 @@ impl Record {
             all.filter_map(Json::scalar_text).collect()
         };
         Self {
+            configured: json("configured"),
             create_only: strings("create_only"),
             left_out: strings("left_out"),
             unconfirmed: strings("unconfirmed"),
+            untracked: strings("untracked"),
             created: json("created").is_some(),
             endpoint: string("endpoint"),
             etag: string("etag"),
@@ -100,6 +106,7 @@ impl Record {
         for (key, all, before) in [
             ("create_only", &self.create_only, &loaded.create_only),
             ("left_out", &self.left_out, &loaded.left_out),
+            ("untracked", &self.untracked, &loaded.untracked),
             ("unconfirmed", &self.unconfirmed, &loaded.unconfirmed),
         ] {
             if all != before {
@@ -122,6 +129,9 @@ impl Record {
         }
         if self.open != loaded.open {
             set("open", self.open.clone());
+        }
+        if self.configured != loaded.configured {
+            set("configured", self.configured.clone());
         }
         if self.planned != loaded.planned {
             set("planned", self.planned.clone());

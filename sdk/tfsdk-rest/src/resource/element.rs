@@ -71,6 +71,7 @@ impl RestResource {
             if let (true, Json::Object(all)) = (is_partial, &mut body) {
                 all.retain(|name, _| !others.contains(name));
             }
+            let of_siblings = self.unseen_secrets_of_siblings(&body);
             request.write(operation, body, accepted.response.header("etag"));
             match exchange.send(&request).await? {
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
@@ -104,6 +105,7 @@ impl RestResource {
                         let attributes = self.declaration.attributes;
                         erased.extend(unseen_secrets(attributes, &shown, element.at));
                     }
+                    erased.extend(of_siblings);
                     exchange.writes().erased.extend(erased);
                     self.record_element(write, (read, element), [&shown, &before, &parent], after);
                     return Ok(Reply::Accepted(accepted));

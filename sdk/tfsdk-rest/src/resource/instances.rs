@@ -70,6 +70,14 @@ impl RestResource {
         self.private.get().unread_since = Some(time);
     }
 
+    /// A refresh begins a new plan, so the writes of this process so far belong to an earlier run.
+    pub(super) fn note_new_plan(&self, state: &Value) {
+        if let Some(client) = &self.client {
+            client.recent.take(|| self.object_key(state));
+            client.edits.forget();
+        }
+    }
+
     /// Records that a refresh or an update has found the object, which is therefore no longer new.
     pub(super) fn note_found(&self, client: &Client, state: &Value) {
         self.remember_endpoint();

@@ -25,6 +25,7 @@
 //! | A value that was not stored is sent again once, or reported | `settle`, `update::repair` |
 
 mod absence;
+mod applied;
 mod create;
 pub(crate) mod default_values;
 mod delete;
@@ -65,7 +66,6 @@ mod stopped;
 mod system_keys;
 mod then;
 mod unconfirmed;
-mod unreturned;
 mod update;
 mod upgrade;
 mod versions;
@@ -79,7 +79,7 @@ use crate::client::Client;
 use crate::convergence::ignored::{self, Ignored};
 use crate::convergence::plan::is_idle;
 use crate::convergence::{
-    Memory, create_only, hide_added, make_configurable, presume_defaults, takeover, variants,
+    Memory, hide_added, make_configurable, presume_defaults, takeover, variants,
 };
 use crate::declaration;
 use crate::exchange::siblings::Writing;
@@ -241,7 +241,7 @@ mod tests;
 #[async_trait]
 impl Resource for RestResource {
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
-        let record = match response.plan.is_null() {
+        let mut record = match response.plan.is_null() {
             true => Record::default(),
             false => Record::load(&response.private),
         };
@@ -252,6 +252,9 @@ impl Resource for RestResource {
         }
         let (attributes, config) = (self.declaration.attributes, request.config);
         let is_update = !request.prior.is_null() && !response.plan.is_null();
+        if is_update {
+            self.recall_applied(&mut record, config, request.prior);
+        }
         let has_dropped = variants::drop_other_variants(attributes, config, &mut response.plan);
         if is_update && let Err(failure) = self.plan_update(&record, &request, response).await {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
@@ -300,10 +303,8 @@ impl Resource for RestResource {
         let writing = self.begin_write();
         match self.create_object(request, response).await {
             Ok(()) => {
-                let mut record = self.private.get();
-                versions::remember(self.declaration, config, &mut record.write_only);
-                record.create_only = create_only::configured(self.declaration, config);
-                record.created = unreturned::needs_record(self.declaration, config);
+                self.note_applied(config);
+                self.private.get().created = true;
             }
             Err(failure) => {
                 let failure = self.blame_siblings(writing, failure);
@@ -356,6 +357,7 @@ impl Resource for RestResource {
         if let Some(state) = &mut response.state {
             self.hide_inherited(takes_over.then_some(prior), state);
             if !added.is_empty() {
+                self.note_untracked(added);
                 let mut record = self.private.get();
                 let memory = Arc::make_mut(&mut record.memory);
                 hide_added(self.declaration.attributes, added, memory, prior, state);
@@ -383,16 +385,13 @@ impl Resource for RestResource {
         };
         let config = &config;
         let request = UpdateRequest { config, ..request };
+        self.recall_applied(&mut self.private.get(), config, request.prior);
         if self.memory().is_imported() {
             self.private.get().imported = true;
         }
         let writing = self.begin_write();
         match self.update_object(request, ignored, response).await {
-            Ok(()) => {
-                let mut record = self.private.get();
-                versions::remember(self.declaration, config, &mut record.write_only);
-                record.create_only = create_only::configured(self.declaration, config);
-            }
+            Ok(()) => self.note_applied(config),
             Err(failure) => self
                 .blame_siblings(writing, failure)
                 .report(self.cannot("update"), &mut response.diagnostics),

@@ -53,10 +53,10 @@ impl RestResource {
         request: ReadRequest<'_>,
         response: &mut ReadResponse,
     ) -> Result<(), Failure> {
+        self.note_new_plan(request.prior);
         if self.declaration.binding.read.is_none() {
             return Ok(());
         }
-        self.client()?.edits.forget();
         let loaded = self.private.get().clone();
         let known = Known::nothing().prior(request.prior);
         let exchange = self.exchange(self.client()?, request.context, known);

@@ -10,7 +10,7 @@ use crate::client::edits::Recorded;
 use crate::declaration::{Attribute, Kind, Operation, Resource};
 use crate::exchange::{Exchange, further_reads};
 use crate::failure::Failure;
-use crate::value::{at, declared, decode_quietly, identifying, pointer, untyped};
+use crate::value::{at, declared, decode_quietly, entries, identifying, pointer, untyped};
 use crate::wire::edit::Edit;
 use crate::wire::request::{Content, Masks, Request, View, element_body, path, unseen_secrets};
 use std::collections::BTreeMap;
@@ -19,10 +19,9 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 impl RestResource {
-    /// The resource types that are elements of this one's objects.
+    /// The resource types that are elements of the object that this one reads.
     fn element_types(&self) -> impl Iterator<Item = &'static Resource> {
-        let binding = self.declaration.binding;
-        let read = binding.read.as_ref().filter(|_| binding.element.is_none());
+        let read = self.declaration.binding.read.as_ref();
         let provider = self.client.as_ref().and_then(|client| client.provider);
         let all = provider
             .into_iter()
@@ -170,25 +169,44 @@ impl RestResource {
         (set, edit, element): (&'static Attribute, MemberEdit, &Value),
     ) {
         let mut supplied = further_reads::of(self.declaration).flat_map(further_reads::supplied);
-        let is_plain = set.returned
-            && pointer::split_projection(set.wire.in_response())
-                .1
-                .is_empty();
-        if !is_plain || supplied.any(|name| *name == set.name) {
+        if supplied.any(|name| *name == set.name) {
             return;
         }
-        let Some(object) = self.shared_object(exchange, known) else {
+        let (Some(object), Ok(value)) =
+            (self.shared_object(exchange, known), untyped::json(element))
+        else {
             return;
         };
-        let one = Json::Array(Vec::from_iter(untyped::json(element)));
-        let values = match edit {
-            MemberEdit::Add => [&Json::Null, &one],
-            MemberEdit::Remove => [&one, &Json::Null],
+        let place = pointer::of_attribute(set);
+        let (list, steps) = pointer::split_projection(&place);
+        // The elements may be objects, of which the set has one property.
+        let key = steps.trim_start_matches("/*").to_owned();
+        let listed = entries::element(value.clone(), &key);
+        let (before, after) = match edit {
+            MemberEdit::Add => (Json::Null, listed),
+            MemberEdit::Remove => (listed, Json::Null),
         };
-        exchange.record_edits(
-            &object,
-            edits_of_elements(set, &pointer::of_attribute(set), values),
-        );
+        let is_own =
+            move |one: &Json| one.pointer(&key).unwrap_or(one).scalar_text() == value.scalar_text();
+        let edit = Edit {
+            pointer: list.to_owned(),
+            element: Some(Arc::new(is_own)),
+            before,
+            after,
+        };
+        exchange.record_edits(&object, vec![edit]);
+    }
+
+    /// The secrets that no read shows in the elements of other types, which the `body` of an element's write sends back.
+    pub(super) fn unseen_secrets_of_siblings(&self, body: &Json) -> Vec<String> {
+        let own = self.declaration.binding.element.map(|one| one.at);
+        let lists = self.element_types().filter_map(|resource| {
+            let name = resource.binding.element?.at;
+            let sent = body.pointer(&pointer::of(name))?;
+            let is_other = Some(name) != own && has_elements(sent);
+            is_other.then(|| unseen_secrets(resource.attributes, sent, name))
+        });
+        lists.flatten().collect()
     }
 
     /// `json`, the object as just read, without the masks in the elements that other resources manage. Records the secrets

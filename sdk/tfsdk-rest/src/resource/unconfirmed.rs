@@ -21,7 +21,7 @@ pub(super) struct Unconfirmed {
 }
 
 impl RestResource {
-    /// The unconfirmed values for which `decision` has no change, and which it does not leave to the server.
+    /// The unconfirmed values for which `decision` has no change.
     pub(super) fn unconfirmed(&self, decision: &Decision) -> Vec<Unconfirmed> {
         let addresses = self.private.get().unconfirmed.clone();
         if addresses.is_empty() {
@@ -40,10 +40,11 @@ impl RestResource {
             let is_configured = effect == Effect::Keep;
             if effect.is_change() {
                 found.insert(address, None);
-            } else if is_configured || is_cleared_on_removal(attribute) {
+            } else {
                 let is_single = declared(self.declaration.attributes, &address).is_some();
+                let is_removed = !is_imported && is_cleared_on_removal(attribute);
                 let can_be_sent =
-                    is_single && self.can_update(chain) && (is_configured || !is_imported);
+                    is_single && self.can_update(chain) && (is_configured || is_removed);
                 found.entry(address.clone()).or_insert(Some(Unconfirmed {
                     address,
                     is_configured,

@@ -29,7 +29,8 @@ impl RestResource {
             // Terraform plans the new object of a replacement with the private data of the old one, and again
             // without them before it applies.
             let digest = record.write_only.get(*secret).filter(|_| !is_new);
-            let was_unset = record.created && prior.is_null();
+            let is_untracked = record.untracked.contains(*secret);
+            let was_unset = record.created && prior.is_null() && !is_untracked;
             let is_compared = if stated.is_null() {
                 digest.is_some()
             } else {
@@ -43,6 +44,15 @@ impl RestResource {
                 _ if !stated.is_null() => stated.clone(),
                 Some(text) if digest.is_some_and(|one| digest::matches(one, &text)) => {
                     prior.clone()
+                }
+                Some(_) if is_create_only && !is_new && is_untracked && !record.was_imported() => {
+                    let detail = format!(
+                        "The provider cannot tell whether `{secret}` has changed, and takes the object to have the configured \
+                         value. From now on, a change replaces the object."
+                    );
+                    (response.diagnostics)
+                        .warning("A write-only value is tracked from now on", detail);
+                    next(prior)
                 }
                 _ if is_create_only && !is_new && (!is_known || record.was_imported()) => {
                     if record.was_imported() && !value.is_null() {

@@ -11,7 +11,7 @@ use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::settle::{Observed, Written};
 use crate::resource::{RestResource, write::Write};
-use crate::value::{at, changed, is_zero, member, put, put_into};
+use crate::value::{at, changed, elements, is_zero, member, put, put_into};
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
     Decision, Phase, View, carries, explicit_null, is_merge_patch, kind, may_be_merged, with_nulls,
@@ -214,9 +214,19 @@ impl RestResource {
         // An undocumented default looks like a change of others, until the previous update has also changed a value.
         let findings = self.private.get().findings.clone();
         let is_recurring = findings.iter().any(|one| one.mismatch == Mismatch::Changed);
-        let looks_reset = |one: &Attribute| match keeps_by_standard {
-            true => is_default(one) && !has_survivor,
-            false => is_default(one) || is_recurring && is_configured(one),
+        // Some servers reset just one list, to an undocumented default element or to fewer than it had.
+        let has_lost_elements = |one: &Attribute| {
+            let stored = elements(member(refreshed, one.name));
+            let planned = elements(member(target, one.name));
+            let is_short = stored.len() < planned.len().max(2);
+            is_short && planned.iter().any(|element| !stored.contains(element))
+        };
+        let looks_reset = |one: &Attribute| {
+            if keeps_by_standard {
+                return is_default(one) && !has_survivor;
+            }
+            let is_own = is_configured(one) && !written.decision.is_ignored(one.name);
+            is_default(one) || is_own && (is_recurring || has_lost_elements(one))
         };
         let resets_all = !has_survivor && differing.iter().any(|one| looks_reset(one));
         let others = differing

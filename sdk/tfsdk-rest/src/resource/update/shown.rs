@@ -16,7 +16,7 @@ impl RestResource {
         observed: &Observed,
     ) -> bool {
         let differences = &observed.compared.differences;
-        let mut changes = written.decision.state_changes();
+        let mut changes = written.decision.changes_from(written.content.prior);
         written.content.phase == Phase::Update
             && !differences.is_empty()
             && changes.any(|change| differences.iter().any(|one| one.is_in(change.name)))
@@ -24,7 +24,7 @@ impl RestResource {
 
     /// Whether `stored`, from a read after an update, has none of its changes.
     pub(super) fn lacks_update(&self, written: Written<'_>, stored: &Value) -> bool {
-        let changes = written.decision.state_changes();
+        let changes = written.decision.changes_from(written.content.prior);
         let changes = Vec::from_iter(changes.filter(|one| one.returned && !one.sensitive));
         if changes.is_empty() {
             return false;
@@ -41,7 +41,7 @@ impl RestResource {
     pub(in crate::resource) fn shows_update(&self, decision: &Decision, stored: &Value) -> bool {
         let prior = decision.content().prior;
         let state = self.refreshed(prior, stored.clone());
-        let mut changes = decision.state_changes();
+        let mut changes = decision.changes_from(prior);
         changes.any(|one| member(&state, one.name) != member(prior, one.name))
     }
 
@@ -54,7 +54,7 @@ impl RestResource {
         let content = decision.content();
         let [state, read] =
             [content.prior, content.plan].map(|object| self.refreshed(object, stored.clone()));
-        let ignored = decision.state_changes().filter(|one| {
+        let ignored = decision.changes_from(content.prior).filter(|one| {
             one.returned
                 && member(&state, one.name) == member(content.prior, one.name)
                 && member(&read, one.name) != member(content.plan, one.name)

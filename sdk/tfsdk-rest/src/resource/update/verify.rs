@@ -195,7 +195,8 @@ impl RestResource {
         }
         let writes = written.exchange.writes();
         let contested = writes.contested.clone();
-        let mut names = BTreeSet::from_iter(written.decision.state_changes().map(|one| one.name));
+        let changes = written.decision.changes_from(written.content.prior);
+        let mut names = BTreeSet::from_iter(changes.map(|one| one.name));
         if !writes.is_stale {
             names.extend(writes.ledger.accepted().flat_map(Entry::names));
         }

@@ -99,3 +99,38 @@ fn command(name: &str, path: String, value: Option<Json>) -> Json {
     command.extend(value.map(|value| ("value", value)));
     command.into_iter().collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::string;
+    use crate::wire::request::Content;
+
+    static PEERS: &[Attribute] = &[
+        string("first").wire("/peers/0"),
+        string("second").wire("/peers/1"),
+    ];
+
+    fn patch(prior: [&str; 2], plan: [&str; 2]) -> Vec<String> {
+        let [prior, plan] = [prior, plan].map(|texts| {
+            let values = texts.map(|text| match text {
+                "" => Value::Null,
+                text => Value::string(text),
+            });
+            Value::object(["first", "second"].into_iter().zip(values))
+        });
+        let decision = Decision::of(PEERS, Content::update(&plan, &plan, &prior));
+        let commands = commands(&decision, Others::default(), "").unwrap();
+        let text = |one: &Json, name| one.get(name).unwrap().as_str().unwrap().to_owned();
+        let all = commands.as_array().unwrap().iter();
+        Vec::from_iter(all.map(|one| format!("{} {}", text(one, "op"), text(one, "path"))))
+    }
+
+    #[test]
+    fn an_element_is_replaced_at_its_index() {
+        let both = ["replace /peers/0", "add /peers/1"];
+        assert_eq!(patch(["a", ""], ["b", "c"]), both);
+        let last_first = ["remove /peers/1", "remove /peers/0"];
+        assert_eq!(patch(["a", "b"], ["", ""]), last_first);
+    }
+}

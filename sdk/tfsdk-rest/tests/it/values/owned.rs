@@ -90,7 +90,7 @@ async fn what_others_have_is_neither_seen_nor_lost() -> Result<(), Failure> {
         let object = api.first();
         let settings = json!({"mode": "high", "volatile.seen": "1"});
         assert_eq!(object["settings"], settings, "{kind}");
-        let rules = json!([{"name": "one", "level": "high"}, {"name": "other", "level": "x"}]);
+        let rules = json!([{"name": "other", "level": "x"}, {"name": "one", "level": "high"}]);
         assert_eq!(object["rules"], rules, "{kind}");
         assert_eq!(object["tags"].as_array().unwrap().len(), 2, "{kind}");
         core.refresh(address).await?;

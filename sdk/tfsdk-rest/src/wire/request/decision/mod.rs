@@ -150,16 +150,11 @@ impl Decision {
         all.filter(|one| self.effect(one).is_change())
     }
 
-    /// The top-level attributes in which the state will differ, and so a read may. Write-only values do not count.
-    pub(crate) fn state_changes(&self) -> impl Iterator<Item = &'static Attribute> {
-        let differs = |one: &&Attribute| {
-            changed(
-                one,
-                member(&self.plan, one.name),
-                member(&self.prior, one.name),
-            )
-        };
-        self.attributes.iter().filter(differs)
+    /// The top-level attributes in which the new state will differ from `state`, and so a read may. Write-only values do
+    /// not count.
+    pub(crate) fn changes_from(&self, state: &Value) -> impl Iterator<Item = &'static Attribute> {
+        let all = self.attributes.iter();
+        all.filter(|one| changed(one, member(&self.plan, one.name), member(state, one.name)))
     }
 
     /// Visits the attributes at every depth, parents first.

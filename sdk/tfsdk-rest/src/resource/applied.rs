@@ -1,0 +1,69 @@
+//! Records what a successful write has applied, whatever the mapping makes of it. A later release of the provider may
+//! need it: an argument that it resets on removal, say, was perhaps a plain one before.
+
+use super::{RestResource, versions};
+use crate::convergence::{create_only, ignored, mark_configured};
+use crate::declaration::{Attribute, Kind, Presence};
+use crate::private_state::Record;
+use crate::value::{elements, member};
+use std::sync::Arc;
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+impl RestResource {
+    pub(super) fn note_applied(&self, config: &Value) {
+        let mut record = self.private.get();
+        versions::remember(self.declaration, config, &mut record.write_only);
+        record.untracked.clear();
+        record.create_only = create_only::configured(self.declaration, config);
+        record.configured = Some(ignored::outline(self.declaration.attributes, config));
+    }
+
+    /// Completes `record` with what the last applied configuration means under this mapping.
+    pub(super) fn recall_applied(&self, record: &mut Record, config: &Value, prior: &Value) {
+        let attributes = self.declaration.attributes;
+        let Some(outline) = &record.configured else {
+            return;
+        };
+        if lacks_sent_value(attributes, outline, prior) {
+            record.created = false;
+        }
+        let is_reset =
+            |one: &Attribute| one.presence == Presence::OptionalComputed && one.is_reset();
+        if Kind::Object(attributes).has(is_reset)
+            && *outline != ignored::outline(attributes, config)
+        {
+            let applied = ignored::configured_part(attributes, outline, prior);
+            mark_configured(
+                attributes,
+                [&applied, prior],
+                Arc::make_mut(&mut record.memory),
+            );
+        }
+    }
+
+    /// Records the write-only values whose version is among the attributes that the schema has just gained.
+    pub(super) fn note_untracked(&self, added: &[String]) {
+        for (secret, version) in self.declaration.binding.versions {
+            if added.iter().any(|one| one == version) && !added.iter().any(|one| one == secret) {
+                self.private.get().untracked.insert((*secret).to_owned());
+            }
+        }
+    }
+}
+
+/// Whether `state` lacks a create-only value that was sent, as it does if that was write-only then. Null in the state
+/// no longer proves that the object has none.
+fn lacks_sent_value(attributes: &[Attribute], outline: &Json, state: &Value) -> bool {
+    attributes.iter().any(
+        |one| match (outline.get(one.name), member(state, one.name)) {
+            (None, _) => false,
+            (Some(_), Value::Null) => one.replaces && !one.returned && !one.write_only,
+            (Some(Json::Array(outlines)), value) => {
+                let mut all = outlines.iter().zip(elements(value));
+                all.any(|(outline, element)| lacks_sent_value(one.kind.members(), outline, element))
+            }
+            (Some(outline), value) => lacks_sent_value(one.kind.members(), outline, value),
+        },
+    )
+}
