@@ -2,6 +2,7 @@
 
 use super::draw::{Draw, Field, Place, Type};
 use super::keys::{Feature, Group, Key};
+use super::server::each_field;
 use super::steps::{Holder, Step, Transition};
 use super::values::{FOREIGN, UNREAD, default, nested, slots, value, word};
 use serde_json::{Value as Json, json};
@@ -23,6 +24,10 @@ pub enum Kind {
     /// An element or member under `own: listed`, `equal: subset` or `element`.
     ForeignValueLost,
     ForeignValueOverwritten,
+    /// An element of others has moved among those that stay.
+    ElementsReordered,
+    /// A value under `ignore_changes`.
+    IgnoredValueSent,
     Orphan,
     NeedlessReplacement,
     UnexcusedWarning,
@@ -75,14 +80,14 @@ fn take_foreign(json: &mut Json, path: &str, found: &mut BTreeMap<String, Json>)
     }
 }
 
-fn split(json: &Json) -> (Json, BTreeMap<String, Json>) {
+pub fn split(json: &Json) -> (Json, BTreeMap<String, Json>) {
     let (mut ours, mut theirs) = (json.clone(), BTreeMap::new());
     take_foreign(&mut ours, "", &mut theirs);
     (ours, theirs)
 }
 
 /// Null for an empty value, sorted if the order has no meaning, and without the run of an ephemeral value.
-fn canonical(field: &Field, json: &Json) -> Json {
+pub fn canonical(field: &Field, json: &Json) -> Json {
     let is_unordered =
         field.ty == Type::Set || field.has_any(&[Key::OrderIgnore, Key::Type, Key::OwnListed]);
     match json.clone() {
@@ -95,6 +100,35 @@ fn canonical(field: &Field, json: &Json) -> Json {
         }
         other => other,
     }
+}
+
+/// Checks that the elements which a shared list has `before` and `after` a write are in the same order.
+pub fn order_of_elements(draw: &Draw, before: &Json, after: &Json) -> Result<(), Fault> {
+    let lists = |widget: &Json| {
+        let mut found = Vec::new();
+        if draw.has(Feature::HolderListed) && draw.keeps_order() {
+            found.push(widget["accounts"].clone());
+        }
+        each_field(draw, &mut widget.clone(), |field, _, object| {
+            if field.ty == Type::List && field.has(Key::OwnListed) {
+                found.push(object[field.sent_as()].clone());
+            }
+        });
+        found
+    };
+    let names = |list: &Json| {
+        let all = list.as_array().into_iter().flatten();
+        Vec::from_iter(all.map(|one| one.get("name").unwrap_or(one).clone()))
+    };
+    for (old, new) in lists(before).iter().zip(&lists(after)) {
+        let (mut kept, mut staying) = (names(old), names(new));
+        kept.retain(|one| staying.contains(one));
+        staying.retain(|one| kept.contains(one));
+        require(kept == staying, Kind::ElementsReordered, || {
+            format!("{old} became {new}")
+        })?;
+    }
+    Ok(())
 }
 
 pub struct Judge<'a> {

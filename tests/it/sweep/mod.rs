@@ -3,7 +3,7 @@
 //! A seed gives a `draw` of `keys` within the rules of `validity`, and its `steps`. The draw has a `document`, a `mapping`, `values` and a `server`,
 //! which shares no code with the runtime. `run` applies each step, and `judge` compares what the server then stores.
 //! Only the steps in `excuses` may warn, and `coverage` lists the mapping keys that are not drawn.
-//! `pinned` has the combinations that are too rare for a short run.
+//! `pinned` has the combinations that are too rare for a short run, and `whole` the draws that others disturb.
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
 //! diagnostic; `FAILURES=all` prints a line for each draw that fails. `KEYS=4` draws four or five keys in place of two
@@ -14,6 +14,7 @@ mod document;
 mod draw;
 mod excuses;
 mod gate;
+mod generated;
 mod judge;
 mod key_lists;
 mod keys;
@@ -27,6 +28,7 @@ mod steps;
 mod transcript;
 mod validity;
 mod values;
+mod whole;
 
 use draw::Draw;
 use judge::{Fault, Kind};
@@ -63,21 +65,26 @@ fn check(seed: u64, (draw, transitions): (Draw, Vec<Transition>), is_verbose: bo
     }
 }
 
-#[test]
-fn an_apply_does_what_its_plan_showed() {
-    let (first, count) = (number("SEED", 0), number("DRAWS", 300));
+/// The results for `count` seeds from `first`, in that order.
+fn in_parallel<T: Send>(first: u64, count: u64, check: impl Fn(u64) -> T + Sync) -> Vec<T> {
     let next = AtomicU64::new(0);
     let work = || {
         let indexes = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
         let indexes = indexes.take_while(|index| *index < count);
-        let seeds = indexes.map(|index| first.wrapping_add(index));
-        Vec::from_iter(seeds.map(|seed| check(seed, scenario(seed), count == 1)))
+        Vec::from_iter(indexes.map(|index| (index, check(first.wrapping_add(index)))))
     };
-    let mut rows = std::thread::scope(|scope| {
+    let mut results = std::thread::scope(|scope| {
         let threads = Vec::from_iter((0..THREADS.min(count)).map(|_| scope.spawn(work)));
         Vec::from_iter(threads.into_iter().flat_map(|one| one.join().unwrap()))
     });
-    rows.sort_by_key(|row| row.seed);
+    results.sort_by_key(|(index, _)| *index);
+    Vec::from_iter(results.into_iter().map(|(_, result)| result))
+}
+
+#[test]
+fn an_apply_does_what_its_plan_showed() {
+    let (first, count) = (number("SEED", 0), number("DRAWS", 300));
+    let rows = in_parallel(first, count, |seed| check(seed, scenario(seed), count == 1));
     let failures = Vec::from_iter(rows.iter().filter_map(Row::line));
     if std::env::var("FAILURES").is_ok_and(|which| which == "all") {
         println!("{}\n", failures.join("\n"));

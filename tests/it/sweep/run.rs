@@ -3,6 +3,7 @@
 use super::document::document;
 use super::draw::{Draw, Update};
 use super::excuses::{Excuse, excuses};
+use super::generated::Generated;
 use super::judge::{Fault, Judge, Kind, require};
 use super::keys::Feature;
 use super::mapping::mapping;
@@ -11,13 +12,8 @@ use super::steps::{Step, Transition};
 use super::transcript::{Transcript, private_state};
 use super::values::{SECRET, WRITE_ONLY, config, word};
 use fake_api::FakeApi;
-use generator::diagnostic::{Severity, Sink};
-use generator::source::Sources;
-use generator::{Inputs, declared};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
-use std::path::Path;
-use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure, Message, Plan};
 
 const WIDGET: &str = "acme_widget.w";
@@ -41,23 +37,8 @@ impl From<Failure> for Fault {
 }
 
 async fn provider(draw: &Draw) -> Result<Core, Fault> {
-    let (sources, mut sink) = (Sources::default(), Sink::default());
-    let add = |name, json: Json| sources.add(Path::new(name), json.to_string()).unwrap();
-    let inputs = Inputs {
-        document: add("openapi.json", document(draw)),
-        mapping: Some(add("mapping.json", mapping(draw))),
-        ..Inputs::default()
-    };
-    let model = generator::understand(sources, &inputs, &mut sink).1;
-    let errors = sink.diagnostics().iter();
-    let errors = errors.filter(|one| one.severity == Severity::Error);
-    let model = model.map_err(|_| Fault {
-        kind: Kind::Rejected,
-        detail: String::from_iter(errors.map(|one| format!("{}; ", one.message))),
-    })?;
-    let provider = RestProvider::new(declared::provider(&model));
-    let service = tfsdk::serve::service(provider.extended(&declared::extensions(&model)));
-    Ok(Core::direct(service).await?)
+    let generated = Generated::new(&document(draw), &mapping(draw), None)?;
+    Ok(Core::direct(tfsdk::serve::service(generated.provider())).await?)
 }
 
 struct Run<'a> {

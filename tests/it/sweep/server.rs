@@ -59,7 +59,7 @@ fn each_nested(draw: &Draw, widget: &mut Json, mut visit: impl FnMut(&str, &mut 
 }
 
 /// Calls `visit` with each field of a widget, the name of its object, and that object.
-fn each_field(draw: &Draw, widget: &mut Json, mut visit: impl FnMut(&Field, &str, &mut Json)) {
+pub fn each_field(draw: &Draw, widget: &mut Json, mut visit: impl FnMut(&Field, &str, &mut Json)) {
     for field in &draw.fields {
         match field.is_nested {
             true => each_nested(draw, widget, |slot, object| visit(field, slot, object)),
@@ -201,7 +201,7 @@ impl Server {
         format!("{SECRET}issued{}", self.secrets)
     }
 
-    fn pointer(&self) -> String {
+    pub fn pointer(&self) -> String {
         match self.stored["widgets"].as_array() {
             Some(all) => {
                 let mine = all.iter().position(|one| one["name"] == "mine");

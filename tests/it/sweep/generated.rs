@@ -1,0 +1,48 @@
+//! The provider that `gen` makes of a document and a mapping, in memory.
+
+use super::judge::{Fault, Kind};
+use generator::diagnostic::{Severity, Sink};
+use generator::evolve::Lock;
+use generator::source::Sources;
+use generator::{Inputs, declared};
+use serde_json::Value as Json;
+use std::path::Path;
+use std::sync::Arc;
+use tfsdk_rest::RestProvider;
+
+#[derive(Clone)]
+pub struct Generated {
+    provider: Arc<dyn Fn() -> RestProvider + Send + Sync>,
+    model: Arc<generator::model::Provider>,
+}
+
+impl Generated {
+    /// With `earlier`, this is a regeneration.
+    pub fn new(document: &Json, mapping: &Json, earlier: Option<&Self>) -> Result<Self, Fault> {
+        let (sources, mut sink) = (Sources::default(), Sink::default());
+        let add = |name, json: &Json| sources.add(Path::new(name), json.to_string()).unwrap();
+        let inputs = Inputs {
+            document: add("openapi.json", document),
+            mapping: Some(add("mapping.json", mapping)),
+            lock: earlier.map_or_else(Lock::default, |one| Lock::of((*one.model).clone())),
+            ..Inputs::default()
+        };
+        let model = generator::understand(sources, &inputs, &mut sink).1;
+        let errors = sink.diagnostics().iter();
+        let errors = errors.filter(|one| one.severity == Severity::Error);
+        let model = model.map_err(|_| Fault {
+            kind: Kind::Rejected,
+            detail: String::from_iter(errors.map(|one| format!("{}; ", one.message))),
+        })?;
+        let declaration = declared::provider(&model);
+        let extensions = declared::extensions(&model);
+        Ok(Self {
+            provider: Arc::new(move || RestProvider::new(declaration).extended(&extensions)),
+            model: Arc::new(model),
+        })
+    }
+
+    pub fn provider(&self) -> RestProvider {
+        (self.provider)()
+    }
+}
