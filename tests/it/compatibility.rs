@@ -3,6 +3,7 @@
 mod api;
 mod apiary;
 mod badges;
+mod cellar;
 mod dairy;
 mod harbour;
 mod matrix;
@@ -96,6 +97,8 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
     for (folder, model) in [
         ("apiary", "crate/model.yaml"),
         ("apiary", "package/model.yaml"),
+        ("cellar", "crate/model.yaml"),
+        ("cellar", "package/model.yaml"),
         ("dairy", "package/model.yaml"),
         ("depot", "crate/model.yaml"),
         ("harbour", "crate/model.yaml"),

@@ -84,3 +84,45 @@ fn a_replay_of_the_log_writes_the_mapping_of_its_run() {
         );
     }
 }
+
+/// The server of the sixth release's record: a box keeps its description, and no shelf gains an administrator.
+fn refusing(call: &mut Call) -> Response {
+    if call.method == "PATCH" {
+        let is_box = call.path.contains("boxes");
+        let description = call.body.get("description");
+        if is_box && description.is_some_and(|one| one.is_null() || one == "") {
+            return (400, json!({"description": ["stays"]}));
+        }
+        if !is_box && call.body["admin"] == true {
+            return (400, json!({"admin": ["forbidden"]}));
+        }
+    }
+    call.usual()
+}
+
+#[test]
+fn the_rules_of_overrides_give_the_recorded_result_and_a_worse_one_fails() {
+    let run = |shop: Shop, code| {
+        for file in [
+            "openapi.yaml",
+            "sixth/overrides.yaml",
+            "sixth/live.record.yaml",
+        ] {
+            let text = read(&format!("shop/{file}"));
+            shop.project.write(file.trim_start_matches("sixth/"), &text);
+        }
+        shop.project.json("--overrides overrides.yaml", code)
+    };
+    let report = run(Shop::start(refusing), 0);
+    assert_eq!(report["record"]["worse"], json!([]));
+    assert_eq!([&report["failed"], &report["accepted"]], [1, 6]);
+
+    let ignoring_updates = Shop::start(|call| {
+        if call.method == "PATCH" {
+            call.body = json!({});
+        }
+        call.usual()
+    });
+    let worse = run(ignoring_updates, 1)["record"]["worse"].to_string();
+    assert!(worse.contains("description"), "{worse}");
+}
