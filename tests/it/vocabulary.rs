@@ -280,6 +280,45 @@ fn the_kiosk_uses_every_word_of_the_declaration() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
+/// The number of words in the SDK of each `api-level`. A released word is never removed, so the number identifies them.
+const LEVELS: &[(usize, usize)] = &[(5, 498)];
+
+#[test]
+fn a_new_word_raises_the_api_level() {
+    let manifest = std::fs::read_to_string(root().join("sdk/tfsdk-rest/Cargo.toml"));
+    let manifest = manifest.expect("a manifest");
+    let mut lines = manifest.lines();
+    let level = lines.find_map(|line| line.strip_prefix("api-level = ")?.parse().ok());
+    let present = (
+        level.expect("an API level"),
+        words().len() + other_variants(),
+    );
+    assert!(LEVELS.is_sorted_by(|earlier, later| earlier.0 < later.0));
+    assert_eq!(
+        LEVELS.last(),
+        Some(&present),
+        "an older SDK cannot compile a new word: raise `api-level`, and add a row to `LEVELS`"
+    );
+}
+
+/// The number of variants in the declaration's enums that are not among `NAMED`.
+fn other_variants() -> usize {
+    let folder = root().join("sdk/tfsdk-rest/src/declaration");
+    let mut count = 0;
+    for entry in std::fs::read_dir(folder).expect("the declaration's source") {
+        let text = std::fs::read_to_string(entry.expect("readable").path()).expect("readable");
+        for item in text.split("\npub enum ").skip(1) {
+            if NAMED.contains(&before(item, '{')) {
+                continue;
+            }
+            let body = item.lines().skip(1).take_while(|line| *line != "}");
+            let is_variant = |line: &&str| line.trim_start().starts_with(char::is_uppercase);
+            count += body.filter(is_variant).count();
+        }
+    }
+    count
+}
+
 #[test]
 fn the_kiosk_fills_every_field_of_the_view() {
     let (document, mapping) = inputs("kiosk");
