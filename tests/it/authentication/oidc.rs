@@ -158,6 +158,52 @@ async fn a_wrong_argument_is_an_error_with_the_fix_before_any_request() {
 }
 
 #[tokio::test]
+async fn a_refresh_token_renews_the_access_token_and_the_identity_token_is_the_fallback() {
+    let issued = r#"{"access_token": "first", "refresh_token": "renewal"}"#;
+    for flow in [
+        "token_exchange, fields: {audience: api, subject_token_type: own}",
+        "jwt_bearer, fields: {audience: api}",
+    ] {
+        let server = FakeApi::with_log(one_widget);
+        server.queue().push_back(response(200, issued));
+        let mut core = with_flow(flow).await;
+        let block = json!({"endpoint": server.url, "oidc_token": TOKEN});
+        create(&mut core, block).await.unwrap();
+        server.take_requests();
+
+        server.queue().push_back(response(401, "{}"));
+        core.refresh(WIDGET).await.unwrap();
+        assert_eq!(
+            server.take_requests()[1].body,
+            "grant_type=refresh_token&refresh_token=renewal&audience=api"
+        );
+
+        let refusal = response(400, r#"{"error": "invalid_grant"}"#);
+        server.queue().extend([response(401, "{}"), refusal]);
+        core.refresh(WIDGET).await.unwrap();
+        assert!(server.take_requests()[2].body.contains(TOKEN), "{flow}");
+    }
+}
+
+#[tokio::test]
+async fn an_empty_identity_token_is_an_error_unless_there_is_another_credential() {
+    let server = FakeApi::with_log(one_widget);
+    for name in ["oidc_token", "oidc_token_file"] {
+        let mut core = with_flow("token_exchange").await;
+        let block = json!({"endpoint": server.url, name: ""});
+        assert_fails(create(&mut core, block).await, &[name, "is empty"]);
+    }
+    assert!(server.take_requests().is_empty());
+    let block = json!({"endpoint": server.url, "oidc_token": "", "client_id": "me", "client_secret": "hunter22"});
+    let mut core = with_flow("token_exchange").await;
+    create(&mut core, block).await.unwrap();
+    assert_eq!(
+        server.take_requests()[0].body,
+        "grant_type=client_credentials"
+    );
+}
+
+#[tokio::test]
 async fn an_entry_of_that_name_keeps_its_meaning() {
     let server = FakeApi::with_log(one_widget);
     let mut core = core(&oauth("/token"), "provider: {auth: {oidc_token: {}}}", None).await;

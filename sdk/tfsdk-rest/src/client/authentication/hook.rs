@@ -49,6 +49,11 @@ impl Hook {
         hook
     }
 
+    /// Whether any of its arguments is set.
+    pub(super) fn has_arguments(&self) -> bool {
+        self.arguments.iter().any(|(_, given)| given.is_some())
+    }
+
     /// Runs the hook on `request`. `secrets` are masked in its error.
     pub(crate) fn apply(
         &self,

@@ -1,6 +1,7 @@
 //! The identity token that a platform gives a workload, which stands in for a stored secret at the token endpoint.
 
 use super::given::{self, Given};
+use super::grant::{self, TokenRequest};
 use super::parameters::oidc_parameters;
 use super::{assertion, file};
 use crate::client::servers::Servers;
@@ -110,4 +111,38 @@ pub(super) fn fields<'a>(grant: &Grant, flow: OidcFlow, token: &'a str) -> Vec<(
     // No parameter may repeat (RFC 6749, section 3.2).
     fields.retain(|(name, _)| grant.fields.iter().all(|(stated, _)| stated != name));
     fields
+}
+
+/// The request that renews an access token without the identity token (RFC 8693, section 2.2.1).
+pub(super) fn refresh_request(
+    grant: &Grant,
+    refresh: &str,
+    client: Option<(&str, &str)>,
+) -> TokenRequest {
+    let mut fields = vec![("grant_type", "refresh_token"), ("refresh_token", refresh)];
+    let describes_exchange = |name: &str| name == "grant_type" || name.ends_with("_token_type");
+    let stated = grant.fields.iter();
+    fields.extend(stated.filter(|(name, _)| !describes_exchange(name)));
+    let without_fields = Grant {
+        fields: &[],
+        ..*grant
+    };
+    grant::with_client(&without_fields, fields, client)
+}
+
+/// The error for an identity token of `scheme` that is set to the empty string, as by a pipeline that could not fetch it.
+pub(super) fn empty_failure(
+    scheme: &str,
+    extensions: &Extensions,
+    servers: Servers<'_>,
+) -> Option<Failure> {
+    let (sources, _) = extensions.oidc_of(scheme)?;
+    let mut parameters = oidc_parameters(sources).into_iter();
+    let empty = parameters.find(|one| given::is_empty(one, servers.config, servers.environment))?;
+    let (attribute, variable) = empty.source;
+    let text = format!(
+        "`{attribute}` or the environment variable {variable} is empty, and no other credential is set. Check \
+         the step that fetches the identity token, or unset it."
+    );
+    Some(Failure::of_attribute(attribute, text))
 }

@@ -3,7 +3,7 @@
 use super::Secrecy;
 use super::given::{self, Given, Place};
 use super::hook::Hook;
-use super::oidc::Identity;
+use super::oidc::{self, Identity};
 use super::parameters::{Need, Parameter, parameters};
 use super::{Credentials, Environment, TokenSource, fixed, unsent};
 use crate::client::servers::Servers;
@@ -35,6 +35,8 @@ struct Scheme {
     missing: Vec<Parameter>,
     /// The arguments for an identity token, for messages; empty if the scheme takes none.
     oidc: String,
+    /// The error if its identity token is empty, which counts only without any other credential.
+    empty_identity: Option<Failure>,
 }
 
 #[derive(Clone, Debug)]
@@ -124,7 +126,7 @@ impl Authenticator {
         let lacking = self.describe_alternatives(&required);
         match self.best(&self.signing)? {
             Some(choice) => Ok(Choice { lacking, ..choice }),
-            None => match self.incomplete_failure() {
+            None => match self.empty_failure().or_else(|| self.incomplete_failure()) {
                 Some(failure) => Err(failure),
                 None => Ok(Choice {
                     lacking,
@@ -228,6 +230,18 @@ impl Authenticator {
         Ok(Some(choice))
     }
 
+    /// The error for an empty identity token, unless another scheme or the hook has credentials.
+    fn empty_failure(&self) -> Option<Failure> {
+        let mut schemes = self.schemes.iter();
+        let has_other = schemes.any(|one| !matches!(one.status, Status::Missing));
+        if has_other || self.hook.has_arguments() {
+            return None;
+        }
+        self.schemes
+            .iter()
+            .find_map(|one| one.empty_identity.clone())
+    }
+
     /// The error for an alternative whose arguments are only partly set.
     fn incomplete_failure(&self) -> Option<Failure> {
         let incomplete: Vec<Vec<Parameter>> = self
@@ -300,6 +314,7 @@ impl Scheme {
             place: Place::Environment,
             missing: Vec::new(),
             oidc: oidc.unwrap_or_default(),
+            empty_identity: oidc::empty_failure(declared.name(), extensions, servers),
         };
         if let Err(failure) = scheme.configure(extensions, servers) {
             (scheme.status, scheme.place) = (Status::Failed(failure), Place::Block);

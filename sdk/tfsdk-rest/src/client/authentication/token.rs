@@ -3,12 +3,12 @@
 
 use super::assertion::ClientKey;
 use super::discovery::TokenEndpoint;
-use super::grant::{self, Inputs, TokenResponse};
+use super::grant::{self, Inputs, TokenRequest, TokenResponse};
 use super::oidc::{self, Identity};
 use super::{Credentials, command, file, fixed, jwt};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
-use crate::declaration::{Flow, Grant};
+use crate::declaration::{Flow, Grant, OidcFlow};
 use crate::failure::Failure;
 use crate::value::secrets::{Learned, Secrets};
 use std::fmt;
@@ -285,38 +285,52 @@ impl TokenSource {
             client_in_body: self.grant.client_in_body || endpoint.client_in_body,
             ..*self.grant
         };
-        if let Some(identity) = &self.identity {
-            let token = identity.token()?;
-            self.learned.add(&token);
-            let client = self.inputs(None).client.filter(|(id, _)| !id.is_empty());
-            let request =
-                grant::with_client(grant, oidc::fields(grant, identity.flow, &token), client);
-            let response = self
-                .request_token(&endpoint, &request, settings, context)
-                .await;
-            return response.map_err(|denied| self.denied(&denied));
-        }
-        // A refresh token may have expired while the configured credentials are still valid.
-        if let Some(refresh) = state.refresh.clone() {
-            let token_request = grant::request(grant, self.inputs(Some(&refresh)));
+        // A refresh token may have expired while the configured credentials are still valid, and the reverse.
+        if let Some(refresh) = state.refresh.clone()
+            && let Some(request) = self.refresh_request(grant, &refresh)
+        {
             match self
-                .request_token(&endpoint, &token_request, settings, context)
+                .request_token(&endpoint, &request, settings, context)
                 .await
             {
-                Ok(mut answered) => {
-                    answered.refresh = answered.refresh.or(Some(refresh));
-                    return Ok(answered);
+                Ok(mut response) => {
+                    response.refresh = response.refresh.or(Some(refresh));
+                    return Ok(response);
                 }
-                Err(denied) if denied.error.is_none() => return Err(self.denied(&denied)),
-                // Fall back to the configured credentials.
-                Err(_) => state.refresh = None,
+                Err(denied) if denied.error.is_some() => state.refresh = None,
+                Err(denied) if self.identity.is_none() => return Err(self.denied(&denied)),
+                Err(_) => {}
             }
         }
-        let token_request = grant::request(grant, self.inputs(None));
-        let answered = self
-            .request_token(&endpoint, &token_request, settings, context)
+        let request = self.first_request(grant)?;
+        let response = self
+            .request_token(&endpoint, &request, settings, context)
             .await;
-        answered.map_err(|denied| self.denied(&denied))
+        response.map_err(|denied| self.denied(&denied))
+    }
+
+    /// The token request with the configured credentials.
+    fn first_request(&self, grant: &Grant) -> Result<TokenRequest, Failure> {
+        let Some(identity) = &self.identity else {
+            return Ok(grant::request(grant, self.inputs(None)));
+        };
+        let token = identity.token()?;
+        self.learned.add(&token);
+        let fields = oidc::fields(grant, identity.flow, &token);
+        Ok(grant::with_client(grant, fields, self.named_client()))
+    }
+
+    /// `None` if the identity token is the client's proof, which a refresh would need too.
+    fn refresh_request(&self, grant: &Grant, refresh: &str) -> Option<TokenRequest> {
+        match &self.identity {
+            None => Some(grant::request(grant, self.inputs(Some(refresh)))),
+            Some(identity) if identity.flow == OidcFlow::ClientAssertion => None,
+            Some(_) => Some(oidc::refresh_request(grant, refresh, self.named_client())),
+        }
+    }
+
+    fn named_client(&self) -> Option<(&str, &str)> {
+        self.inputs(None).client.filter(|(id, _)| !id.is_empty())
     }
 
     /// The token endpoint. Discovery runs once in a process.
