@@ -2,11 +2,12 @@
 //! route's *shape* is its path without parameter names: `/pets/{}`.
 
 use crate::route::{Route, Verb, split};
+use crate::routes::Routes;
 use crate::schema::{Schema, members};
 use crate::validate::Validators;
 use crate::{Error, envelope, words};
 use serde_json::Value;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// A bundled OpenAPI 3 document: only schemas are referenced, and only locally. Cheap to clone.
 #[derive(Clone)]
@@ -29,7 +30,9 @@ impl Document {
         }
         Ok(Self(Arc::new(Index {
             root,
-            routes,
+            routes: Routes::new(routes),
+            has_preconditions: OnceLock::new(),
+            polled: OnceLock::new(),
             validators: Validators::default(),
         })))
     }
@@ -37,7 +40,10 @@ impl Document {
 
 pub(crate) struct Index {
     pub root: Value,
-    pub routes: Vec<Route>,
+    pub routes: Routes,
+    has_preconditions: OnceLock<bool>,
+    /// The positions of the routes that read operation objects.
+    polled: OnceLock<Vec<usize>>,
     pub validators: Validators,
 }
 
@@ -60,8 +66,8 @@ impl Index {
 
     pub fn route(&self, verb: Verb, shape: &str) -> Option<&Route> {
         self.routes
-            .iter()
-            .find(|route| route.verb == verb && route.shape == shape)
+            .with_shape(shape)
+            .find(|route| route.verb == verb)
     }
 
     /// Whether `value` is valid for the schema `node`.
@@ -82,7 +88,11 @@ impl Index {
             .iter()
             .filter_map(|route| route.operation["parameters"].as_array());
         let mut names = parameters.flatten().filter_map(|one| one["name"].as_str());
-        names.any(|name| ["if-match", "if-none-match"].contains(&name.to_lowercase().as_str()))
+        let is_precondition =
+            |name: &str| ["if-match", "if-none-match"].contains(&name.to_lowercase().as_str());
+        *self
+            .has_preconditions
+            .get_or_init(|| names.any(is_precondition))
     }
 
     /// The schema of a route's response, without the envelope.
@@ -98,8 +108,8 @@ impl Index {
     pub fn element(&self, shape: &str) -> Option<Schema<'_>> {
         let mut reads = self
             .routes
-            .iter()
-            .filter(|route| route.verb == Verb::Get && route.shape == shape);
+            .with_shape(shape)
+            .filter(|route| route.verb == Verb::Get);
         reads.find_map(|route| {
             let schema = self.body(route.success(false).1);
             Some(schema.at(&envelope::list(&schema, route.noun())?).items())
@@ -123,10 +133,7 @@ impl Index {
     /// A route to the items directly below a collection.
     pub fn child(&self, collection: &Route) -> Option<&Route> {
         let shape = collection.shape.trim_end_matches(".json");
-        let below = self
-            .routes
-            .iter()
-            .filter(|route| split(&route.shape).0 == shape && route.is_item());
+        let below = self.routes.below(shape).filter(|route| route.is_item());
         below.min_by_key(|route| route.verb != Verb::Get)
     }
 
@@ -164,7 +171,8 @@ impl Index {
             }
             _ => false,
         };
-        self.routes.iter().filter(move |other| {
+        let stem = words::stem(item.noun());
+        self.routes.with_stems(&[&stem]).filter(move |other| {
             other.parameters == item.parameters
                 && item.is_item()
                 && other.is_item()
@@ -195,7 +203,8 @@ impl Index {
             Some(own) => (words::stem(own), returned.property(own).names()),
             None => (words::stem(noun), returned.names()),
         };
-        let reads = self.routes.iter().filter(|route| {
+        let own = words::stem(create.noun());
+        let reads = self.routes.with_stems(&[&own, &noun]).filter(|route| {
             route.verb == Verb::Get && route.is_item() && !create.shape.starts_with(&route.shape)
         });
         let related = reads.filter(|route| {
@@ -236,6 +245,16 @@ impl Index {
                 .split(['-', '_'])
                 .any(|word| words::among(word, "available free next unused"));
         is_allocation.then(|| reads.find(|route| self.payload(route).names() == taken.names()))?
+    }
+
+    /// The routes that [`Self::polls`] accepts.
+    pub fn polled(&self) -> impl Iterator<Item = &Route> {
+        let positions = self.polled.get_or_init(|| {
+            let all = self.routes.iter().enumerate();
+            let polled = all.filter(|(_, route)| self.polls(route));
+            polled.map(|(position, _)| position).collect()
+        });
+        positions.iter().map(|position| self.routes.at(*position))
     }
 
     /// Whether a route reads operation objects, which clients poll but do not create.

@@ -40,7 +40,8 @@ pub fn of(request: &Request, entry: &Entry) -> String {
 
 /// The schemas of the tag in the operations on the same kind of object.
 fn declared<'a>(request: &Request<'a>) -> Vec<&'a Value> {
-    let routes = request.document.routes.iter();
+    let stem = crate::words::stem(request.route.noun());
+    let routes = request.document.routes.with_stems(&[&stem]);
     let related = routes.filter(|route| route.noun() == request.route.noun());
     let headers = related.flat_map(|route| {
         let parameters = elements(&route.operation["parameters"]).iter();

@@ -18,6 +18,7 @@ mod read;
 mod request;
 mod respond;
 mod route;
+mod routes;
 mod sample;
 mod schema;
 mod server;

@@ -34,7 +34,7 @@ impl<'a> Request<'a> {
         let path = options.relative(head);
         let matches: Vec<_> = document
             .routes
-            .iter()
+            .for_path(path)
             .filter_map(|route| Some((route, route.capture(path)?)))
             .collect();
         let status: u16 = if matches.is_empty() { 404 } else { 405 };

@@ -128,6 +128,11 @@ impl Route {
         }
     }
 
+    /// The text before the first parameter.
+    pub fn prefix(&self) -> &str {
+        &self.literals[0]
+    }
+
     pub fn specificity(&self) -> usize {
         self.literals.iter().map(String::len).sum()
     }

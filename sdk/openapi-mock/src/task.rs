@@ -30,7 +30,7 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
     let header = members(&response["headers"])
         .map(|(name, _)| name.as_str())
         .find(|name| fold(name).contains("operation"));
-    let polls = || document.routes.iter().filter(|route| document.polls(route));
+    let polls = || document.polled();
     let with_object = || respond::object(request, written.entry, written.schema, is_new);
     let may_locate = request.may_send_header("location", is_new);
 
