@@ -60,8 +60,10 @@ impl Tests<'_> {
         let subsets = Subsets::new(model);
         let test = |name: &str| {
             let read = self.checks.resources.get(name).map(|one| &one.data_sources);
-            let is_read = |other: &str| read.is_some_and(|all| all.contains_key(other));
-            tests.of_resource(name, &subsets.with(&|one| one == name || is_read(one)))
+            let sources = read.into_iter().flat_map(|all| all.keys());
+            let mut types = Vec::from_iter(sources.map(String::as_str));
+            types.push(name);
+            tests.of_resource(name, &subsets.with(&types))
         };
         let mut names = Vec::from_iter(model.resources.keys());
         names.retain(|name| cases.resources.contains_key(*name));
@@ -154,7 +156,7 @@ pub(crate) struct Subsets<'a> {
 
 impl<'a> Subsets<'a> {
     pub fn new(model: &'a Provider) -> Self {
-        let mut settings = with_types(model.clone(), model, &|_| false);
+        let mut settings = with_types(model.clone(), model, &[]);
         settings.objects.clear();
         settings.skipped.clear();
         settings.extensions.arguments.clear();
@@ -165,8 +167,9 @@ impl<'a> Subsets<'a> {
         Self { model, settings }
     }
 
-    pub fn with(&self, is_wanted: &dyn Fn(&str) -> bool) -> Provider {
-        let mut subset = with_types(self.settings.clone(), self.model, is_wanted);
+    /// The provider with those of `names` that are its types.
+    pub fn with(&self, names: &[&str]) -> Provider {
+        let mut subset = with_types(self.settings.clone(), self.model, names);
         let resources = subset.resources.values_mut();
         for wait in resources.flat_map(|one| &mut one.waiting.waits) {
             (wait.every, wait.delay) = (Some(POLL), None);
@@ -175,17 +178,17 @@ impl<'a> Subsets<'a> {
     }
 }
 
-fn with_types(settings: Provider, model: &Provider, is_wanted: &dyn Fn(&str) -> bool) -> Provider {
+fn with_types(settings: Provider, model: &Provider, names: &[&str]) -> Provider {
     Provider {
-        resources: select(&model.resources, is_wanted),
-        data_sources: select(&model.data_sources, is_wanted),
-        actions: select(&model.actions, is_wanted),
-        ephemeral: select(&model.ephemeral, is_wanted),
+        resources: select(&model.resources, names),
+        data_sources: select(&model.data_sources, names),
+        actions: select(&model.actions, names),
+        ephemeral: select(&model.ephemeral, names),
         ..settings
     }
 }
 
-fn select<T: Clone>(all: &BTreeMap<String, T>, test: &dyn Fn(&str) -> bool) -> BTreeMap<String, T> {
-    let wanted = all.iter().filter(|(name, _)| test(name));
+fn select<T: Clone>(all: &BTreeMap<String, T>, names: &[&str]) -> BTreeMap<String, T> {
+    let wanted = names.iter().filter_map(|name| all.get_key_value(*name));
     BTreeMap::from_iter(wanted.map(|(name, one)| (name.clone(), one.clone())))
 }

@@ -2,6 +2,8 @@
 //! validated. `configuration` reads the text that is published, and `run` gives its blocks to the provider.
 
 mod configuration;
+mod nesting;
+mod ownership;
 mod run;
 
 pub use run::{Examples, Verdict};

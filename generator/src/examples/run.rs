@@ -1,10 +1,12 @@
 //! Validates the blocks of one example, and applies those of a generated one on a mock of its own.
 
-use super::{Example, configuration};
+use super::configuration::{self, Scope};
+use super::ownership::Ownership;
+use super::{Example, nesting};
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Provider};
 use crate::{declared, lifecycle, view};
 use hcl_edit::Span;
-use hcl_edit::structure::Block;
+use hcl_edit::structure::{Block, Body};
 use openapi_mock::{Document, Mock, Options};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -12,7 +14,10 @@ use std::error::Error;
 use std::time::Duration;
 use tfsdk_acceptance::{Cases, MOCK_URL, UNIQUE};
 use tfsdk_rest::RestProvider;
-use tfsdk_testing::{Core, unknown};
+use tfsdk_testing::{Core, schema, unknown};
+
+/// The parser recurses, so deeper brackets would overflow the stack.
+const DEEPEST: usize = 32;
 
 #[derive(Debug, PartialEq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -21,6 +26,8 @@ pub enum Verdict {
     Validated,
     /// It has this type, which needs the compiled crate. Its other blocks are valid.
     Skipped(String),
+    /// Why it cannot be judged, although Terraform may accept it.
+    Unchecked(String),
     Failed(String),
 }
 
@@ -45,8 +52,19 @@ impl Examples<'_> {
     }
 
     async fn run(&self, example: &Example) -> Result<Verdict, Box<dyn Error>> {
+        if nesting::depth(&example.text) > DEEPEST {
+            let reason = format!("it has more than {DEEPEST} levels of brackets");
+            return Ok(Verdict::Unchecked(reason));
+        }
         let blocks = configuration::parse(&example.text)?;
-        let model = self.subsets.with(&|name| example.text.contains(name));
+        if example.path.ends_with("/override.tf") || example.path.ends_with("_override.tf") {
+            let reason = "Terraform merges it into other files".to_owned();
+            return Ok(Verdict::Unchecked(reason));
+        }
+        let ownership = Ownership::of(self.model, &blocks);
+        let is_in_name = |letter: char| letter.is_alphanumeric() || "_-".contains(letter);
+        let words = Vec::from_iter(example.text.split(|letter| !is_in_name(letter)));
+        let model = self.subsets.with(&words);
         let provider =
             RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model));
         let mut core = Core::direct(tfsdk::serve::service(provider)).await?;
@@ -62,9 +80,9 @@ impl Examples<'_> {
         } else {
             Verdict::Validated
         };
-        for block in &blocks {
+        for block in blocks.iter().filter(|one| !ownership.is_foreign(one)) {
             let outcome = self
-                .block(block, &mut core, verdict == Verdict::Applied)
+                .block(block, &ownership, &mut core, verdict == Verdict::Applied)
                 .await;
             // The values that a data source sends are those of the test, not of the example.
             let invalid = mock
@@ -73,7 +91,8 @@ impl Examples<'_> {
                 .find(|one| !one.violations.is_empty() && !block.has_ident("data"));
             let invalid = invalid
                 .map(|one| format!("{} {}: {}", one.method, one.path, one.violations.join("; ")));
-            let line = example.text[..block.span().map_or(0, |span| span.start)]
+            let line = example.text.trim_start_matches('\u{feff}')
+                [..block.span().map_or(0, |span| span.start)]
                 .split('\n')
                 .count();
             let outcome = invalid.map_or(outcome, |request| Err(request.into()));
@@ -108,6 +127,7 @@ impl Examples<'_> {
     async fn block(
         &self,
         block: &Block,
+        ownership: &Ownership<'_>,
         core: &mut Core,
         applies: bool,
     ) -> Result<Option<Verdict>, Box<dyn Error>> {
@@ -116,18 +136,10 @@ impl Examples<'_> {
             .block_schema(keyword, name)
             .filter(|_| self.is_served(keyword, name))
         else {
-            return self.foreign_block(block, core);
+            return self.foreign_block(block, Scope { core, ownership });
         };
-        let body = match keyword {
-            "action" | "list" => &block
-                .body
-                .get_blocks("config")
-                .next()
-                .map(|one| one.body.clone())
-                .unwrap_or_default(),
-            _ => &block.body,
-        };
-        let mut config = configuration::arguments(body, &schema.block, core)?;
+        let body = own_body(block, &schema.block);
+        let mut config = configuration::arguments(&body, &schema.block, Scope { core, ownership })?;
         core.validate_block(keyword, name, &config).await?;
         if !applies {
             return Ok(None);
@@ -161,9 +173,13 @@ impl Examples<'_> {
     }
 
     /// A block without a schema: one of Terraform, of another provider or of handwritten code, or a misspelt one.
-    fn foreign_block(&self, block: &Block, core: &Core) -> Result<Option<Verdict>, Box<dyn Error>> {
+    fn foreign_block(
+        &self,
+        block: &Block,
+        scope: Scope<'_>,
+    ) -> Result<Option<Verdict>, Box<dyn Error>> {
         for attribute in block.body.attributes() {
-            configuration::evaluate(&attribute.value, core)?;
+            configuration::evaluate(&attribute.value, scope)?;
         }
         let (model, name) = (self.model, type_of(block));
         let old = model.extensions.beside.iter().flat_map(|old| &old.types);
@@ -220,6 +236,22 @@ impl Examples<'_> {
         }
         fill(config, attributes, &tested);
         Ok(())
+    }
+}
+
+/// The part of `block` that the provider gets.
+fn own_body(block: &Block, schema: &schema::Block) -> Body {
+    match block.ident.as_str() {
+        "action" | "list" => {
+            let config = block.body.get_blocks("config").next();
+            config.map(|one| one.body.clone()).unwrap_or_default()
+        }
+        "provider" if !schema.attributes.contains_key("version") => {
+            let mut body = block.body.clone();
+            body.remove_attribute("version");
+            body
+        }
+        _ => block.body.clone(),
     }
 }
 

@@ -235,6 +235,39 @@ resource "acme_cluster" "main" {
 }
 
 #[test]
+fn a_handwritten_example_fails_only_for_what_is_certain() {
+    let brackets = "(".repeat(40);
+    let cluster =
+        |more: &str| format!("resource \"acme_cluster\" \"a\" {{\nengine = \"pg\"\n{more}\n}}\n");
+    let valid = [
+        "\u{feff}provider \"acme\" {\nalias = \"west\"\nversion = \"~> 1.0\"\n}\n".to_owned(),
+        format!(
+            "# {brackets}\n/* {brackets} */\n{}",
+            cluster("name = \"a\"")
+        ),
+        format!("locals {{\na = \"{brackets}\"\nb = <<END\n{brackets}\nEND\n}}\n"),
+        "resource \"acme_other\" \"a\" { provider = legacy }\n".to_owned(),
+        cluster("provider = legacy.west\nsize = 1") + "locals { a = acme_cluster.a.size }\n",
+        cluster("for_each = var.all\nname = each.key") + "locals { a = acme_cluster.a.blue.id }\n",
+        cluster("size = 1")
+            + "terraform {\nrequired_providers {\nacme = { source = \"other/certificates\" }\n}\n}\n",
+    ];
+    let project = with_own_example(&format!("a = {}", "[".repeat(9_000)));
+    for (number, text) in valid.iter().enumerate() {
+        project.write(&format!("handwritten/examples/{number}.tf"), text);
+    }
+    let report = project.json("test");
+    for (number, text) in valid.iter().enumerate() {
+        let verdict = &report["examples"][format!("examples/{number}.tf")];
+        assert_eq!(verdict, "validated", "{text}");
+    }
+    assert_eq!(
+        report["examples"]["examples/resources/acme_cluster/resource.tf"]["unchecked"],
+        "it has more than 32 levels of brackets"
+    );
+}
+
+#[test]
 fn a_wrong_handwritten_example_fails_with_its_line() {
     let cluster =
         |more: &str| format!("\nresource \"acme_cluster\" \"a\" {{\nname = \"a\"\n{more}\n}}\n");
@@ -255,8 +288,8 @@ fn a_wrong_handwritten_example_fails_with_its_line() {
         ),
         (cluster("engine = = 1"), "line 4"),
         (
-            cluster(&format!("engine = {}", "[".repeat(9_000))),
-            "levels of brackets",
+            "resource \"acme_clutter\" \"a\" { provider = acme.west }".to_owned(),
+            "no such type",
         ),
         ("data \"acme_clutter\" \"a\" {}".to_owned(), "no such type"),
         (

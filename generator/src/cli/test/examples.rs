@@ -68,6 +68,9 @@ impl Checked {
                         "\n{place}\n  `{name}` is not validated, because it needs the compiled crate\n"
                     )
                 }
+                Verdict::Unchecked(reason) => {
+                    text += &format!("\n{place}\n  not validated, because {reason}\n")
+                }
                 Verdict::Failed(reason) => {
                     let help = match example.source {
                         Some(_) => "correct the example",
