@@ -10,9 +10,10 @@ const TIMES: usize = 10;
 /// More than ten times as much, for what is sorted and for what a fuller memory costs.
 const MOST: f64 = 13.0;
 
-type Make = fn(usize) -> Json;
+/// A name, the smaller count, and the document for a count.
+type Kind = (&'static str, usize, fn(usize) -> Json);
 
-const KINDS: [(&str, usize, Make); 13] = [
+const KINDS: [Kind; 13] = [
     ("resources alike", 400, |count| {
         resources(count, |_| thing(0))
     }),
@@ -48,6 +49,11 @@ const KINDS: [(&str, usize, Make); 13] = [
     }),
 ];
 
+/// The commands that are measured on many resources, each with an optional map that another resource could manage.
+const COMMANDS: [&str; 3] = [PROVIDER, "coverage", "test"];
+const PROVIDER: &str = "provider --print --sdk 0.1";
+const MOST_FOR_COMMANDS: f64 = 12.0;
+
 /// Measures all kinds.
 ///
 /// # Errors
@@ -55,30 +61,44 @@ const KINDS: [(&str, usize, Make); 13] = [
 pub fn measure(root: &Path) -> Result<()> {
     let generator = crate::build::generator(root)?;
     let mut wrong = Vec::new();
-    for (name, count, make) in KINDS {
-        let small = cost(root, &generator, &make(count))?;
-        let large = cost(root, &generator, &make(TIMES * count))?;
-        let ratio = large / small;
-        println!(
-            "{:>6} and {:>6} {name:<32} {small:>7.3} s, {large:>7.3} s of cpu: {ratio:.1} times",
-            count,
-            TIMES * count
-        );
-        if ratio > MOST {
-            wrong.push(name);
+    for kind in KINDS {
+        if growth(root, &generator, PROVIDER, kind)? > MOST {
+            wrong.push(kind.0);
+        }
+    }
+    for command in COMMANDS {
+        println!("gen {command}");
+        let kind: Kind = ("resources with a map", 150, |count| {
+            resources(count, labelled)
+        });
+        if growth(root, &generator, command, kind)? > MOST_FOR_COMMANDS {
+            wrong.push(command);
         }
     }
     ensure!(wrong.is_empty(), "growing too fast: {}", wrong.join(", "));
     Ok(())
 }
 
+/// Prints and returns how many times the larger document costs as much as the smaller.
+fn growth(root: &Path, generator: &Path, command: &str, (name, count, make): Kind) -> Result<f64> {
+    let small = cost(root, generator, command, &make(count))?;
+    let large = cost(root, generator, command, &make(TIMES * count))?;
+    let ratio = large / small;
+    println!(
+        "{:>6} and {:>6} {name:<32} {small:>7.3} s, {large:>7.3} s of cpu: {ratio:.1} times",
+        count,
+        TIMES * count
+    );
+    Ok(ratio)
+}
+
 /// Seconds of processor time. Whether a crate comes of it does not matter, nor what the program costs alone.
-fn cost(root: &Path, generator: &Path, document: &Json) -> Result<f64> {
+fn cost(root: &Path, generator: &Path, command: &str, document: &Json) -> Result<f64> {
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("openapi.json");
     std::fs::write(&file, serde_json::to_vec(document)?)?;
     let command = format!(
-        "'{}' provider --print --sdk 0.1 --spec '{}' >/dev/null 2>&1 || true",
+        "'{}' {command} --spec '{}' >/dev/null 2>&1 || true",
         generator.display(),
         file.display()
     );
@@ -120,6 +140,15 @@ fn thing(number: usize) -> Json {
     let text = json!({"type": "string"});
     let inner = json!({"type": "object", "properties": {"a": text, format!("g{number}"): text}});
     json!({"type": "object", "properties": {"id": text, format!("f{number}"): text, "inner": inner}})
+}
+
+fn labelled(number: usize) -> Json {
+    let mut schema = thing(number);
+    schema["properties"]["name"] = json!({"type": "string"});
+    schema["properties"]["labels"] =
+        json!({"type": "object", "additionalProperties": {"type": "string"}});
+    schema["required"] = json!(["name"]);
+    schema
 }
 
 fn resources(count: usize, schema: fn(usize) -> Json) -> Json {

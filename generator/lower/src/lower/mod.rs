@@ -152,7 +152,7 @@ pub(crate) fn lower_part(
         calls: &calls,
         rules: &rules,
         objects: &objects,
-        proposals: &[],
+        relatives: &Default::default(),
     };
     arguments::report(api, mapping, sink);
     let mut provider = Provider {

@@ -55,6 +55,8 @@ facts! {
     MappedParameter = "parameter.mapping",
     /// It defaults to an argument of the provider, and may stay unset without one.
     OptionalDefault = "provider.optional_parameter",
+    /// The query of the update locates the object by it, so no update can change it.
+    QueryScope = "replace.query_scope",
     /// Requests describe the id, although the server assigns it.
     ServerAssignedId = "identity.server_assigned",
     ServerOwned = "field.server_owned",

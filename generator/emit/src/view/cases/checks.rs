@@ -139,7 +139,12 @@ fn lookup(resource: &Resource, call: &model::Operation, source: &DataSource) -> 
         lookup.arguments.insert(own.clone(), theirs.clone());
     }
     for (name, argument) in &source.arguments {
-        if argument.presence == Presence::Required && !lookup.arguments.contains_key(name) {
+        // The test's provider block has no default.
+        let lacks_default = source.from_provider.contains_key(name)
+            && resource.from_provider.contains_key(name)
+            && !argument.is(model::Fact::OptionalDefault);
+        let is_needed = argument.presence == Presence::Required || lacks_default;
+        if is_needed && !lookup.arguments.contains_key(name) {
             resource.attributes.get(name)?;
             lookup.arguments.insert(name.clone(), name.clone());
         }

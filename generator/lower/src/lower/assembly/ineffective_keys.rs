@@ -19,11 +19,12 @@ use crate::source::{Pointer, Position, Tree};
 use std::cell::LazyCell;
 use std::rc::Rc;
 
-/// Keys that are not checked: they take effect outside the lowering of their type, or they name an operation or a type
-/// to pin it against changes in the document.
-const UNCHECKED: [&str; 15] = [
+/// Keys that are not checked: they take effect outside the lowering of their type, or they name an operation, a type or
+/// an attribute to pin it against changes in the document.
+const UNCHECKED: [&str; 16] = [
     "at",
     "call",
+    "into",
     "list",
     "skip",
     "element",

@@ -15,6 +15,7 @@ mod split;
 use crate::diagnostic::Sink;
 use crate::infer::{Proposal, safety};
 use crate::lower::context::Context;
+use crate::lower::context::relatives::Relatives;
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral, sessions};
 use crate::lower::lint::unused_operations;
@@ -57,9 +58,9 @@ pub(super) fn add_types(
     authentication::decide(api, mapping, &mut decided);
     let mut proposals = proposals::select(context, proposals, &mut decided, sink);
     let named = named_sources::claim(context, &mut proposals, sink);
-    let all = proposals.clone();
+    let relatives = Relatives::new(proposals.clone());
     let context = Context {
-        proposals: &all,
+        relatives: &relatives,
         ..context
     };
     let empty = provider.clone();

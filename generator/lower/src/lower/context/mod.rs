@@ -1,8 +1,10 @@
 //! The inputs and shared state of all passes.
 
+pub mod relatives;
 pub mod skip_reasons;
 pub mod undeleted;
 
+use self::relatives::Relatives;
 use self::skip_reasons::SkipReasons;
 use self::undeleted::WithoutDelete;
 use crate::infer::Proposal;
@@ -34,7 +36,7 @@ pub struct Context<'a> {
     pub rules: &'a Rules<'a>,
     pub objects: &'a Rc<Objects>,
     /// The selected proposals; empty until they are known.
-    pub proposals: &'a [Proposal],
+    pub relatives: &'a Relatives,
 }
 
 impl<'a> Context<'a> {

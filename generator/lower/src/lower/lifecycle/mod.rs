@@ -1,6 +1,7 @@
 //! The lifecycle pass: how a resource is imported, updated, waited for and destroyed.
 
 pub mod destroy;
+pub mod element_delete;
 pub mod hooks;
 mod lock;
 mod members;
@@ -52,6 +53,7 @@ pub fn decide(
         &resource.attributes,
     );
     id_source::follow_upsert(&mut resource.operations, &resource.attributes);
+    element_delete::name_element(subject, crud, resource);
     destroy::settle(subject, crud.delete, resource);
     add_safeguards(subject.entry, resource, sink);
     let writes = (crud.create, crud.update, crud.delete);

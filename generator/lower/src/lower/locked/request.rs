@@ -24,7 +24,10 @@ impl Request<'_> {
     /// stays only if its attribute is new too, or if `call` is the update.
     pub fn restore(self, call: &mut Operation, attributes: &AttributeMap) {
         let locked = self.locked;
-        if locked.media_type == call.media_type && locked.wraps == call.wraps {
+        // A delete without its body may remove the objects of others.
+        let lacked_body = locked.method == crate::model::Method::Delete
+            && locked.body == crate::model::Body::ByMethod;
+        if locked.media_type == call.media_type && locked.wraps == call.wraps && !lacked_body {
             call.body = locked.body.clone();
         }
         if self.keeps_unwraps(call) {

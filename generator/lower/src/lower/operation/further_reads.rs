@@ -12,7 +12,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::lower::reference::lookup;
 use crate::mapping::version::Rule;
-use crate::mapping::{FurtherRead, OperationMapping};
+use crate::mapping::{FurtherRead, OperationMapping, ThenMapping};
 use crate::model::{self, Body};
 use crate::model::{Attribute, AttributeMap, Resource, Returned, Then, When};
 use crate::naming;
@@ -155,10 +155,15 @@ fn add<'a>(
     let noun = infer::fixed_segments(&call.path).pop().unwrap_or_default();
     let (unwraps, position) = envelope::response(api, response, &noun.into(), Some(entry));
     let schema = infer::flat(api, &position);
-    let name = || read.into.as_deref().unwrap_or(noun).to_owned();
+    let into = read.into.clone().or_else(|| {
+        let envelope = json_pointer::steps(&unwraps).pop();
+        let called = envelope.as_deref().unwrap_or(noun);
+        written_object(subject, (called, &schema), sent, properties)
+    });
+    let name = || into.as_deref().unwrap_or(noun).to_owned();
     let place = match &schema.shape {
         Shape::Array(Some(_)) => Place::List(name()),
-        Shape::Object(object) if read.into.is_none() && !object.properties.is_empty() => {
+        Shape::Object(object) if into.is_none() && !object.properties.is_empty() => {
             let mut new = object.properties.clone();
             new.retain(|one| properties.iter().all(|known| known.name != one.name));
             let names = new.iter().map(|one| one.name.clone()).collect();
@@ -206,6 +211,50 @@ fn add<'a>(
         unwraps,
         place,
     })
+}
+
+/// The object of a request whose members the `response` has, if the mapping keeps that object as one attribute. Merged
+/// into the root, they would be attributes of their own, and nothing would read the object.
+fn written_object(
+    subject: Subject<'_>,
+    (called, response): (&str, &Schema),
+    sent: &[Property],
+    known: &[Property],
+) -> Option<String> {
+    let returned = response.properties();
+    let has = |all: &[Property], name: &str| all.iter().any(|one| one.name == name);
+    let is_returned = |object: &Property| {
+        let schema = infer::flat(subject.context.api, &object.schema);
+        let is_member = |one: &&Property| has(schema.properties(), &one.name);
+        let shared = returned.iter().filter(is_member).count();
+        shared > 0 && (object.name == called || shared == returned.len())
+    };
+    let mut unread = sent
+        .iter()
+        .filter(|one| !has(known, &one.name) && !has(returned, &one.name));
+    let object = unread.find(|one| is_kept_whole(subject, &one.name) && is_returned(one))?;
+    Some(object.name.clone())
+}
+
+/// Whether the mapping addresses `property` or a member of it, and neither ignores it nor says where it is read from.
+fn is_kept_whole(subject: Subject<'_>, property: &str) -> bool {
+    let Some(entry) = subject.entry else {
+        return false;
+    };
+    let is_within =
+        |address: &str| is_called(property, address.split('.').next().unwrap_or_default());
+    let mut is_addressed = false;
+    for (address, attribute) in entry.attributes.iter().filter(|(one, _)| is_within(one)) {
+        if attribute.from.is_some() || attribute.ignore && !address.contains('.') {
+            return false;
+        }
+        is_addressed = true;
+    }
+    let is_in_body = |then: &ThenMapping| match &then.operation.body {
+        Some(Body::Only(names)) => names.iter().any(|name| is_within(name)),
+        _ => false,
+    };
+    is_addressed || entry.then.iter().any(is_in_body)
 }
 
 /// The operation that `entry` names, if it can be a read.

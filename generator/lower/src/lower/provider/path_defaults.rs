@@ -7,7 +7,8 @@ use crate::lower::schema::description;
 use crate::mapping::ParameterPlace;
 use crate::mapping::ProviderMapping;
 use crate::model::{
-    Attribute, AttributeMap, Operation, PathParameter, PlanRule, Presence, Provider, Resource,
+    Attribute, AttributeMap, Operation, Operations, PathParameter, PlanRule, Presence, Provider,
+    Resource,
 };
 use crate::model::{Fact, Kind, Sent};
 use crate::openapi::Api;
@@ -202,8 +203,8 @@ pub fn resource(mapping: &ProviderMapping, resource: &mut Resource) {
                 }
             }
         }
-        replace_by_query_scope(resource);
     }
+    replace_by_query_scope(resource);
 }
 
 /// Applies the defaults to data sources, actions and ephemeral resources.
@@ -239,25 +240,48 @@ pub fn others(provider: &mut Provider, mapping: &ProviderMapping) {
     }
 }
 
-/// A scope in the query says where the object is, so an update with another one does not move it.
+/// A scope in the query says where the object is, so an update with another one would not find it. Only an update that
+/// has the scope in its body, and not in its query, can move the object.
 fn replace_by_query_scope(resource: &mut Resource) {
-    let calls = resource
-        .operations
-        .read
+    let operations = &resource.operations;
+    let is_in_query = |call: &Option<Operation>, name: &String| {
+        let mut arguments = call.iter().flat_map(|call| call.query.values());
+        arguments.any(|one| one.attribute() == Some(name))
+    };
+    let cannot_move = |(name, attribute): &(&String, &Attribute)| {
+        let has_default = resource.from_provider.contains_key(*name);
+        let [in_read, in_update] =
+            [&operations.read, &operations.update].map(|call| is_in_query(call, name));
+        if attribute.sent == Sent::Never {
+            return has_default && attribute.is(Fact::OptionalDefault) && (in_read || in_update);
+        }
+        // An update addresses the object by its former key, and so can rename it.
+        let is_key = attribute.is(Fact::Key) || is_in_identity(operations, name);
+        let is_scope = has_default || in_read && resource.import.contains(name);
+        in_update && is_scope && !is_key && attribute.presence != Presence::Computed
+    };
+    let fixed = resource
+        .attributes
         .iter()
-        .chain(&resource.operations.update);
-    let names = calls
-        .flat_map(|call| call.query.values())
-        .filter_map(|one| one.attribute());
-    for name in names.filter(|name| resource.from_provider.contains_key(*name)) {
-        if let Some(attribute) = resource
-            .attributes
-            .get_mut(name)
-            .filter(|one| one.is(Fact::OptionalDefault) && one.sent == Sent::Never)
-        {
+        .filter(|(_, one)| !one.replaces)
+        .filter(cannot_move);
+    for name in Vec::from_iter(fixed.map(|(name, _)| name.clone())) {
+        if let Some(attribute) = resource.attributes.get_mut(&name) {
             attribute.replaces = true;
+            if attribute.sent != Sent::Never {
+                let because = "an update would look for the object in the new scope";
+                attribute.reasons.push(Fact::QueryScope.because(because));
+            }
         }
     }
+}
+
+/// Whether the read has the attribute in its path, or searches a list for it.
+fn is_in_identity(operations: &Operations, name: &String) -> bool {
+    operations.read.as_ref().is_some_and(|read| {
+        let mut keys = read.path_parameters.values().chain(read.among.values());
+        keys.any(|key| key == name)
+    })
 }
 
 /// The part of `from_provider` that is in the query or the body.

@@ -4,12 +4,12 @@
 use crate::infer::evidence::fields;
 use crate::infer::{self, Proposal, json_pointer};
 use crate::lower::context::Subject;
+use crate::lower::context::relatives::stem;
 use crate::lower::operation::crud::Crud;
 use crate::lower::selection::extent;
 use crate::model::{
     Attribute, Confidence, Fact, Kind, PlanRule, Presence, Reset, Resource, Returned, Sent, Topic,
 };
-use crate::naming;
 use tfsdk_conventions::{id, is_listed};
 
 /// The mapping keys that decide what an unconfigured argument means.
@@ -25,10 +25,11 @@ pub fn leave_alone(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resourc
     if open.is_empty() || crud.update.is_none() {
         return;
     }
-    let children = subject
-        .context
-        .proposals
-        .iter()
+    let context = subject.context;
+    let item = &crud.reading.named.path;
+    let relatives = context.relatives.of(context.api, subject.proposal, item);
+    let children = relatives
+        .into_iter()
         .filter(|one| is_resource(subject, one));
     let children = Vec::from_iter(children.map(|one| (&one.name, nouns(subject, crud, one))));
     for (name, wire) in open {
@@ -41,8 +42,8 @@ pub fn leave_alone(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resourc
         let Some(((child, _), attribute)) = child.zip(resource.attributes.find_mut(&name)) else {
             continue;
         };
-        (attribute.presence, attribute.plan) =
-            (Presence::OptionalComputed, PlanRule::ChangesOnUpdate);
+        attribute.presence = Presence::OptionalComputed;
+        attribute.plan = PlanRule::ChangesOnUpdate;
         if attribute.reset == Some(Reset::Empty) {
             attribute.reset = Some(Reset::Server);
         }
@@ -124,15 +125,4 @@ fn nouns(subject: Subject<'_>, crud: &Crud<'_>, child: &Proposal) -> Vec<String>
         .strip_prefix(&format!("{}_", subject.proposal.noun));
     keys.push(noun.unwrap_or(&child.noun).to_owned());
     keys
-}
-
-/// `user` for `users`, `userId` and `user_names`.
-fn stem(name: &str) -> String {
-    let name = naming::singular(&naming::attribute(name).unwrap_or_default());
-    match name.rsplit_once('_') {
-        Some((noun, last)) if id::PLAIN.contains(&last) || id::is_name(last) || last == "list" => {
-            naming::singular(noun)
-        }
-        _ => name,
-    }
 }

@@ -36,7 +36,7 @@ use crate::lower::identity::stated_keys;
 use crate::lower::overrides::attribute_paths;
 
 use crate::lower::identity::{Identity, id_source};
-use crate::lower::lifecycle::{self, soft_delete, update};
+use crate::lower::lifecycle::{self, element_delete, soft_delete, update};
 use crate::lower::lint;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
@@ -75,6 +75,10 @@ pub fn lower(
         && !proposal.doubts.iter().any(|one| one.is(Fact::Harmful))
     {
         return Err(format!("`{}` {harm}", create.call()));
+    }
+    if subject.user_entry().is_none() {
+        let delete = context.operation(proposal.delete);
+        element_delete::check(context.api, create, delete, &resource)?;
     }
     lint::review(subject, &mut resource);
     Ok(resource)

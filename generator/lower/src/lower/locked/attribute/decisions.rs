@@ -293,6 +293,9 @@ impl Pair<'_> {
     }
 
     fn keep_replacement(&self, merged: &mut Attribute) {
+        if self.inferred.is(Fact::QueryScope) {
+            return;
+        }
         let locked = self.locked;
         let is_updated =
             self.place.is_updatable() && matches!(merged.sent, Sent::Always | Sent::OnUpdate);

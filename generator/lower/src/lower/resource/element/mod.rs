@@ -70,8 +70,9 @@ pub fn lower(
     Ok(resource)
 }
 
-/// Warns of the parent's write-only properties, which a request that replaces the parent cannot send back.
-fn warn_of_unread(
+/// Reports the parent's write-only properties, which a request that replaces the parent cannot send back. It is only a
+/// note, because an API without a `PATCH` has no line that would end a warning.
+fn note_unread(
     api: &Api,
     (write, body): (&Operation, &Schema),
     element: &ElementMapping,
@@ -86,13 +87,12 @@ fn warn_of_unread(
             "writing an element may erase `{}` of its parent: no read returns it",
             property.name
         );
-        let warning = Diagnostic::warning(Code::ResourceIncomplete, message);
-        let warning = warning.at(
+        let note = Diagnostic::note(Code::ResourceIncomplete, message).at(
             &element.at.position,
             "each write replaces the object around this",
         );
         sink.push(
-            warning.help(
+            note.help(
                 "check that the server keeps an omitted value, or name a `PATCH` under `write`",
             ),
         );
@@ -129,7 +129,7 @@ impl<'a> Parent<'a> {
             envelope::response(api, response, &noun.as_str().into(), own_read.as_ref());
         let (wrap, sent) = envelope::request(api, write, &noun.as_str().into(), None);
         let sent = sent.ok_or_else(|| format!("`{}` takes no body", write.call()))?;
-        warn_of_unread(api, (write, &infer::flat(api, &sent)), element, sink);
+        note_unread(api, (write, &infer::flat(api, &sent)), element, sink);
         let pointer = json_pointer::normalize(&element.at.value);
         let returned = collection::find(api, (read, &response), element, sink);
         let taken = collection::find(api, (write, &sent), element, sink);
