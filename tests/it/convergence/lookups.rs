@@ -274,3 +274,96 @@ async fn a_second_match_on_a_later_short_page_is_found() {
     let error = core.import(WIDGET, "name:a").await.unwrap_err();
     assert!(error.to_string().contains("lists 2 objects"), "{error}");
 }
+
+#[tokio::test]
+async fn an_object_that_is_found_by_a_label_shows_all_its_labels() {
+    let mut api = three(&filtered_by(&[]), BY).await;
+    let all = json!({"env": "test", "a.io/b": "c"});
+    for (arguments, labels) in [
+        (json!({"labels": {"env": "test"}}), &json!({"env": "test"})),
+        (json!({"id": "w2"}), &all),
+    ] {
+        let found = api.core.read_data_source("acme_widget", arguments).await;
+        let found = found.unwrap();
+        assert_eq!([&found["labels"], &found["labels_all"]], [labels, &all]);
+    }
+}
+
+/// Lists 500 widgets in pages. Its `name` splits at commas, its `slug` refuses capitals, and its `rack` is a rack's name.
+fn with_awkward_filters() -> fake_api::FakeApi<()> {
+    fake_api::FakeApi::start((), |(), request| {
+        let widget = |number: usize| match number {
+            400 => json!({"id": "400", "name": "left,right", "slug": "Oslo", "rack": 400}),
+            _ => {
+                json!({"id": number.to_string(), "name": format!("n{number}"), "slug": format!("s{number}"), "rack": number})
+            }
+        };
+        if let Some(id) = request.path().strip_prefix("/widgets/") {
+            return match id.parse() {
+                Ok(number) => (200, widget(number)).into(),
+                Err(_) => (400, json!({"message": "not a number"})).into(),
+            };
+        }
+        let [name, slug, rack] = ["name", "slug", "rack"].map(|one| request.query(one));
+        if slug
+            .as_ref()
+            .is_some_and(|slug| *slug != slug.to_lowercase())
+        {
+            return (400, json!({"message": "not a slug"})).into();
+        }
+        let listed = (0..500).map(widget).filter(|one| {
+            name.as_ref()
+                .is_none_or(|names| names.split(',').any(|name| one["name"] == name))
+                && slug.as_ref().is_none_or(|slug| one["slug"] == **slug)
+                && rack
+                    .as_ref()
+                    .is_none_or(|rack| **rack == format!("rack-{}", one["rack"]))
+        });
+        let page = request
+            .query("page")
+            .map_or(1, |page| page.parse::<usize>().unwrap());
+        (
+            200,
+            listed.skip(page.saturating_sub(1) * 50).take(50).collect(),
+        )
+            .into()
+    })
+}
+
+#[tokio::test]
+async fn a_filter_that_cannot_take_the_value_hides_no_object() {
+    let server = with_awkward_filters();
+    let document = filtered_by(&["name", "slug", "rack", "page"]);
+    let mut core = super::attach(&document, BY, &server.url).await;
+    for (arguments, import) in [
+        (json!({"name": "left,right"}), r"name:left\,right"),
+        (json!({"slug": "Oslo"}), "slug:Oslo"),
+        (json!({"rack": 400}), "rack:400"),
+    ] {
+        let found = core.read_data_source("acme_widget", arguments).await;
+        assert_eq!(found.unwrap()["id"], "400", "{import}");
+        core.set_state(WIDGET, None);
+        core.import(WIDGET, import).await.unwrap();
+        assert_eq!(core.state(WIDGET).unwrap().get("/id"), "400");
+    }
+}
+
+#[tokio::test]
+async fn a_filter_that_finds_another_object_proves_absence_without_the_whole_list() {
+    let server = with_awkward_filters();
+    let mut core = super::attach(&filtered_by(&["name", "page"]), BY, &server.url).await;
+    let found = core
+        .read_data_source("acme_widget", json!({"name": "none"}))
+        .await;
+    let error = found.unwrap_err().to_string();
+    assert!(error.contains("lists no object"), "{error}");
+    let lines = server.lines();
+    assert!(
+        lines.iter().any(|line| line.contains("name=n0")),
+        "{lines:?}"
+    );
+    assert!(
+        lines.iter().all(|line| !line.contains("page=3")),
+        "{lines:?}"
+    );
+}

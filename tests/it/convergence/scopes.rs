@@ -176,3 +176,73 @@ async fn a_scope_in_the_query_locates_the_object_in_lists_imports_and_plans() {
         assert_eq!(api.lines().pop().unwrap(), "GET /widgets/w1?orgId=north");
     }
 }
+
+#[tokio::test]
+async fn a_first_default_leaves_existing_objects_alone() {
+    for document in [
+        document("name!", "name", "?orgId"),
+        document("name!,orgId", "name", ""),
+        document("name!,orgId", "name,orgId", ""),
+    ] {
+        let mut api = serve(&document).await;
+        api.converges(&json!({"name": "a"})).await;
+        default_to(&mut api, Some("north")).await;
+        api.plan(&json!({"name": "a"})).await.expect(Action::NoOp);
+        api.converges(&json!({"name": "b"})).await;
+        assert_eq!(api.core.state(WIDGET).unwrap().get("/org_id"), Json::Null);
+        assert_eq!(api.first(), json!({"id": "w1", "name": "b"}));
+        assert!(api.lines().iter().all(|line| !line.contains("north")));
+    }
+}
+
+#[tokio::test]
+async fn an_import_claims_no_scope_that_its_read_cannot_confirm() {
+    let mut document = document("name!", "name", "");
+    let create = &mut document["paths"]["/widgets"]["post"]["requestBody"]["content"];
+    create["application/json"]["schema"]["properties"]["orgId"] = json!({"type": "string"});
+    let mut api = serve(&document).await;
+    api.store().respond("POST /widgets", &json!({"name": "a"}));
+    default_to(&mut api, Some("north")).await;
+    api.import("w1").await;
+    api.plan(&json!({"name": "a"})).await.expect(Action::NoOp);
+    assert_eq!(api.core.state(WIDGET).unwrap().get("/org_id"), Json::Null);
+}
+
+#[tokio::test]
+async fn a_scope_in_the_query_and_the_body_of_an_update_replaces_the_object() {
+    for query in ["?orgId", "?orgId!"] {
+        let document = document("name!,orgId", "name,orgId", query);
+        let mut api = serve(&document).await;
+        default_to(&mut api, Some("north")).await;
+        api.converges(&json!({"name": "a"})).await;
+        let moved = json!({"name": "a", "org_id": "south"});
+        api.plan(&moved).await.expect(Action::Replace);
+        default_to(&mut api, Some("south")).await;
+        api.converges(&json!({"name": "a"})).await;
+        assert_eq!(api.ids(), ["w2"]);
+        assert!(
+            api.lines()
+                .iter()
+                .all(|line| !line.ends_with("w1?orgId=south"))
+        );
+
+        let mut lock = regenerated(None, &document, MAPPING);
+        let widget = lock.resources.get_mut("acme_widget").unwrap();
+        widget.attributes.get_mut("org_id").unwrap().replaces = false;
+        let locked = regenerated(Some(&lock), &document, MAPPING);
+        assert!(locked.resources["acme_widget"].attributes["org_id"].replaces);
+    }
+}
+
+#[tokio::test]
+async fn such_a_scope_replaces_the_object_also_without_a_default() {
+    let document = document("name!,orgId", "name,orgId", "?orgId!");
+    let mut api = api(&document, "", |store, line, body| {
+        store.respond(line.split('?').next().unwrap(), body)
+    })
+    .await;
+    api.converges(&json!({"name": "a", "org_id": "north"}))
+        .await;
+    let moved = json!({"name": "a", "org_id": "south"});
+    api.plan(&moved).await.expect(Action::Replace);
+}

@@ -101,6 +101,9 @@ impl DataSourceType<Client> for RestDataSourceType {
             }
             attributes.insert(Cow::Borrowed(argument.name), attribute);
         }
+        for (name, map) in labels::complete_maps(declaration) {
+            attributes.insert(Cow::Owned(name), schema::attribute(map, Sets::Computed));
+        }
         if self.reports_missing {
             attributes.extend(missing::attributes());
         }
@@ -170,7 +173,7 @@ impl RestDataSource {
         let content = Content::of_arguments(&arguments);
         let may_be_missing = self.reports_missing && missing::is_ignored(request.config);
         let mut exists = true;
-        let state = match declaration.lookup {
+        let mut state = match declaration.lookup {
             Lookup::One => match self.found(&exchange, &arguments, sought).await {
                 Err(failure) if may_be_missing && failure.is_missing() => {
                     Box::pin(self.confirm_missing(&exchange, &arguments, content)).await?;
@@ -196,6 +199,10 @@ impl RestDataSource {
                 BTreeMap::from([(name.to_owned(), found)])
             }
         };
+        for (name, map) in labels::complete_maps(declaration) {
+            let entries = state.get(map.name).cloned().unwrap_or_default();
+            state.insert(name, entries);
+        }
         response.state = merged(arguments, state, declaration.arguments);
         if self.reports_missing {
             missing::report(exists, request.config, &mut response.state);
@@ -335,6 +342,7 @@ fn not_found_failure(gone: Failure) -> Failure {
     Asker::DataSource(None).not_found(gone)
 }
 
+mod labels;
 mod missing;
 mod search;
 #[cfg(test)]

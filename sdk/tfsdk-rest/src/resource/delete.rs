@@ -6,7 +6,7 @@ use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::value::{literal_value, put};
+use crate::value::{at, literal_value, put};
 use crate::wire::request::Content;
 use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
@@ -170,14 +170,38 @@ impl RestResource {
         plan
     }
 
-    /// Updates the object to `values`. Sends nothing if it has them already.
+    /// The object as it is now. The state may be stale, as under `-refresh=false` or in a saved plan.
+    async fn before_reset(
+        &self,
+        exchange: &Exchange<'_>,
+        state: &Value,
+        values: &[(&'static str, Literal)],
+    ) -> Result<Value, Failure> {
+        let Some(mut found) = self.fetch(exchange, state).await? else {
+            return Ok(state.clone());
+        };
+        self.keep_identity(&mut found.value, state);
+        let wanted = self.with_values(state, values);
+        let mut current = self.refreshed(state, found.value.clone());
+        for (name, _) in values {
+            // A read may lag, so a value counts as reset only if the state agrees.
+            let seen = [at(state, name), at(&found.value, name)];
+            let other = seen.into_iter().find(|one| *one != at(&wanted, name));
+            if let Some(other) = other {
+                put(&mut current, name, other.clone());
+            }
+        }
+        Ok(current)
+    }
+
+    /// Updates the object to `values`. Sends nothing if a read shows that it has them already.
     async fn reset(
         &self,
         exchange: &Exchange<'_>,
         request: &DeleteRequest<'_>,
         values: &[(&'static str, Literal)],
     ) -> Result<(), Failure> {
-        let prior = request.prior;
+        let prior = &Box::pin(self.before_reset(exchange, request.prior, values)).await?;
         let plan = self.with_values(prior, values);
         let content = Content::update(&plan, &plan, prior);
         self.renew_tag(exchange, prior, content).await?;

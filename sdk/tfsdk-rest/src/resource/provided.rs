@@ -11,7 +11,8 @@ use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
 impl RestResource {
-    /// Plans the provider's value for each such attribute that is not configured. Without one, the prior value stays.
+    /// Plans the provider's value for each such attribute that is not configured. Without one, the prior value stays,
+    /// and so does the lack of an optional one.
     pub(super) fn plan_provided(
         &self,
         request: &ModifyPlanRequest<'_>,
@@ -31,6 +32,10 @@ impl RestResource {
                 continue;
             }
             let prior = of(request.prior);
+            // The object was created without this scope, and no request shows that it is in the default one.
+            if is_optional(source) && prior.is_null() && !request.prior.is_null() {
+                continue;
+            }
             let mut create = self.declaration.binding.create.iter();
             let is_in_path = create.any(|one| in_path(self.declaration, one).contains(name));
             let value = parameters.value(self.declaration.attributes, name, source)?;
@@ -51,10 +56,7 @@ impl RestResource {
                 continue;
             }
             let is_fixed = is_in_path || attribute.is_none_or(|one| one.replaces);
-            let was_unset = is_optional(source)
-                && !request.prior.is_null()
-                && attribute.is_some_and(|one| one.returned);
-            if is_fixed && (was_unset || !prior.is_null()) && prior != value {
+            if is_fixed && !prior.is_null() && prior != value {
                 let path = AttributePath::root().attribute(*name);
                 response.requires_replace.push(path);
             }

@@ -121,6 +121,11 @@ fn collect_nested(
     };
     let [config, prior, planned] = values;
     match nesting {
+        Nesting::List | Nesting::Map | Nesting::Set if config.is_unknown() => {
+            if may_replace_once_known(inside, config, prior) {
+                found.push(trail.path());
+            }
+        }
         Nesting::Single | Nesting::Group => {
             if !planned.is_null() {
                 object(inside, trail, values, found);
@@ -157,6 +162,28 @@ fn collect_nested(
         }
         Nesting::Set => set(member, inside, trail, values, found),
     }
+}
+
+/// Whether an `unknown` collection may turn out to have a new or changed element that replaces the object. Terraform
+/// refuses an update that becomes a replacement during the apply.
+fn may_replace_once_known(inside: Members<'_>, unknown: &Value, prior: &Value) -> bool {
+    if !has_replace_rules(inside) {
+        return false;
+    }
+    let entries = tree::entries(prior)
+        .into_iter()
+        .flat_map(|all| all.values());
+    let elements = tree::elements(prior).iter().chain(entries);
+    let mut within = Vec::new();
+    for element in elements.chain([&tree::NULL]) {
+        object(
+            inside,
+            &Trail::Root,
+            [unknown, element, unknown],
+            &mut within,
+        );
+    }
+    !within.is_empty()
 }
 
 /// Set elements have no path, so the set's own is reported. In an element without a prior match, every attribute counts

@@ -161,6 +161,10 @@ pub fn data_source(docs: &Documentation<'_>, type_name: &str, file: &str) -> Pag
     }
     let controls = not_found_attributes(source);
     all.extend((controls.iter()).map(|(name, one)| (*name, (one, Shown::Configured))));
+    let maps = complete_maps(source);
+    for (name, map) in &maps {
+        all.insert(name, (map, Shown::ReadOnly));
+    }
     match &source.lookup {
         model::Lookup::One => {
             for (name, attribute) in schema::show_all(&source.attributes, Shown::ReadOnly) {
@@ -182,6 +186,31 @@ pub fn data_source(docs: &Documentation<'_>, type_name: &str, file: &str) -> Pag
     page.set_example(docs.usage.data_source(type_name));
     let alone = !provider.resources.contains_key(type_name);
     with_additions(page, provider.pages.get(type_name).filter(|_| alone))
+}
+
+/// The attributes in which the runtime shows all entries of a map that a lookup takes, unless the API has their names.
+fn complete_maps(source: &model::DataSource) -> Vec<(String, model::Attribute)> {
+    let mut maps = Vec::new();
+    for sought in source.search.iter().flat_map(|search| &search.by) {
+        let name = tfsdk_conventions::default_values::all_name(sought);
+        let is_taken =
+            source.attributes.contains_key(&name) || source.arguments.contains_key(&name);
+        if let Some(map) = source.attributes.get(sought)
+            && matches!(map.kind, model::Kind::Map(_))
+            && !is_taken
+        {
+            let attribute = model::Attribute {
+                kind: map.kind.clone(),
+                presence: model::Presence::Computed,
+                description: format!(
+                    "All `{sought}` of the object, also if it is found by some of them."
+                ),
+                ..Default::default()
+            };
+            maps.push((name, attribute));
+        }
+    }
+    maps
 }
 
 /// The attributes by which the runtime reports a missing object, unless the API has one of their names.

@@ -139,6 +139,11 @@ impl<'a> Elements<'a> {
         self.page.len() == 0 && self.walk.is_evidently_short()
     }
 
+    /// Whether the next element needs another request.
+    pub(super) fn is_between_pages(&self) -> bool {
+        self.page.len() == 0 && self.next.is_some()
+    }
+
     /// `GET /pets`, for messages.
     pub(crate) fn call(&self) -> String {
         self.exchange.describe(&self.base)

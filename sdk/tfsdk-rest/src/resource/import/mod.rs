@@ -184,12 +184,23 @@ impl RestResource {
         if from.is_empty() {
             return Ok(());
         }
-        let (attributes, read) = (self.declaration.attributes, &self.declaration.binding.read);
+        let attributes = self.declaration.attributes;
+        let binding = self.declaration.binding;
         let is_needed = |name: &str| {
-            read.as_ref()
-                .is_none_or(|read| self.parameters(read).any(|one| one == name))
+            let read = binding.read.as_ref();
+            read.is_none_or(|read| self.parameters(read).any(|one| one == name))
         };
-        parameters::fill_needed(self.client()?, attributes, from, state, is_needed)
+        for pair @ (name, source) in from {
+            // An optional scope that locates nothing is left to the read: the object may have none.
+            let mut requests = binding.update.iter().chain(&binding.delete);
+            let locates = is_needed(name)
+                || requests.any(|request| self.parameters(request).any(|one| one == *name));
+            if locates || !parameters::is_optional(source) {
+                let only = std::slice::from_ref(pair);
+                parameters::fill_needed(self.client()?, attributes, only, state, is_needed)?;
+            }
+        }
+        Ok(())
     }
 }
 

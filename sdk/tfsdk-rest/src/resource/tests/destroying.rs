@@ -22,6 +22,8 @@ static KETTLE: &[Attribute] = &[
         .default(&boolean_value(true)),
 ];
 
+const HOT_KETTLE: &str = r#"{"id": "k", "name": "Big", "note": "hot", "mode": "auto"}"#;
+
 static DEFAULTS: &[(&str, Literal)] = &[("note", json_value("null")), ("mode", literal("off"))];
 
 static RESET: Binding = Binding::new()
@@ -82,23 +84,26 @@ async fn planned_destruction(front: &Front, prior: &Value) -> Diagnostics {
 
 #[tokio::test]
 async fn a_reset_sends_only_what_is_otherwise() {
-    let mock = Mock::start(|_| answer(204, "")).await;
+    let mock = Mock::start(|call| match call.before {
+        0 => answer(200, HOT_KETTLE),
+        1 => answer(204, ""),
+        _ => answer(200, r#"{"id": "k", "name": "Big", "mode": "off"}"#),
+    })
+    .await;
     let front = Front::new(&BY_RESET, &mock).await;
     let messages = front.delete(&kettle(&front, Value::Null)).await;
     assert!(messages.is_empty(), "{}", text(&messages));
-    assert_eq!(
-        mock.lines(),
-        [r#"PATCH /kettles/k {"note":null,"mode":"off"}"#]
-    );
     let already = front.object(&[("id", "k".into()), ("mode", "off".into())]);
     assert!(front.delete(&already).await.is_empty());
-    assert_eq!(mock.lines().len(), 1);
+    let reset = r#"PATCH /kettles/k {"note":null,"mode":"off"}"#;
+    assert_eq!(mock.lines(), ["GET /kettles/k", reset, "GET /kettles/k"]);
 }
 
 #[tokio::test]
 async fn a_refused_reset_is_an_error_and_a_lost_object_is_none() {
     let mock = Mock::start(|call| match call.before {
-        0 => answer(422, r#"{"message": "too hot"}"#),
+        0 => answer(200, HOT_KETTLE),
+        1 => answer(422, r#"{"message": "too hot"}"#),
         _ => answer(404, ""),
     })
     .await;

@@ -1,5 +1,7 @@
 //! Finds the one object of a list that has given values, for a data source or an import. The list's filters only save
-//! requests: servers ignore them, or match parts of a value.
+//! requests: servers ignore them, match parts of a value, or cannot take it, which `unfiltered` finds out.
+
+mod unfiltered;
 
 use super::elements::{Elements, Found};
 use super::{Exchange, check_types};
@@ -8,13 +10,14 @@ use crate::failure::Failure;
 use crate::value::secrets::may_be_secret;
 use crate::value::{View, at, declared, equal, member, put};
 use crate::wire::request::argument;
-use crate::wire::response::{decode, is_excluded};
+use crate::wire::response::{Decoded, decode, is_excluded};
 use tfsdk::Value;
 use tfsdk_conventions::fold;
 
 /// The most objects that an error names.
 const MAX_NAMED: usize = 5;
 
+#[derive(Clone)]
 pub(crate) struct Query<'a> {
     pub list: &'static Operation,
     pub attributes: &'static [Attribute],
@@ -47,8 +50,32 @@ struct Seen {
 impl Query<'_> {
     /// The only match, as the list shows it.
     pub(crate) async fn find(&self, exchange: &Exchange<'_>) -> Result<Value, Failure> {
+        match self.find_filtered(exchange).await {
+            Err(failure) if self.may_be_fault_of_filter(&failure) => {
+                Box::pin(self.find_unfiltered(exchange, failure)).await
+            }
+            outcome => outcome,
+        }
+    }
+
+    async fn find_filtered(&self, exchange: &Exchange<'_>) -> Result<Value, Failure> {
         let mut elements = Elements::new(exchange, self.list, &self.with_selectors(), None)?;
-        let mut seen = self.read(exchange, &mut elements).await?;
+        let seen = self.read(exchange, &mut elements).await?;
+        self.only_match(exchange, &elements, seen)
+    }
+
+    /// The sought attributes that the list has a filter for.
+    fn filtered(&self) -> impl Iterator<Item = &'static str> {
+        let filters = self.list.query.iter().filter_map(|(_, one)| one.source());
+        filters.filter(|name| self.sought.contains(name))
+    }
+
+    fn only_match(
+        &self,
+        exchange: &Exchange<'_>,
+        elements: &Elements<'_>,
+        mut seen: Seen,
+    ) -> Result<Value, Failure> {
         let (call, conditions) = (elements.call(), self.conditions(exchange));
         let unread = elements
             .unread()
@@ -78,42 +105,59 @@ impl Query<'_> {
         exchange: &Exchange<'_>,
         elements: &mut Elements<'_>,
     ) -> Result<Seen, Failure> {
-        let mut filters = self.list.query.iter().filter_map(|(_, one)| one.source());
-        let is_filtered = filters.any(|name| self.sought.contains(&name));
+        let is_filtered = self.filtered().next().is_some();
         // An import block is one of hundreds, so it sends no probe after a page with only its object.
         let mut trusts_short_page = is_filtered && matches!(self.asker, Asker::Import(_));
         elements.is_unordered |= trusts_short_page;
         let mut seen = Seen::default();
         while !(trusts_short_page && seen.count > 0 && elements.has_passed_short_page()) {
-            let element = match elements.next().await? {
-                Found::Element(one)
-                    if is_excluded(self.attributes, self.soft_delete, &one.json) =>
-                {
-                    continue;
-                }
-                Found::Element(one) => decode(self.attributes, &one.json, &one.at),
-                Found::Gone(failure) => return Err(self.asker.not_found(failure)),
-                Found::End => break,
+            let Some(element) = self.next_object(elements).await? else {
+                break;
             };
-            let is_match = self.matches(&element.value);
-            trusts_short_page &= is_match;
-            if is_match {
-                seen.count += 1;
-                if seen.count <= MAX_NAMED {
-                    check_types(exchange, &element)?;
-                    seen.matches.push(element.value);
-                }
-            } else if seen.count == 0 {
-                let place = if self.resembles(&element.value) {
-                    0
-                } else {
-                    seen.others.len()
-                };
-                seen.others.insert(place, element.value);
-                seen.others.truncate(MAX_NAMED);
-            }
+            trusts_short_page &= self.note(exchange, element, &mut seen)?;
         }
         Ok(seen)
+    }
+
+    /// The next element that is neither deleted nor of another type.
+    async fn next_object(&self, elements: &mut Elements<'_>) -> Result<Option<Decoded>, Failure> {
+        loop {
+            match elements.next().await? {
+                Found::Element(one)
+                    if is_excluded(self.attributes, self.soft_delete, &one.json) => {}
+                Found::Element(one) => {
+                    return Ok(Some(decode(self.attributes, &one.json, &one.at)));
+                }
+                Found::Gone(failure) => return Err(self.asker.not_found(failure)),
+                Found::End => return Ok(None),
+            }
+        }
+    }
+
+    /// Adds `element` to `seen`, and returns whether it matches.
+    fn note(
+        &self,
+        exchange: &Exchange<'_>,
+        element: Decoded,
+        seen: &mut Seen,
+    ) -> Result<bool, Failure> {
+        let is_match = self.matches(&element.value);
+        if is_match {
+            seen.count += 1;
+            if seen.count <= MAX_NAMED {
+                check_types(exchange, &element)?;
+                seen.matches.push(element.value);
+            }
+        } else if seen.count == 0 {
+            let place = if self.resembles(&element.value) {
+                0
+            } else {
+                seen.others.len()
+            };
+            seen.others.insert(place, element.value);
+            seen.others.truncate(MAX_NAMED);
+        }
+        Ok(is_match)
     }
 
     /// The arguments with `a=b,c=d` for a map of labels. Entries that could change a selector's meaning are left out.
