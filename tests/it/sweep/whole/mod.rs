@@ -8,10 +8,8 @@
 mod real;
 mod simulated;
 mod team;
-mod team_api;
 mod terraform;
 mod widget;
-mod widget_api;
 
 use super::draw::Dice;
 use super::judge::{Fault, Kind};

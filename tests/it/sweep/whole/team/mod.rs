@@ -1,12 +1,14 @@
 //! The episodes of a team and the resources around it.
 
+mod api;
+
 use super::Episode;
-use super::team_api::{Shape, TeamApi};
 use super::terraform::{Configuration, Outcome, Setup, Signals, Terraform};
 use crate::sweep::draw::Dice;
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
 use crate::sweep::values::{SECRET, word};
+use api::{Shape, TeamApi};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 

@@ -1,9 +1,9 @@
 //! An API of teams, with its document and mapping. A team has `hooks` and `users`, which are resources of their own, and
 //! `admins` with one request each. Beside it are `guests`, which no operation reads, and the `settings`.
 
-use super::terraform::Signals;
 use crate::sweep::draw::Dice;
 use crate::sweep::patch;
+use crate::sweep::whole::terraform::Signals;
 use fake_api::{FakeApi, Request, Response};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;

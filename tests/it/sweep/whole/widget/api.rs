@@ -1,9 +1,9 @@
 //! The server of a draw, with the faults that come after it has stored a write.
 
-use super::terraform::Signals;
 use crate::sweep::draw::Draw;
 use crate::sweep::gate;
 use crate::sweep::server::Server;
+use crate::sweep::whole::terraform::Signals;
 use fake_api::{FakeApi, Request, Response};
 use serde_json::json;
 
