@@ -69,7 +69,7 @@ impl RestResource {
                 if successor.is_some() {
                     values.retain(|(name, _)| binding.owns_listed.contains(name));
                 }
-                let _turn = self.take_turn(&exchange, prior).await?;
+                let _turn = self.take_turn_for_update(&exchange, prior).await?;
                 self.reset(&exchange, &request, &values).await
             }
             (OnDestroy::Delete | OnDestroy::Error, None) | (OnDestroy::Error, Some(_)) => {
@@ -195,9 +195,10 @@ impl RestResource {
         self.keep_identity(&mut found.value, state);
         let wanted = self.with_values(state, values);
         let mut current = self.refreshed(state, found.value.clone());
+        let stored = self.managed_part(state, found.value);
         for (name, _) in values {
             // A read may lag, so a value counts as reset only if the state agrees.
-            let seen = [at(state, name), at(&found.value, name)];
+            let seen = [at(state, name), at(&stored, name)];
             let other = seen.into_iter().find(|one| *one != at(&wanted, name));
             if let Some(other) = other {
                 put(&mut current, name, other.clone());

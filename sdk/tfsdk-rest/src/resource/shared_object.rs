@@ -87,6 +87,18 @@ impl RestResource {
         }
     }
 
+    /// Like `take_turn`, for all requests of an update. An element takes its turn for each write of its parent instead.
+    pub(super) async fn take_turn_for_update(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Option<Lock>, Failure> {
+        match self.declaration.binding.element {
+            None => self.take_turn(exchange, known).await,
+            Some(_) => Ok(None),
+        }
+    }
+
     /// The edits of this run that a read for `write` may still lack.
     pub(super) fn recent_edits(&self, write: Write<'_>) -> Vec<Recorded> {
         let (exchange, edits) = (write.exchange, &write.exchange.client.edits);

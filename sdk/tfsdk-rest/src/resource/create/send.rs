@@ -14,7 +14,7 @@ use crate::wire::request::Decision;
 use tfsdk::Value;
 
 impl RestResource {
-    /// Sends the create, again with a simpler body if the API rejects a part that the provider added.
+    /// Sends the create. That of a singleton keeps what the object has, as an update does.
     pub(super) async fn request_create(
         &self,
         exchange: &Exchange<'_>,
@@ -24,9 +24,25 @@ impl RestResource {
     ) -> Result<Reply, Failure> {
         let plan = decision.content().plan;
         let write = Write::new(exchange, create, plan, decision);
-        if *before == Before::Unknown && self.is_created_in_place() && !self.needs_free_id() {
-            Box::pin(self.read_singleton(write)).await?;
+        if *before != Before::Unknown || !self.is_created_in_place() || self.needs_free_id() {
+            return self.send_create(write, before).await;
         }
+        // A singleton exists already, and others may have elements in it.
+        let _turn = self.take_turn_for_update(exchange, plan).await?;
+        Box::pin(self.read_singleton(write)).await?;
+        let shared = Box::pin(self.with_foreign(write)).await.ok().flatten();
+        let with_foreign = write.with(shared.as_ref().unwrap_or(decision));
+        let reply = Box::pin(self.send_create(with_foreign, before)).await?;
+        if matches!(reply, Reply::Accepted(_)) {
+            self.record_update(write);
+        }
+        Ok(reply)
+    }
+
+    /// Sends the request, again with a simpler body if the API rejects a part that the provider added.
+    async fn send_create(&self, write: Write<'_>, before: &Before) -> Result<Reply, Failure> {
+        let (exchange, create, decision) = (write.exchange, write.operation, write.decision);
+        let plan = write.arguments;
         // The parent in the path may be new and not visible yet, so allow time for retries.
         if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
             exchange.writes().patience = Some(self.patience_for_new(exchange));

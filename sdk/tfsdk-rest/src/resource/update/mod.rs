@@ -53,11 +53,7 @@ impl RestResource {
         let (config, plan, prior) = (request.config, request.plan, request.prior);
         let known = Known::nothing().config(config).plan(plan).prior(prior);
         let exchange = &self.exchange(self.client()?, request.context, known);
-        // An element takes its turn for each write of its parent.
-        let _turn = match self.declaration.binding.element {
-            None => self.take_turn(exchange, prior).await?,
-            Some(_) => None,
-        };
+        let _turn = self.take_turn_for_update(exchange, prior).await?;
         exchange.writes().patience = self.lag_left(exchange);
         exchange.writes().unchecked_prior = Some(prior.clone());
         let unchanged = versions::unchanged(self.declaration, plan, prior);

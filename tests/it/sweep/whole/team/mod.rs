@@ -134,11 +134,15 @@ pub async fn play(
         let configuration = first.with_neighbours(creates_first);
         terraform.run(&configuration).await?.succeeded()?;
         terraform.has_warned = false;
+        if shape.is_shared {
+            let domains = [first.domains.as_slice(), &["foreign"]].concat();
+            api.state().settings["domains"] = json!(domains);
+        }
         let replaced = Vec::from_iter(configuration.keys().map(String::as_str));
         let configuration = second.with_neighbours(creates_first);
         let planned = terraform.plan(&configuration, &replaced).await?;
         terraform.apply(planned).await?.succeeded()?;
-        return judge_replaced(second, &api.state());
+        return judge_replaced(second, shape, &api.state());
     }
     terraform.run(&first.team()).await?.succeeded()?;
     api.state().team["users"] = json!(["foreign"]);
@@ -168,15 +172,13 @@ pub async fn play(
     judge_parallel(second, shape, &outcome, &api.state().team)
 }
 
-fn judge_replaced(wanted: &Wanted, api: &TeamApi) -> Result<(), Fault> {
+fn judge_replaced(wanted: &Wanted, shape: Shape, api: &TeamApi) -> Result<(), Fault> {
     wanted.require_team(&api.team)?;
     require_equal("guests", api.guests.len(), 1)?;
     require_equal("banner", &api.settings["banner"], &json!(word(wanted.note)))?;
-    require_equal(
-        "domains",
-        &sorted(&api.settings["domains"]),
-        &wanted.domains,
-    )
+    let mut domains = wanted.domains.clone();
+    domains.extend(shape.is_shared.then_some("foreign"));
+    require_equal("domains", sorted(&api.settings["domains"]), domains)
 }
 
 fn judge_parallel(
