@@ -51,6 +51,7 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
         // A new read is reported through the attributes that it returns.
         ["operations", "read"] => one.old.is_null(),
         ["operations", "list", ..] | ["find" | "waiting" | "hooks", ..] => true,
+        // `resource::withdrawal` reports a create that has not merely moved.
         ["operations", "create", "method" | "path"] | ["operations", "update", "path"] => true,
         ["operations", "delete", "gone", ..] => true,
         ["operations", "then", ..] if has_same_effects(old, new) => true,

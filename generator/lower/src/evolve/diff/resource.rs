@@ -53,6 +53,7 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     identity(old, new, log);
     destruction(old, new, log);
     let is_relocated = relocation(old, new, log);
+    withdrawal(old, new, log);
     request::resource(old, new, is_relocated, log);
     state(old, new, log);
     let versions = Versions {
@@ -251,6 +252,30 @@ fn relocation(old: &Resource, new: &Resource, log: &mut ChangeLog) -> bool {
         return true;
     }
     false
+}
+
+/// Records that the create has given way to an operation that may not make an object from the same configuration: the
+/// former update, or one whose path needs a value that the server used to assign.
+fn withdrawal(old: &Resource, new: &Resource, log: &mut ChangeLog) {
+    let create = &new.operations.create;
+    let was = pairs::call(&old.operations.create);
+    let is = pairs::call(create);
+    let was_update = (old.operations.update.iter()).any(|update| pairs::call(update) == is);
+    let was_assigned = |name: &String| {
+        let is_open = |one: &Attribute| one.presence != Presence::Required && one.default.is_none();
+        old.attributes.find(name).is_some_and(is_open)
+            && old.operations.create.inputs().all(|input| input != name)
+    };
+    if was != is && (was_update || create.path_parameters.values().any(was_assigned)) {
+        let what = format!(
+            "has lost its create {}, and {} may only change existing objects",
+            code(&old.operations.create.call()),
+            code(&create.call())
+        );
+        let advice =
+            "Try a create on a test object. If it fails, create objects elsewhere and import them.";
+        log.breaking("", Rule::Request, &what, advice);
+    }
 }
 
 /// The steps that a state written by `old` goes through.

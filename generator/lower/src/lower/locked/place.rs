@@ -128,7 +128,7 @@ impl<'a> Place<'a> {
     }
 
     /// The create request, or the update request if only that has the property.
-    fn request(&self) -> &Body {
+    pub fn request(&self) -> &Body {
         match self.create.exists() {
             true => &self.create,
             false => &self.update,

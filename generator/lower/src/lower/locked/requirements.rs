@@ -39,6 +39,10 @@ pub fn sort<'a>(
 }
 
 impl Requirements {
+    pub fn has(&self, property: &str) -> bool {
+        self.properties.contains_key(property)
+    }
+
     pub fn has_tag(&self, property: &str) -> bool {
         self.tags.contains_key(property) && self.required.contains(property)
     }

@@ -3,6 +3,7 @@
 mod bar;
 mod changes;
 mod mapping;
+mod meaning;
 mod reports;
 mod respell;
 mod rules;

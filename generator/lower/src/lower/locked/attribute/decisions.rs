@@ -3,6 +3,7 @@
 
 use super::stated::Stated;
 use super::{Usage, limits};
+use crate::lower::attribute::address;
 use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
 use crate::lower::overrides::settings::make_computed;
@@ -303,6 +304,22 @@ impl Pair<'_> {
         if locked.presence != Presence::Computed && !locked.replaces && is_updated {
             merged.replaces = false;
         }
+    }
+}
+
+/// Matches the elements of a list as the `locked` one does, while they have its key. By another key or by position, an
+/// unchanged configuration would move the server's values from one element to another.
+pub fn keep_element_key(locked: &Attribute, merged: &mut Attribute) {
+    let (Equality::KeyedBy(key) | Equality::MatchedBy(key)) = &locked.equality else {
+        return;
+    };
+    let (Kind::List(_), Some(members)) = (&merged.kind, merged.kind.object()) else {
+        return;
+    };
+    let by_wire = || members.values().find(|one| one.wire == *key);
+    let member = members.get(key).or_else(by_wire);
+    if member.is_some_and(|one| address::is_scalar(&one.kind)) {
+        merged.equality = locked.equality.clone();
     }
 }
 

@@ -9,6 +9,7 @@ mod decisions;
 mod limits;
 mod pairs;
 mod retained;
+mod rivals;
 mod stated;
 mod unfolded;
 
@@ -201,6 +202,7 @@ impl Merge<'_> {
             && !self.has_changed(&["relations"])
         {
             limits::keep_relations(locked, &old_names, &mut merged);
+            rivals::add_conflicts(locked, &mut merged, &scope.place);
         }
         let mut result = inferred.clone();
         *result = merged;
@@ -305,6 +307,9 @@ impl Merge<'_> {
                 },
             };
             *members = self.object(old, members, &inner);
+        }
+        if !stated.equality && !stated.containers {
+            decisions::keep_element_key(locked, &mut merged);
         }
         decisions::with_lock_reason(merged, original, name != inferred_name)
     }
