@@ -4,11 +4,16 @@
 //! [`lower`] combines the proposals with the mapping and the *lock* (the previous run's `model.yaml`); [`evolve`] adds
 //! state upgrades; and [`check`] validates the result. Nothing after this crate decides by OpenAPI.
 //!
-//! [`replay`] reads a stored model, and [`report`] serves `gen explain` and `gen coverage`.
+//! [`replay`] reads a stored model, and [`report`] serves `gen explain` and `gen coverage`. `audit` finds where a
+//! finished model contradicts the document, with `fit`, and `findings` gives each contradiction its repair.
 
+mod audit;
 pub mod check;
 mod compare;
 pub mod evolve;
+#[doc(hidden)]
+pub mod findings;
+mod fit;
 pub mod infer;
 mod inputs;
 pub mod lower;
@@ -54,6 +59,19 @@ pub fn understand_beside(
     sink: &mut Sink,
     inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
 ) -> (Sources, Result<model::Provider, Stopped>) {
+    understand_reviewed(sources, inputs, old, sink, inspect, |_, _, _| {})
+}
+
+/// Like [`understand_beside`], and shows the lowered model to `review` while the API is still there.
+#[doc(hidden)]
+pub fn understand_reviewed(
+    sources: Sources,
+    inputs: &Inputs,
+    old: Option<&OldTypes>,
+    sink: &mut Sink,
+    inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
+    review: impl FnOnce(&openapi::Api, &mapping::Mapping, &model::Provider),
+) -> (Sources, Result<model::Provider, Stopped>) {
     let (api, mut mapping) = match load(sources, inputs, sink) {
         Ok(loaded) => loaded,
         Err(sources) => return (*sources, Err(Stopped)),
@@ -62,6 +80,9 @@ pub fn understand_beside(
     let mut lowered = lower_locked(None, &api, &mapping, inputs, sink);
     if let Some(old) = old.filter(|_| !sink.has_errors()) {
         old.remove_from(&mut lowered.0, &mut mapping, sink);
+    }
+    if !sink.has_errors() {
+        review(&api, &mapping, &lowered.0);
     }
     // Free the documents' trees first: deduplicating nested objects needs that memory.
     let documents = api.documents.clone();
@@ -146,10 +167,13 @@ fn analyse_with(
     let lowered = lower_locked(None, &api, &mapping, inputs, sink);
     review(sink);
     let model = complete(lowered, &mapping, inputs, sink);
-    (
-        api.sources.clone(),
-        model.map(|model| report::Analysis::new(api, mapping, model)),
-    )
+    let sources = api.sources.clone();
+    let analysis = model.map(|model| {
+        let mut analysis = report::Analysis::new(api, mapping, model);
+        analysis.inputs = inputs.clone();
+        analysis
+    });
+    (sources, analysis)
 }
 
 /// Like [`analyse`], for inputs that differ from those of `before` only in the entry of the resource `type_name`.
@@ -168,8 +192,9 @@ pub fn analyse_again(
         true => before.proposed.clone(),
         false => Default::default(),
     };
+    let names = [before.short(type_name)].into();
     let only = Some(lower::Part {
-        name: before.short(type_name),
+        names: &names,
         proposed: &proposed,
     });
     let (part, known) = lower_locked(only, &api, &mapping, inputs, sink);

@@ -1,11 +1,13 @@
 //! `gen coverage`: reports which operations of the document are used, ignored and unused, and which pages need a review.
 
 use super::arguments::{Format, InputArguments, formats};
-use super::{DONE, WRONG, input, report};
+use super::{DONE, WRONG, findings, input, report};
 use crate::examples;
+use crate::model::{Confidence, Doubt};
 use crate::render::coverage_page;
-use crate::report::Coverage;
+use crate::report::{Coverage, one_line};
 use crate::view::{PageFinding, review_pages};
+use gen_lower::findings::{Entry, Findings};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -26,12 +28,23 @@ struct WithPages {
     #[serde(flatten)]
     coverage: Coverage,
     pages: Vec<PageFinding>,
+    findings: Vec<Entry>,
 }
 
 pub fn run(Arguments { input }: &Arguments) -> u8 {
-    let Some((analysis, sink)) = input::analyse(input) else {
+    let Some((mut analysis, sink)) = input::analyse(input) else {
         return WRONG;
     };
+    let found = Findings::new(&analysis);
+    found.offer_repairs(&mut analysis.model);
+    for dismissal in found.unmatched_dismissals() {
+        let note = format!(
+            "`declined` has `{}`, but there is no such finding; remove it",
+            one_line(dismissal)
+        );
+        report::note(&note, input.format);
+    }
+    let findings = found.entries();
     let coverage = Coverage::new(&analysis, &sink);
     let model = &analysis.model;
     let mut own = match examples::all(model, &input::crate_folder(input, model)) {
@@ -45,13 +58,39 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
         .map(|one| format!("{}: {}  # {}", one.page, one.reason, one.mapping));
     let lines = Vec::from_iter(lines);
     match input.format {
-        Format::Text => report::out(&coverage.text_with_pages(input.verbose, lines)),
-        Format::Markdown => report::out(&coverage.markdown_with_pages(input.verbose, lines)),
-        Format::Json => report::json(&WithPages { coverage, pages }),
-        Format::Html => match coverage_page(&coverage) {
+        Format::Text => {
+            report::out(&coverage.text_with_pages(input.verbose, lines));
+            report::out(&findings::section(&findings, input.verbose));
+        }
+        Format::Markdown => {
+            report::out(&coverage.markdown_with_pages(input.verbose, lines));
+            report::out(&findings::markdown(&findings, input.verbose));
+        }
+        Format::Json => report::json(&WithPages {
+            coverage,
+            pages,
+            findings,
+        }),
+        Format::Html => match coverage_page(&with_findings(coverage, &found)) {
             Ok(page) => report::out(&page),
             Err(problem) => return report::problem(&problem, input.format),
         },
     }
     report::enforce_strict(input, report::is_complete(&sink, &analysis.model), DONE)
+}
+
+/// The page lists a resource's findings for review, before its doubts.
+fn with_findings(mut coverage: Coverage, findings: &Findings) -> Coverage {
+    let mut by_resource = findings.by_resource();
+    for one in &mut coverage.types {
+        let own = by_resource.remove(&one.address).into_iter().flatten();
+        let doubts = own.map(|finding| Doubt {
+            rule: finding.id,
+            because: finding.message,
+            confidence: Confidence::High,
+            alternatives: [finding.repair, vec![finding.dismissal]].concat(),
+        });
+        one.doubts.splice(..0, doubts);
+    }
+    coverage
 }

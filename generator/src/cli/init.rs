@@ -11,6 +11,7 @@ use crate::provider_schema::{self, ProviderSchema};
 use crate::report::{Analysis, one_line};
 use crate::source::{SourceFile, Sources, stream_name};
 use crate::{Inputs, naming};
+use gen_lower::findings::{Entry, Findings};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -166,6 +167,8 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     let Some((analysis, sink)) = trial.analyse_until_valid(&mut draft)? else {
         return Ok(WRONG);
     };
+    let findings = Findings::new(&analysis);
+    draft.add_findings(&analysis, &findings);
     draft.add_advice(&analysis, &sink);
     match (&predecessor, &input.beside) {
         (Some(old), Some(executable)) => {
@@ -186,7 +189,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         warnings.push(warning.clone());
     }
     report::diagnostics(&warnings, &analysis.api.sources, input);
-    print_result(arguments, &draft, &analysis, &path);
+    print_result(arguments, &draft, &analysis, &findings.entries(), &path);
     Ok(report::enforce_strict(
         input,
         draft.not_carried.is_empty(),
@@ -317,7 +320,13 @@ fn write(path: &Path, text: &str) -> Result<(), Problem> {
         })
 }
 
-fn print_result(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Path) {
+fn print_result(
+    arguments: &Arguments,
+    draft: &Draft,
+    analysis: &Analysis,
+    findings: &[Entry],
+    path: &Path,
+) {
     let (input, model) = (&arguments.input, &analysis.model);
     if input.format == Format::Json {
         return report::json(&serde_json::json!({
@@ -325,6 +334,7 @@ fn print_result(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path:
             "mapping": draft.text(),
             "overlay": draft.overlay,
             "resources": model.resources.keys().collect::<Vec<_>>(),
+            "findings": findings,
             "not_carried_over": draft.not_carried,
         }));
     }
@@ -364,7 +374,7 @@ fn print_result(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path:
         ));
     }
     report::out(&format!(
-        "{}: {}, {} to check, {} more commented out\nnext: gen test {}\n\
+        "{}: {}, {} to check, {} more commented out\n{}next: gen test {}\n\
          `gen guide` shows how to correct the mapping; yaml-language-server completes it from {SCHEMA_FILE}\n\
          `gen provider --no-lock` writes the crate; after the first release leave out `--no-lock`,\n\
          so that names stay and states are upgraded\n",
@@ -376,6 +386,7 @@ fn print_result(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path:
             .filter(|one| !one.doubts.is_empty())
             .count(),
         model.candidates.len(),
+        super::findings::summary(findings.len()),
         input.spelled().join(" "),
     ));
 }

@@ -26,6 +26,9 @@ pub struct Understood {
     pub old: Option<OldProvider>,
 }
 
+/// Sees the API with the mapping and the lowered model.
+type Review<'a> = &'a mut dyn FnMut(&crate::openapi::Api, &mapping::Mapping, &Provider);
+
 fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String> {
     let is_named_in_mapping = inputs.mapping.is_some_and(|number| {
         let file = sources.file(number);
@@ -51,7 +54,7 @@ pub fn understand(
     lock: &Lock,
     read: &mut Vec<PathBuf>,
 ) -> Option<Understood> {
-    run(input, lock, read, |_, _| {})
+    run(input, lock, read, |_, _| {}, &mut |_, _, _| {})
 }
 
 /// Like [`understand`], and also checks a new provider's name. `inspect` sees the parsed API and mapping.
@@ -61,7 +64,17 @@ pub fn understand_with(
     read: &mut Vec<PathBuf>,
     inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
 ) -> Option<Understood> {
-    let understood = run(input, lock, read, inspect)?;
+    understand_reviewed(input, lock, read, inspect, &mut |_, _, _| {})
+}
+
+pub fn understand_reviewed(
+    input: &InputArguments,
+    lock: &Lock,
+    read: &mut Vec<PathBuf>,
+    inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
+    review: Review<'_>,
+) -> Option<Understood> {
+    let understood = run(input, lock, read, inspect, review)?;
     let exists = lock
         .previous()
         .is_some_and(|previous| previous.name == understood.model.name);
@@ -100,14 +113,21 @@ fn run(
     lock: &Lock,
     read: &mut Vec<PathBuf>,
     inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
+    review: Review<'_>,
 ) -> Option<Understood> {
     let (sources, mut inputs) = open(input, mapping_path(input), read)?;
     inputs.lock = lock.clone().updating(&input.update);
     let old = old_provider(input, &sources, &mut inputs).ok()?;
     let (types, mut sink) = (old.as_ref().map(OldProvider::types), Sink::default());
     let progress = Progress::start("inferring resources");
-    let (sources, mut model) =
-        gen_lower::understand_beside(sources, &inputs, types.as_ref(), &mut sink, inspect);
+    let (sources, mut model) = gen_lower::understand_reviewed(
+        sources,
+        &inputs,
+        types.as_ref(),
+        &mut sink,
+        inspect,
+        review,
+    );
     drop(progress);
     if let (Some(old), Ok(model)) = (&old, &mut model) {
         old.add_to(model, &sources, &mut sink);

@@ -7,6 +7,7 @@ mod commands;
 mod coverage;
 mod diff;
 mod explain;
+mod findings;
 mod guide;
 mod import;
 mod init;

@@ -42,14 +42,21 @@ fn generate_once(
     read: &mut Vec<PathBuf>,
 ) -> u8 {
     let mut document = None;
+    let mut findings = 0;
     let understood = match &arguments.model {
         Some(path) => regenerate::replayed(path, &arguments.input, &lock),
-        None => input::understand_with(&arguments.input, &lock, read, |api, mapping| {
-            document = mapping
-                .generate
-                .tests
-                .then(|| test_document(api, files::MARKER));
-        }),
+        None => input::understand_reviewed(
+            &arguments.input,
+            &lock,
+            read,
+            |api, mapping| {
+                document = mapping
+                    .generate
+                    .tests
+                    .then(|| test_document(api, files::MARKER));
+            },
+            &mut |api, mapping, model| findings = gen_lower::findings::count(api, mapping, model),
+        ),
     };
     let Some(Understood {
         mut model,
@@ -93,9 +100,11 @@ fn generate_once(
         if let Some(note) = commit.and_then(|commit| sdk::other_revision(&sdk, commit)) {
             report::message("note", &note, arguments.input.format);
         }
-        output_crate(
-            arguments, &model, document, &changes, changelog, &folder, &sdk,
-        )
+        let news = News {
+            changes: &changes,
+            findings,
+        };
+        output_crate(arguments, &model, document, news, changelog, &folder, &sdk)
     });
     if !arguments.watch {
         // The process ends; freeing a large model takes time.
@@ -104,12 +113,19 @@ fn generate_once(
     result.unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
 }
 
+/// What a run reports beside the crate.
+#[derive(Clone, Copy)]
+struct News<'a> {
+    changes: &'a [Change],
+    findings: usize,
+}
+
 /// Renders the crate, and prints, compares or writes it.
 fn output_crate(
     arguments: &ProviderArguments,
     model: &Provider,
     document: Option<String>,
-    changes: &[Change],
+    News { changes, findings }: News<'_>,
     changelog: &mut Changelog,
     folder: &Path,
     sdk: &Sdk,
@@ -129,6 +145,7 @@ fn output_crate(
             report::skipped_limit(arguments.input.verbose)
         },
     );
+    summary += &super::findings::summary(findings);
     let is_noted = !changes.is_empty() || changelog.was_amended();
     let noted = |old: Option<&str>| changelog.amend(old, changes);
     let progress = Progress::start("rendering the crate");
@@ -195,6 +212,7 @@ fn output_crate(
                 "custom": model.custom,
                 "skipped": model.skipped,
                 "changes": changes,
+                "findings": findings,
                 "written": written.changed,
                 "removed": written.removed,
                 "unchanged": written.unchanged,

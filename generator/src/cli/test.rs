@@ -4,15 +4,17 @@
 mod contradictions;
 mod examples;
 mod live;
+mod text;
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, input, report};
+use super::{DONE, WRONG, findings, input, report};
 use crate::diagnostic::{nearest, to_json};
 use crate::files::Problem;
 use crate::lifecycle::Tests;
 use crate::report::{Analysis, one_line};
 use crate::source::Sources;
 use crate::{openapi, view};
+use gen_lower::findings::{Entry, Findings};
 use indicatif::{ProgressBar, ProgressStyle};
 use openapi_mock::Document;
 use serde_json::Value as Json;
@@ -20,9 +22,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
-use tfsdk_acceptance::{
-    Cases, Cause, Check, Checks, KNOWN_FAILURES, OVERRIDES, Report, Step, Verdict,
-};
+use tfsdk_acceptance::{Cases, Checks, KNOWN_FAILURES, OVERRIDES, Report};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -74,6 +74,9 @@ pub struct Arguments {
 
 type Reports = BTreeMap<String, Report>;
 
+/// The findings, by type name.
+type Found = BTreeMap<String, Vec<Entry>>;
+
 /// The arguments that no response shows, by type name.
 type NeverRead = BTreeMap<String, Vec<String>>;
 
@@ -106,11 +109,13 @@ pub fn run(arguments: &Arguments) -> u8 {
     let mut never_read: NeverRead = (analysis.model.resources.iter())
         .map(|(name, resource)| (name.clone(), view::never_read(resource)))
         .collect();
-    let (reports, examples) = match test(arguments, analysis) {
+    let (reports, examples) = match test(arguments, &analysis) {
         Ok(results) => results,
         Err(problem) => return report::problem(&problem, input.format),
     };
     never_read.retain(|name, paths| reports.contains_key(name) && !paths.is_empty());
+    let findings = Findings::of_some(&analysis, &|name| reports.contains_key(name));
+    let found = findings.by_resource();
     let failed = reports
         .values()
         .filter(|one| one.failure().is_some())
@@ -122,15 +127,17 @@ pub fn run(arguments: &Arguments) -> u8 {
     let passed = reports.len() - failed - skipped;
     if input.format == Format::Json {
         report::json(
-            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json()}),
+            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json(), "findings": found}),
         );
     } else {
-        report::out(&table(&reports));
-        report::out(&unverified(&never_read));
-        report::out(&details(&reports, input.verbose));
+        report::out(&text::table(&reports, &found));
+        report::out(&text::unverified(&never_read));
+        report::out(&text::details(&reports, &found, input.verbose));
         report::out(&examples.text());
+        report::out(&findings::section(&findings.entries(), input.verbose));
         report::out(&format!(
-            "\n{passed} passed, {failed} failed, {skipped} skipped\n"
+            "\n{passed} passed, {failed} failed, {skipped} skipped{}\n",
+            text::passed_with_findings(&reports, &found)
         ));
     }
     report::enforce_strict(
@@ -146,15 +153,15 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 fn test(
     arguments: &Arguments,
-    analysis: Analysis,
+    analysis: &Analysis,
 ) -> Result<(Reports, examples::Checked), Problem> {
-    let cases = cases(arguments, &analysis)?;
+    let cases = cases(arguments, analysis)?;
     let checks = view::checks(&analysis.model, &cases);
     let checks = overridden(arguments, checks, Checks::overridden)?;
     let mut bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
     // Recorded failures are those of the crate's tests, whose mock is lenient.
     bundle[openapi_mock::STRICT] = (!arguments.record).into();
-    let contradictions = contradictions::of(&analysis);
+    let contradictions = contradictions::of(analysis);
     let document = Document::new(bundle).map_err(|error| Problem::bug(&error.to_string()))?;
     let style = ProgressStyle::with_template("{bar:30} {pos}/{len} ({elapsed}) {wide_msg}");
     let bar = ProgressBar::new(cases.resources.len() as u64)
@@ -287,107 +294,4 @@ fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
         });
     }
     Ok(cases)
-}
-
-fn table(reports: &Reports) -> String {
-    let steps = Step::ALL.iter().map(Step::to_string);
-    let titles: Vec<_> = steps
-        .chain(Check::ALL.iter().map(Check::to_string))
-        .collect();
-    let width = reports
-        .keys()
-        .map(String::len)
-        .fold("resource".len(), usize::max);
-    let mut text = format!("{:width$}  {}  reason\n", "resource", titles.join("  "));
-    for (name, test) in reports {
-        let mut row = format!("{name:width$}  ");
-        let verdicts = BTreeMap::from_iter(test.verdicts());
-        for title in &titles {
-            let cell = match verdicts.get(title) {
-                Some(Verdict::Passed) => "ok",
-                Some(Verdict::NotApplicable(_)) => "n/a",
-                Some(Verdict::Failed(_)) => "FAIL",
-                None => "-",
-            };
-            row += &format!("{cell:0$}  ", title.len());
-        }
-        if let Some((_, failure)) = test.failure() {
-            row += &failure.cause.to_string();
-        } else if test.outcome.skipped.is_some() {
-            row += "skipped";
-        }
-        text += &format!("{}\n", row.trim_end());
-    }
-    text
-}
-
-fn unverified(never_read: &NeverRead) -> String {
-    let mut text = String::new();
-    if !never_read.is_empty() {
-        text += "\nThese arguments are never read back, so neither the test nor a plan shows \
-            whether the server has them. Check them by hand, or set `from` in the mapping if \
-            responses use another name:\n";
-    }
-    for (name, paths) in never_read {
-        text += &format!("  {name}: {}\n", paths.join(", "));
-    }
-    text
-}
-
-/// Why steps do not apply, counted by reason, and then each failure and skip.
-fn details(reports: &Reports, verbose: bool) -> String {
-    let mut reasons = BTreeMap::<_, usize>::new();
-    for (step, verdict) in reports.values().flat_map(Report::verdicts) {
-        if let Verdict::NotApplicable(reason) = verdict {
-            *reasons.entry((step, reason)).or_default() += 1;
-        }
-    }
-    let mut text = String::from(if reasons.is_empty() {
-        ""
-    } else {
-        "\nThese steps have nothing to test, which is not a failure and needs no action:\n"
-    });
-    for ((step, reason), count) in reasons {
-        text += &format!(
-            "`{step}` does not apply to {}: {}\n",
-            report::count(count, "test"),
-            one_line(reason)
-        );
-    }
-    for (name, test) in reports {
-        if verbose || test.outcome.skipped.is_some() || test.failure().is_some() {
-            text += &format!("\n{name}\n");
-            for line in test
-                .outcome
-                .requests
-                .iter()
-                .filter(|_| verbose)
-                .chain(&test.remarks())
-            {
-                text += &format!("  {}\n", one_line(line));
-            }
-            if let Some((_, failure)) = test.failure() {
-                text += &format!("  help: {}\n", advice(failure.cause));
-            }
-        }
-    }
-    text
-}
-
-/// What to do about a failure against the mock API.
-fn advice(cause: Cause) -> &'static str {
-    match cause {
-        Cause::Setup => "the test could not start; correct the cause and run it again",
-        Cause::InvalidConfiguration => "give the test valid values in the `--overrides` file",
-        Cause::InvalidRequest => {
-            "the request violates the OpenAPI document; correct the mapping or the document, or \
-             give other values in the `--overrides` file"
-        }
-        Cause::ProtocolViolation => "this is a bug in gen; please report it with the document",
-        Cause::Timeout => "check the resource's `wait` in the mapping, or raise `--timeout`",
-        Cause::ProviderError | Cause::UnexpectedPlan | Cause::NotDestroyed => {
-            "correct the resource in the mapping, or give other values in the `--overrides` \
-             file; `--verbose` shows the requests"
-        }
-    }
 }

@@ -3,6 +3,7 @@
 
 mod annotations;
 mod dikhan;
+mod findings;
 mod hashicorp;
 mod inferred;
 mod node;
@@ -105,6 +106,15 @@ impl Draft {
             }
         }
         self.not_carried.len() > before
+    }
+
+    /// Adds comments only. Call it before [`Self::add_advice`], so that a repair comes before the lines of a doubt.
+    pub(crate) fn add_findings(
+        &mut self,
+        analysis: &Analysis,
+        found: &gen_lower::findings::Findings,
+    ) {
+        findings::add(&mut self.root, analysis, found);
     }
 
     /// Adds comments only. `analysis` and `sink` are those of the draft with its resources.

@@ -143,12 +143,13 @@ impl Route {
         matches!(split(&self.shape).1, "{}.json") || self.shape.ends_with('}')
     }
 
-    /// The last segment that is not a parameter.
+    /// The last segment that is not a parameter, without `.json`.
     pub fn noun(&self) -> &str {
         self.shape
             .rsplit('/')
             .find(|segment| !segment.contains('{'))
             .unwrap_or_default()
+            .trim_end_matches(".json")
     }
 
     /// The status and description of the successful response.

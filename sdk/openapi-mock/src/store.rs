@@ -49,6 +49,20 @@ pub fn same(a: &str, b: &str) -> bool {
     decode(a.trim_end_matches('/')) == decode(b.trim_end_matches('/'))
 }
 
+/// Whether the document leaves open which field fills the item's path parameter, as for `{name}` where the object has
+/// `sign_name` and `lane_name`. Then any may, and the mapping chooses.
+fn is_key_open(request: &Request) -> bool {
+    let route = request.route;
+    let Some(parameter) = route.parameters.last().filter(|_| route.is_item()) else {
+        return false;
+    };
+    let fields = request.document.object(route).names();
+    let parameter = words::fold(parameter);
+    let is_named = |field: &&str| parameter.ends_with(&words::fold(field));
+    let wants_id = parameter.ends_with("id") && fields.iter().any(|field| among(field, words::IDS));
+    !fields.is_empty() && !wants_id && !fields.iter().any(is_named)
+}
+
 impl Store {
     pub fn new_entry(&mut self, collection: &str) -> Entry {
         self.serial += 1;
@@ -91,6 +105,7 @@ impl Store {
                 .strip_suffix("id")
                 .is_some_and(|noun| words::stem(noun) == words::stem(request.route.noun()))
         };
+        let is_open = is_key_open(request);
         let (collection, wanted): (_, Vec<_>) = if request.route.is_item() {
             let (collection, id) = split(&request.path);
             (collection, vec![decode(id)])
@@ -108,7 +123,7 @@ impl Store {
         };
         self.children(collection).into_iter().find(|key| {
             let ids = members(&self.objects[key].value)
-                .filter(|(name, _)| identifies(name) || own_id(name));
+                .filter(|(name, _)| is_open || identifies(name) || own_id(name));
             ids.filter_map(|(_, id)| text(id))
                 .any(|id| wanted.contains(&id))
         })

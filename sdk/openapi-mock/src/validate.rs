@@ -184,6 +184,7 @@ impl<'a> Translator<'a> {
             "properties" | "patternProperties" | "dependentSchemas" => Some(
                 members(value)
                     .filter(|(name, _)| key != "patternProperties" || is_readable(name))
+                    .filter(|(name, _)| !is_patch_value(name, value))
                     .map(|(name, member)| (name.clone(), self.standalone(member)))
                     .collect(),
             ),
@@ -224,6 +225,13 @@ impl<'a> Translator<'a> {
             _ => None,
         }
     }
+}
+
+/// The `value` of a JSON Patch command may be anything. Many documents can only say that as a bare `type: object`.
+fn is_patch_value(name: &str, properties: &Value) -> bool {
+    let schema = &properties[name];
+    let is_command = properties["op"].is_object() && properties["path"].is_object();
+    name == "value" && is_command && schema["type"] == "object" && schema["properties"].is_null()
 }
 
 fn is_readable(pattern: &str) -> bool {

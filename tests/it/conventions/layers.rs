@@ -11,10 +11,11 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
         "generator/lower/src/",
         &[
             &["infer", "check", "compare"],
-            &["lower"],
+            &["fit"],
+            &["lower", "audit"],
             &["replay"],
             &["evolve", "report"],
-            &["inputs", "old_types"],
+            &["inputs", "old_types", "findings"],
         ],
     ),
     (

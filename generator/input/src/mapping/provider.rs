@@ -4,6 +4,7 @@ pub(super) mod auth;
 pub(super) mod beside;
 mod connection;
 pub(super) mod custom;
+mod declined;
 mod default_values;
 pub(super) mod defaults;
 mod generate;

@@ -63,15 +63,7 @@ impl Reader<'_> {
                     }
                 }
                 "provider" => self.provider(value, &place, mapping),
-                "declined" => {
-                    for (name, value, position) in self.entries(value, &place) {
-                        let offers =
-                            self.strings(value, &position, "an offer, as its note names it");
-                        let value = offers.into_iter().map(|one| one.value).collect();
-                        (mapping.provider.hooks.declined)
-                            .insert(name, super::Placed { value, position });
-                    }
-                }
+                "declined" => self.declined(value, &place, &mut mapping.provider.hooks),
                 "generate" => self.generate(value, &place, mapping),
                 "resources" => {
                     for (name, value) in

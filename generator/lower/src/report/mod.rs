@@ -23,6 +23,8 @@ pub struct Analysis {
     /// Indexes of the document's operations, by method and path as the model spells them.
     operations: BTreeMap<(model::Method, String), Vec<usize>>,
     pub(crate) proposed: std::rc::Rc<crate::lower::Proposed>,
+    /// The lock and the names under which a repair is tried.
+    pub(crate) inputs: crate::Inputs,
 }
 
 impl Analysis {
@@ -40,6 +42,7 @@ impl Analysis {
             model,
             operations,
             proposed: Default::default(),
+            inputs: Default::default(),
         }
     }
 

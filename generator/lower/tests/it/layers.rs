@@ -84,6 +84,18 @@ fn folders_of_lower_use_only_those_listed_before_them() {
 }
 
 #[test]
+fn the_audit_uses_no_rule_and_not_the_mapping() {
+    let allowed = ["fit", "model", "naming", "openapi", "source"];
+    let all = files(source("audit"));
+    assert!(!all.is_empty());
+    for file in all {
+        for used in imports(&fs::read_to_string(&file).expect("readable"), "crate::") {
+            assert!(allowed.contains(&used.as_str()), "{file:?} uses `{used}`");
+        }
+    }
+}
+
+#[test]
 fn inference_uses_neither_the_mapping_nor_diagnostics() {
     let allowed = ["infer", "model", "naming", "openapi", "source"];
     let all = files(source("infer"));

@@ -5,9 +5,11 @@ mod keys;
 mod requests;
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, input, report};
+use super::{DONE, WRONG, findings, input, report};
 use crate::files::Problem;
 use crate::mapping::KeyHelp;
+use crate::report::{Analysis, Explanation};
+use gen_lower::findings::{Entry, Findings};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -68,7 +70,7 @@ fn explain_type(
         input,
     }: &Arguments,
 ) -> u8 {
-    let Some((analysis, sink)) = input::analyse(input) else {
+    let Some((mut analysis, sink)) = input::analyse(input) else {
         return WRONG;
     };
     match crate::report::explain(&analysis, subject) {
@@ -78,7 +80,7 @@ fn explain_type(
                 input.format,
             );
         }
-        Ok(explanation) => print(&explanation, input.format),
+        Ok(explanation) => print(&WithFindings::new(&mut analysis, explanation), input.format),
         Err(unknown) => {
             let help = match KeyHelp::of(subject).is_empty() {
                 true => unknown.help,
@@ -95,6 +97,46 @@ fn explain_type(
         }
     }
     report::enforce_strict(input, report::is_complete(&sink, &analysis.model), DONE)
+}
+
+#[derive(serde::Serialize)]
+struct WithFindings {
+    #[serde(flatten)]
+    explanation: Explanation,
+    findings: Vec<Entry>,
+}
+
+impl WithFindings {
+    /// An attribute has the findings of its resource that are about it.
+    fn new(analysis: &mut Analysis, explanation: Explanation) -> Self {
+        let subject = explanation.subject.clone();
+        let (type_name, address) = subject.split_once('.').unwrap_or((&subject, ""));
+        let found = Findings::of_some(analysis, &|name| name == type_name);
+        found.offer_repairs(&mut analysis.model);
+        let mut findings = found.entries();
+        findings.retain(|one| {
+            address.is_empty()
+                || one
+                    .id
+                    .split_once('/')
+                    .is_some_and(|(_, own)| own == address)
+        });
+        Self {
+            explanation: crate::report::explain(analysis, &subject).unwrap_or(explanation),
+            findings,
+        }
+    }
+}
+
+impl std::fmt::Display for WithFindings {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(
+            out,
+            "{}{}",
+            self.explanation,
+            findings::section(&self.findings, true)
+        )
+    }
 }
 
 fn print(result: &(impl serde::Serialize + ToString), format: Format) {

@@ -364,6 +364,9 @@ custom: {resources: [upload], data_sources: [status], functions: [parse_id]}
 # Keeps `size` as released, and hides the note that offers its new limit.
 declined: {drink: [size-5c1e]}
 ---
+# Dismisses a finding.
+declined: {drink: [{state.gone: a deleted drink can be restored}]}
+---
 # Fails the run for an unused operation.
 lint: {unused_operations: error, unmarked_secrets: warn, low_confidence: warn}
 ---

@@ -18,6 +18,9 @@ pub struct HooksMapping {
     pub defaults_in_lists: BTreeMap<String, bool>,
     /// `declined`, by type name.
     pub declined: BTreeMap<String, crate::mapping::Placed<Vec<String>>>,
+    /// The findings under `declined`, by type name or `*`.
+    #[doc(hidden)]
+    pub dismissed: BTreeMap<String, Vec<String>>,
     /// `provider.beside`
     pub beside: Option<super::beside::BesideMapping>,
     /// The `to` key of each entry of `provider.auth`.

@@ -31,11 +31,11 @@ use std::collections::BTreeSet;
 /// The proposals of a document, which no resource's entry changes. They take most of the time of lowering one resource.
 pub(crate) type Proposed = std::cell::OnceCell<Vec<Proposal>>;
 
-/// One resource and its data sources, to be lowered alone.
+/// Some resources and their data sources, to be lowered alone.
 #[derive(Clone, Copy)]
 pub(crate) struct Part<'a> {
-    /// Its name in the mapping.
-    pub name: &'a str,
+    /// Their names in the mapping.
+    pub names: &'a BTreeSet<&'a str>,
     pub proposed: &'a Proposed,
 }
 
@@ -64,7 +64,7 @@ pub(super) fn add_types(
     };
     let empty = provider.clone();
     let mut used = vec![false; api.operations.len()];
-    proposals.retain(|proposal| only.is_none_or(|part| proposal.name == part.name));
+    proposals.retain(|proposal| only.is_none_or(|part| part.names.contains(&*proposal.name)));
     let split_names = add_proposals(context, locked, &proposals, provider, &mut used, sink);
     if only.is_some() {
         return constants_in_braces::restore(provider, mapping);

@@ -9,24 +9,21 @@
 //!    them. `entry` and `attribute::stated` determine which decisions belong to the mapping.
 //! 5. `fit` checks the result against the document, and repeats the merge without the decisions that no longer work.
 //!
-//! `place`, `body` and `requirements` look things up in the document; the lock has no copy of the old one.
+//! `place` and [`crate::fit`] look things up in the document; the lock has no copy of the old one.
 //!
 //! A type that equals its locked form skips the merge, and the lock's descriptions are read only once a type differs. A
 //! merge that fails [`crate::check`] gives way to inference. `evolve::offers` reports what `--update` would change.
 
 mod attribute;
-mod body;
 pub mod data_source;
 mod demands;
 mod entry;
 mod fit;
-mod index;
 pub mod invocation;
 pub mod operations;
 mod place;
 pub mod removed;
 mod request;
-mod requirements;
 pub mod resource;
 pub mod spelling;
 
@@ -35,6 +32,7 @@ pub use entry::{is_ignored, record};
 pub use index::Index;
 pub use place::Place;
 
+use crate::fit::{body, index, requirements};
 use crate::mapping::Mapping;
 use crate::model::{Action, DataSource, Ephemeral, Provider, Resource};
 use crate::openapi::Api;

@@ -1,8 +1,10 @@
 //! Identifies operations by method and path, to match those of the document with the requests of the model.
 
+pub use crate::fit::index::{method, path, spelled};
+
 use crate::infer;
 use crate::model::{self, Operation, Provider};
-use crate::openapi::{self, Api, Location, Method, Written};
+use crate::openapi::{Api, Method};
 use std::collections::{BTreeSet, HashMap};
 
 /// The index in [`Api::operations`] of the first operation with each method and path.
@@ -22,43 +24,6 @@ impl Calls {
     /// The operation at a path that is normalised by [`infer::key`].
     pub fn at(&self, method: Method, key: &str) -> Option<usize> {
         self.0.get(&(method, key.to_owned())).copied()
-    }
-}
-
-/// The method and path by which the model knows the operation.
-pub fn spelled(operation: &openapi::Operation) -> (model::Method, String) {
-    (method(operation.method), path(operation))
-}
-
-/// The path template for the runtime: parameter styles are written out, and `{name+}` may span several segments.
-pub fn path(operation: &openapi::Operation) -> String {
-    let mut path = String::new();
-    let mut rest = operation.path.split('#').next().unwrap_or_default();
-    while let Some((before, after)) = rest.split_once('{')
-        && let Some((written, after)) = after.split_once('}')
-    {
-        let (name, slashes) = openapi::catch_all(written);
-        let declared = operation.parameter_in(Location::Path, name);
-        path.push_str(before);
-        path.push_str(&match declared.map(|parameter| parameter.written) {
-            _ if slashes => format!("{{{name}+}}"),
-            Some(Written::Slashes) => format!("{{{name}+}}"),
-            Some(Written::Label) => format!(".{{{name}}}"),
-            Some(Written::Matrix) => format!(";{name}={{{name}}}"),
-            Some(Written::Plain) | None => format!("{{{name}}}"),
-        });
-        rest = after;
-    }
-    path + rest
-}
-
-pub fn method(method: openapi::Method) -> model::Method {
-    match method {
-        openapi::Method::Get => model::Method::Get,
-        openapi::Method::Post => model::Method::Post,
-        openapi::Method::Put => model::Method::Put,
-        openapi::Method::Patch => model::Method::Patch,
-        openapi::Method::Delete => model::Method::Delete,
     }
 }
 

@@ -1,6 +1,8 @@
 //! Validates the document's defaults, examples and enum values against their schemas, and converts them to literals.
 
 use super::pattern;
+pub use crate::fit::body::scalar_literal;
+
 use crate::model::{Kind, Literal};
 use crate::openapi::{Additional, Api, Scalars, Schema, Shape};
 use crate::source::Tree;
@@ -224,16 +226,6 @@ pub fn literal(value: &Tree, kind: &Kind) -> Option<Literal> {
         | (Kind::Map(_) | Kind::Object(_), Tree::Object(_)) => {
             Some(Literal::Json(value.in_order().to_json()))
         }
-        _ => None,
-    }
-}
-
-/// A value of a document as a literal.
-pub fn scalar_literal(value: &Tree) -> Option<Literal> {
-    match value {
-        Tree::String(text) => Some(Literal::String(text.to_string())),
-        Tree::Number(digits) => Some(Literal::Number(digits.to_string())),
-        Tree::Boolean(value) => Some(Literal::Boolean(*value)),
         _ => None,
     }
 }

@@ -248,7 +248,11 @@ impl RestResource {
     /// The error for a new object that the read does not find.
     pub(super) fn not_found_failure(&self, creation: &Creation<'_>, state: &Value) -> Failure {
         let consistency = self.declaration.binding.consistency;
-        let may_lag = consistency.is_none_or(|own| own.read_retry.as_secs() < 120);
+        // The provider has waited already, so a wrong id or read is likelier, unless the API is known to lag.
+        let may_lag = match consistency {
+            Some(own) => own.read_retry.as_secs() < 120,
+            None => creation.accepted.response.status == 202,
+        };
         let observation = self
             .suggest_id_source(creation)
             .or(may_lag.then_some(Observation::NewObjectNotFound));

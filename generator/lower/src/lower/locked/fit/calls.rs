@@ -1,18 +1,18 @@
 //! Checks the parameters and envelopes of one operation.
 
 use super::{Check, Fault, Role, is_described};
-use crate::lower::locked::Previous;
 use crate::lower::locked::body::Body;
 use crate::lower::locked::request::{accepts, parameters};
 use crate::lower::locked::spelling::paths;
+use crate::lower::locked::{Locked, Previous};
 use crate::lower::operation::parameter::is_ours;
 use crate::model::{Kind, Operation, Presence};
 use crate::openapi;
 
 impl Check<'_> {
-    pub(super) fn operation(&mut self, role: Role, call: &Operation) {
+    pub(super) fn operation(&mut self, locked: &Locked<'_>, role: Role, call: &Operation) {
         self.role = role;
-        let Some(documented) = self.locked.index.operation(self.api, call) else {
+        let Some(documented) = locked.index.operation(self.api, call) else {
             return self.add(Fault::Call, "", &call.path);
         };
         let other_keys = |one: Previous<'_>| {
@@ -23,8 +23,7 @@ impl Check<'_> {
                 &documented.path,
             )
         };
-        if self
-            .locked
+        if locked
             .previous
             .map(other_keys)
             .is_some_and(|all| !all.is_empty())

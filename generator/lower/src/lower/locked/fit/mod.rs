@@ -1,77 +1,20 @@
 //! Checks a type that has decisions of the lock against the current document, after the merge.
 //!
-//! `calls` checks each operation's parameters and envelopes, and `bodies` what requests can send and what responses must
-//! have. Only a [`Misfit`] that the inferred type lacks is the lock's fault, so the mapping still outranks the document.
+//! `calls` checks each operation's parameters and envelopes, and [`crate::fit`] what requests can send and what responses
+//! must have. Only a [`Misfit`] that the inferred type lacks is the lock's fault, so the mapping still outranks the document.
 //! `follow` mends it in place, or gives the decision back to inference for another merge.
 
-mod bodies;
 mod calls;
 mod follow;
 
+pub use crate::fit::Role;
 pub use follow::{Followed, Verdict};
 
 use super::Locked;
-use super::body::Body;
 use super::place::Place;
-use crate::model::{AttributeMap, DataSource, Literal, Operation, Presence, Resource, Sent};
+use crate::fit::{Check, Fault, Misfit, is_described};
+use crate::model::{AttributeMap, DataSource, Operation, Presence, Resource, Sent};
 use crate::openapi::Api;
-
-/// What an operation is for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Role {
-    Create,
-    Read,
-    Update,
-    Delete,
-    Then,
-    Find,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub enum Fault {
-    /// A parameter or an envelope does not fit.
-    Call,
-    /// No response gives the key, or a list's elements lack what they are matched by.
-    Key,
-    /// The object lacks a required property; with its value, if only one is allowed.
-    Lacks(String, Option<Literal>),
-    /// The request requires the attribute, and may lack it.
-    Optional,
-    /// The body has no place for the attribute.
-    Absent,
-    /// The body has another type or other values there.
-    Refused,
-}
-
-#[derive(Clone, Debug)]
-pub struct Misfit {
-    role: Role,
-    fault: Fault,
-    /// That of the attribute; empty for the type itself.
-    address: String,
-    /// The parameter, or the path of properties, which does not depend on the names of attributes.
-    place: String,
-}
-
-impl Misfit {
-    fn is_among(&self, all: &[Self]) -> bool {
-        let kind = |one: &Self| (one.role, std::mem::discriminant(&one.fault));
-        all.iter()
-            .any(|one| kind(one) == kind(self) && one.place == self.place)
-    }
-}
-
-/// Collects the misfits of one type.
-struct Check<'a> {
-    api: &'a Api,
-    locked: &'a Locked<'a>,
-    attributes: &'a AttributeMap,
-    former: &'a AttributeMap,
-    /// An attribute that equals the one here has no decision of the lock, and is skipped.
-    inferred: Option<&'a AttributeMap>,
-    role: Role,
-    found: Vec<Misfit>,
-}
 
 /// The document and the lock.
 #[derive(Clone, Copy)]
@@ -107,7 +50,7 @@ impl<'a> Fit<'a> {
     ) -> Vec<Misfit> {
         let misfits = |(call, attributes), inferred| {
             let mut check = self.check(attributes, inferred);
-            check.operation(Role::Create, call);
+            check.operation(self.locked, Role::Create, call);
             check.found
         };
         let (mut found, known) = (misfits(kept, Some(inferred.1)), misfits(inferred, None));
@@ -119,11 +62,11 @@ impl<'a> Fit<'a> {
     pub fn allows(self, kept: &'a DataSource, inferred: Option<&'a DataSource>) -> bool {
         let misfits = |source: &'a DataSource| {
             let mut check = self.check(&source.arguments, None);
-            check.operation(Role::Read, &source.read);
+            check.operation(self.locked, Role::Read, &source.read);
             source
                 .search
                 .iter()
-                .for_each(|one| check.operation(Role::Find, &one.list));
+                .for_each(|one| check.operation(self.locked, Role::Find, &one.list));
             // A search or the provider block supplies such an argument.
             let is_supplied = |one: &Misfit| {
                 source.search.is_some() || source.from_provider.contains_key(&one.address)
@@ -140,7 +83,6 @@ impl<'a> Fit<'a> {
     fn check(self, attributes: &'a AttributeMap, inferred: Option<&'a AttributeMap>) -> Check<'a> {
         Check {
             api: self.api,
-            locked: self.locked,
             former: self.former,
             attributes,
             inferred,
@@ -177,7 +119,7 @@ impl<'a> Fit<'a> {
             .chain(others)
             .chain(then)
         {
-            check.operation(role, call);
+            check.operation(self.locked, role, call);
         }
         let place = Place::of_resource(self.api, &self.locked.index, resource);
         check.role = Role::Read;
@@ -188,15 +130,6 @@ impl<'a> Fit<'a> {
 }
 
 impl Check<'_> {
-    fn add(&mut self, fault: Fault, address: &str, place: &str) {
-        self.found.push(Misfit {
-            role: self.role,
-            fault,
-            address: address.to_owned(),
-            place: place.to_owned(),
-        });
-    }
-
     /// Checks that a new object's key can be learnt, that it has what requests need and no more, and that the object can be found in a list.
     fn key(&mut self, resource: &Resource, place: &Place<'_>) {
         let is_told = resource.operations.create.told.is_some() || resource.find.is_some();
@@ -252,18 +185,4 @@ impl Check<'_> {
             }
         }
     }
-}
-
-impl Role {
-    /// The bodies that have an attribute which only this operation needs.
-    fn sent(self) -> Sent {
-        match self {
-            Self::Update => Sent::OnUpdate,
-            _ => Sent::OnCreate,
-        }
-    }
-}
-
-fn is_described(body: &Body) -> bool {
-    body.exists() && !body.is_free_form()
 }

@@ -1,7 +1,6 @@
 //! What each variant of a request's object requires.
 
-use super::body::{Body, DEEPEST};
-use crate::lower::schema::values;
+use super::body::{Body, DEEPEST, scalar_literal};
 use crate::model::{Attribute, Literal, Presence};
 use crate::openapi::{Api, Schema};
 use std::collections::{BTreeMap, BTreeSet};
@@ -55,7 +54,7 @@ impl Requirements {
                 .extend((property.required && !own.read_only).then(|| name.clone()));
             if let [only] = &own.values[..] {
                 self.tags
-                    .extend(values::scalar_literal(only).map(|value| (name.clone(), value)));
+                    .extend(scalar_literal(only).map(|value| (name.clone(), value)));
             }
             self.properties.insert(name.clone(), own);
         }

@@ -1,9 +1,8 @@
-//! Finds the operations of a previous model in the current document, by method and path.
+//! Finds the operations of a model in the document, by method and path.
 
 use crate::infer;
-use crate::lower::reference::operation_index;
 use crate::model;
-use crate::openapi::{Api, Operation};
+use crate::openapi::{self, Api, Location, Operation, Written};
 use std::collections::BTreeMap;
 
 /// Indexes into [`Api::operations`].
@@ -18,7 +17,7 @@ impl Index {
     pub fn new(api: &Api) -> Self {
         let mut all = Self::default();
         for (index, operation) in api.operations.iter().enumerate() {
-            let (method, path) = operation_index::spelled(operation);
+            let (method, path) = spelled(operation);
             all.by_key
                 .entry((method, infer::key(&path)))
                 .or_default()
@@ -51,4 +50,41 @@ impl Index {
 
 pub fn is_same_call(one: &model::Operation, other: &model::Operation) -> bool {
     one.method == other.method && infer::key(&one.path) == infer::key(&other.path)
+}
+
+/// The method and path by which the model knows the operation.
+pub fn spelled(operation: &Operation) -> (model::Method, String) {
+    (method(operation.method), path(operation))
+}
+
+/// The path template for the runtime: parameter styles are written out, and `{name+}` may span several segments.
+pub fn path(operation: &Operation) -> String {
+    let mut path = String::new();
+    let mut rest = operation.path.split('#').next().unwrap_or_default();
+    while let Some((before, after)) = rest.split_once('{')
+        && let Some((written, after)) = after.split_once('}')
+    {
+        let (name, slashes) = openapi::catch_all(written);
+        let declared = operation.parameter_in(Location::Path, name);
+        path.push_str(before);
+        path.push_str(&match declared.map(|parameter| parameter.written) {
+            _ if slashes => format!("{{{name}+}}"),
+            Some(Written::Slashes) => format!("{{{name}+}}"),
+            Some(Written::Label) => format!(".{{{name}}}"),
+            Some(Written::Matrix) => format!(";{name}={{{name}}}"),
+            Some(Written::Plain) | None => format!("{{{name}}}"),
+        });
+        rest = after;
+    }
+    path + rest
+}
+
+pub fn method(method: openapi::Method) -> model::Method {
+    match method {
+        openapi::Method::Get => model::Method::Get,
+        openapi::Method::Post => model::Method::Post,
+        openapi::Method::Put => model::Method::Put,
+        openapi::Method::Patch => model::Method::Patch,
+        openapi::Method::Delete => model::Method::Delete,
+    }
 }

@@ -1,9 +1,9 @@
 //! Checks the attributes of a type against the schema of one request or response, at every depth and in each variant.
 
+use super::body::{Body, is_sent, request_location};
+use super::requirements::{self, Requirements};
 use super::{Check, Fault, Role, is_described};
 use crate::compare::equivalence;
-use crate::lower::locked::body::{Body, is_sent, request_location};
-use crate::lower::locked::requirements::{self, Requirements};
 use crate::model::{
     self, Attribute, AttributeMap, Kind, Literal, Operation, Presence, Sent, Validator,
 };
@@ -61,11 +61,11 @@ impl<'a> Check<'a> {
         }
     }
 
-    pub(super) fn response(&mut self, body: &Body) {
+    pub fn response(&mut self, body: &Body) {
         self.members(&self.root(body));
     }
 
-    pub(super) fn request(&mut self, call: &Operation, body: &Body) {
+    pub fn request(&mut self, call: &Operation, body: &Body) {
         let (root, attributes) = (self.root(body), self.attributes);
         let named = |names: &[String]| {
             Vec::from_iter(

@@ -1,11 +1,9 @@
-//! Looks up the schemas at a property path of one request or response, through unions, lists and maps. Used to check
-//! whether an attribute of the previous model still fits the document.
+//! Looks up the schemas at a property path of one request or response, through unions, lists and maps.
 
 use crate::infer::json_pointer;
-use crate::lower::schema::values;
 use crate::model::{self, Attribute, AttributeMap, Kind, Presence, Returned, Sent};
 use crate::openapi::{self, Additional, Api, Envelope, Schema, Shape};
-use crate::source::Pointer;
+use crate::source::{Pointer, Tree};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use tfsdk_conventions::placeholder;
@@ -58,7 +56,7 @@ impl Body {
         Self::of(named.filter_map(|one| Some(api.schema(one.schema.as_ref()?))))
     }
 
-    fn of(schemas: impl IntoIterator<Item = Rc<Schema>>) -> Self {
+    pub fn of(schemas: impl IntoIterator<Item = Rc<Schema>>) -> Self {
         Self {
             schemas: Vec::from_iter(schemas),
             ..Self::default()
@@ -193,7 +191,7 @@ impl Body {
         let variants = self.variants(api);
         let is_listed = self.exists() && variants.iter().all(|one| !one.schema.values.is_empty());
         let all = variants.iter().flat_map(|one| &one.schema.values);
-        is_listed.then(|| all.filter_map(values::scalar_literal).collect())
+        is_listed.then(|| all.filter_map(scalar_literal).collect())
     }
 
     fn variants(&self, api: &Api) -> Vec<Variant> {
@@ -299,7 +297,7 @@ fn has_tag(
     value: &model::Literal,
 ) -> Option<bool> {
     let listed = place.schemas.iter().flat_map(|one| &one.values);
-    let listed = Vec::from_iter(listed.filter_map(values::scalar_literal));
+    let listed = Vec::from_iter(listed.filter_map(scalar_literal));
     match &variant.tag {
         _ if listed.contains(value) => Some(true),
         Some((property, tag)) if *property == constant.wire => {
@@ -375,4 +373,14 @@ pub fn request_pointer(attribute: &Attribute) -> String {
 /// Whether a request body has a value that the configuration or the provider chooses.
 pub fn is_sent(attribute: &Attribute) -> bool {
     attribute.presence != Presence::Computed && attribute.sent != Sent::Never
+}
+
+/// A value of a document as a literal.
+pub fn scalar_literal(value: &Tree) -> Option<model::Literal> {
+    match value {
+        Tree::String(text) => Some(model::Literal::String(text.to_string())),
+        Tree::Number(digits) => Some(model::Literal::Number(digits.to_string())),
+        Tree::Boolean(value) => Some(model::Literal::Boolean(*value)),
+        _ => None,
+    }
 }

@@ -1,0 +1,139 @@
+//! One contradiction between a resource and the document, and the mapping settings that might end it.
+
+use crate::source::Position;
+use tfsdk_conventions::suggestion::Value;
+
+/// The kinds of findings, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    CreateEdits,
+    KeyMissing,
+    ListShared,
+    SecretShown,
+    InputUnsent,
+    BodyEnvelope,
+    BodyType,
+    ArgumentUnsettable,
+    ArgumentAssigned,
+    ReadFirstPage,
+    StateMisread,
+    StateUnawaited,
+    StateGone,
+    UpdateRefused,
+    UpdateUnused,
+    ScopeUnset,
+    ArgumentTwice,
+    InputOptional,
+    ExampleUnfit,
+    ExampleInvalid,
+}
+
+impl Kind {
+    /// Mappings name it under `declined`, so it never changes.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::CreateEdits => "create.edits",
+            Self::KeyMissing => "key.missing",
+            Self::ListShared => "list.shared",
+            Self::SecretShown => "secret.shown",
+            Self::InputUnsent => "input.unsent",
+            Self::BodyEnvelope => "body.envelope",
+            Self::BodyType => "body.type",
+            Self::ArgumentUnsettable => "argument.unsettable",
+            Self::ArgumentAssigned => "argument.assigned",
+            Self::ReadFirstPage => "read.first_page",
+            Self::StateMisread => "state.misread",
+            Self::StateUnawaited => "state.unawaited",
+            Self::StateGone => "state.gone",
+            Self::UpdateRefused => "update.refused",
+            Self::UpdateUnused => "update.unused",
+            Self::ScopeUnset => "scope.unset",
+            Self::ArgumentTwice => "argument.twice",
+            Self::InputOptional => "input.optional",
+            Self::ExampleUnfit => "example.unfit",
+            Self::ExampleInvalid => "example.invalid",
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Finding {
+    pub kind: Kind,
+    /// The attribute, property or parameter; empty for the whole resource.
+    pub subject: String,
+    pub message: String,
+    /// The evidence in the document.
+    pub position: Position,
+    /// The likeliest first. None has been tried yet.
+    pub repairs: Vec<Repair>,
+}
+
+impl Finding {
+    pub fn new(kind: Kind, subject: &str, position: &Position, message: String) -> Self {
+        Self {
+            kind,
+            subject: subject.to_owned(),
+            message,
+            position: position.clone(),
+            repairs: Vec::new(),
+        }
+    }
+
+    pub fn repaired_by(mut self, repairs: impl IntoIterator<Item = Repair>) -> Self {
+        self.repairs.extend(repairs);
+        self
+    }
+
+    /// `secret.shown/md5`
+    pub fn id(&self) -> String {
+        match self.subject.as_str() {
+            "" => self.kind.as_str().to_owned(),
+            subject => format!("{}/{subject}", self.kind.as_str()),
+        }
+    }
+}
+
+/// Settings of the mapping.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Repair {
+    /// Keys of the resource's entry.
+    Entry(Vec<(String, Value)>),
+    /// A key of a rule for the attributes that match the pattern.
+    Rule {
+        pattern: String,
+        key: &'static str,
+        value: Value,
+    },
+    /// An element of the mapping's own `parameters`.
+    Parameter(String),
+}
+
+impl Repair {
+    pub fn entry(key: &str, value: impl Into<Value>) -> Self {
+        Self::Entry(vec![(key.to_owned(), value.into())])
+    }
+
+    pub fn rule(addresses: &[&str], key: &'static str, value: impl Into<Value>) -> Self {
+        let pattern = match addresses {
+            [only] => (*only).to_owned(),
+            several => format!("{{{}}}", several.join(",")),
+        };
+        let value = value.into();
+        Self::Rule {
+            pattern,
+            key,
+            value,
+        }
+    }
+}
+
+/// Names in backticks, and how many more there are.
+pub fn listed(names: &[impl AsRef<str>]) -> String {
+    const SHOWN: usize = 5;
+    let shown = names.iter().take(SHOWN);
+    let text = Vec::from_iter(shown.map(|one| format!("`{}`", one.as_ref()))).join(", ");
+    match names.len().saturating_sub(SHOWN) {
+        0 => text,
+        more => format!("{text} and {more} more"),
+    }
+}

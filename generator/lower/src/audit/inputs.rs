@@ -1,0 +1,293 @@
+//! Is every required input sent, for each variant and each operation, and in the type that the document takes?
+
+use super::finding::listed;
+use super::subject::{Member, Step, Subject};
+use super::{Finding, Kind, Repair, words};
+use crate::fit::body::{Body, is_sent};
+use crate::fit::{Check, Fault, Misfit, Role, is_described, requirements};
+use crate::model::{self, Attribute, Presence};
+use crate::naming::fold;
+use crate::openapi::{Location, Shape};
+use tfsdk_conventions::id;
+use tfsdk_conventions::suggestion::Value;
+
+pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
+    // A hook may add anything to a request.
+    if !subject.resource.hooks.is_empty() {
+        return Vec::new();
+    }
+    let mut found = Vec::new();
+    for step in &subject.steps {
+        let misfits = misfits(subject, *step);
+        found.extend(
+            misfits
+                .iter()
+                .filter_map(|one| of_misfit(subject, *step, one)),
+        );
+        found.extend(unsent_body(subject, *step));
+        found.extend(list_body(subject, *step));
+    }
+    found.extend(read_only_tags(subject));
+    found.extend(values_in_query(subject));
+    found
+}
+
+fn misfits(subject: &Subject<'_>, step: Step<'_>) -> Vec<Misfit> {
+    let attributes = &subject.resource.attributes;
+    let mut check = Check {
+        api: subject.api,
+        attributes,
+        former: attributes,
+        inferred: None,
+        role: step.role,
+        found: Vec::new(),
+    };
+    check.request(step.call, &step.request(subject.api));
+    check.found
+}
+
+fn of_misfit(subject: &Subject<'_>, step: Step<'_>, misfit: &Misfit) -> Option<Finding> {
+    let call = step.documented.call();
+    let position = &step.documented.position;
+    let address = &misfit.address;
+    let member = subject.member(address);
+    if member.is_some_and(|one| one.chain().any(Attribute::is_mapped)) {
+        return None;
+    }
+    let path = misfit.place.trim_start_matches('/').replace('/', ".");
+    match &misfit.fault {
+        Fault::Lacks(property, _) => lacking(subject, step, misfit, property, &path),
+        Fault::Optional if step.role == Role::Create => {
+            let member = member.filter(|one| one.outer.iter().all(|outer| !outer.inline))?;
+            if member
+                .attribute
+                .validators
+                .iter()
+                .any(|one| one.is_relation())
+                || subject.resource.from_provider.contains_key(address)
+                || is_assigned(member.name, &member.attribute.description)
+            {
+                return None;
+            }
+            let message = format!("`{call}` requires `{path}`, but `{address}` is optional");
+            let finding = Finding::new(Kind::InputOptional, address, position, message);
+            Some(finding.repaired_by([Repair::rule(&[address], "required", true)]))
+        }
+        // Servers mostly convert one scalar to another.
+        Fault::Refused if member.is_some_and(|one| has_other_structure(subject, step, one)) => {
+            let message = format!(
+                "`{call}` takes another type for `{path}` than the argument `{address}` has"
+            );
+            Some(Finding::new(Kind::BodyType, address, position, message))
+        }
+        _ => None,
+    }
+}
+
+/// Whether one of the argument and its property is a list, an object or a scalar, and the other is not.
+fn has_other_structure(subject: &Subject<'_>, step: Step<'_>, member: &Member<'_>) -> bool {
+    let place = member.in_request(subject.api, &step.request(subject.api));
+    let is_plain = !member.attribute.sent_at.contains(['*', '{'])
+        && !member.attribute.wire.contains(['*', '{']);
+    let differs = |shape: &Shape| match (&member.attribute.kind, shape) {
+        (_, Shape::Any | Shape::Union(_)) | (model::Kind::Json | model::Kind::Dynamic, _) => false,
+        (model::Kind::List(_) | model::Kind::Set(_), shape) => !matches!(shape, Shape::Array(_)),
+        (model::Kind::Map(_) | model::Kind::Object(_), shape) => !matches!(shape, Shape::Object(_)),
+        (_, shape) => matches!(shape, Shape::Array(_) | Shape::Object(_)),
+    };
+    is_plain && place.exists() && place.schemas.iter().all(|one| differs(&one.shape))
+}
+
+/// A schema that requests share with responses also requires the server's own values.
+fn is_assigned(name: &str, description: &str) -> bool {
+    words::is_servers_value(name) || words::says_assigned(description)
+}
+
+fn lacking(
+    subject: &Subject<'_>,
+    step: Step<'_>,
+    misfit: &Misfit,
+    property: &str,
+    path: &str,
+) -> Option<Finding> {
+    let api = subject.api;
+    let schema = step.request(api).at(api, &misfit.place);
+    let description = schema.schemas.first().map_or("", |one| &one.description);
+    if is_assigned(property, description) {
+        return None;
+    }
+    let is_beside =
+        |address: &str| address.rsplit_once('.').map_or("", |(outer, _)| outer) == misfit.address;
+    let mut members = subject.members.iter();
+    let own =
+        members.find(|one| is_beside(&one.address) && one.attribute.request_property() == property);
+    if own.is_some_and(|one| {
+        one.attribute.is_mapped() || step.role == Role::Update && is_sent_back(one.attribute)
+    }) {
+        return None;
+    }
+    let message = format!(
+        "`{}` requires `{path}`, which is never sent",
+        step.documented.call()
+    );
+    let repair = own
+        .filter(|one| one.attribute.presence == Presence::Computed && step.role == Role::Create)
+        .map(|one| Repair::rule(&[&one.address], "required", true));
+    Some(
+        Finding::new(Kind::InputUnsent, path, &step.documented.position, message)
+            .repaired_by(repair),
+    )
+}
+
+/// Whether updates have the value that was read.
+fn is_sent_back(attribute: &Attribute) -> bool {
+    attribute.presence == Presence::Computed && attribute.sent != model::Sent::Never
+}
+
+/// The operation needs a body, and the request has none.
+fn unsent_body(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
+    let has_body = step.call.sends_object()
+        || step.call.content.is_some()
+        || matches!(step.call.body, model::Body::Only(_) | model::Body::Fixed(_));
+    let request = step.documented.request.as_ref()?;
+    let body = step.request(subject.api);
+    if has_body || !request.required || step.role == Role::Read || !is_described(&body) {
+        return None;
+    }
+    let variants = requirements::of(subject.api, &body);
+    let required = variants.iter().map(|one| one.lacking(std::iter::empty()));
+    let required = required.min_by_key(Vec::len).unwrap_or_default();
+    let required = Vec::from_iter(required.into_iter().map(|(name, _)| name));
+    let call = step.documented.call();
+    let message = match required.is_empty() {
+        true => format!("`{call}` requires a body, and none is sent"),
+        false => format!(
+            "`{call}` requires a body with {}, and none is sent",
+            listed(&required)
+        ),
+    };
+    let attribute_of = |property: &String| {
+        let mut all = subject.resource.attributes.iter();
+        let (name, _) = all.find(|(_, one)| fold(&one.wire) == fold(property))?;
+        Some((property.clone(), format!("{{{name}}}").into()))
+    };
+    let template: Option<Vec<_>> = required.iter().map(attribute_of).collect();
+    let repair = template
+        .filter(|members| !members.is_empty())
+        .map(|members| {
+            Repair::entry(
+                step.key(),
+                Value::object([("body", Value::Object(members))]),
+            )
+        });
+    let finding = Finding::new(
+        Kind::InputUnsent,
+        step.key(),
+        &step.documented.position,
+        message,
+    );
+    Some(finding.repaired_by(repair))
+}
+
+/// The operation takes a list, and the request has an object.
+fn list_body(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
+    let body = step.request(subject.api);
+    let is_list = body.exists()
+        && body
+            .schemas
+            .iter()
+            .all(|one| matches!(one.shape, Shape::Array(_)));
+    let is_object = step.call.sends_object()
+        && step.call.content.is_none()
+        && !matches!(
+            step.call.body,
+            model::Body::JsonPatch | model::Body::Fixed(_)
+        );
+    let is_whole =
+        |one: &Attribute| is_sent(one) && (one.whole || one.request_property().is_empty());
+    if !is_list || !is_object || subject.resource.attributes.values().any(is_whole) {
+        return None;
+    }
+    let message = format!(
+        "`{}` takes a list, and an object is sent",
+        step.documented.call()
+    );
+    let repair = Repair::entry(step.key(), Value::object([("wrap", "/0".into())]));
+    let finding = Finding::new(
+        Kind::BodyType,
+        step.key(),
+        &step.documented.position,
+        message,
+    );
+    Some(finding.repaired_by([repair]))
+}
+
+/// A property that chooses the kind of object, which the create requires although a base schema calls it read-only.
+fn read_only_tags(subject: &Subject<'_>) -> Vec<Finding> {
+    let api = subject.api;
+    let create = subject.create.documented;
+    let properties = subject.sent.schemas.iter().flat_map(|one| one.properties());
+    let tags = properties.filter(|property| {
+        let schema = api.schema(&property.schema);
+        property.required
+            && schema.read_only
+            && schema.values.len() > 1
+            && words::is_tag(&property.name)
+    });
+    let findings = tags.filter_map(|tag| {
+        let mut all = subject.resource.attributes.iter();
+        let (name, attribute) = all.find(|(_, one)| one.wire == tag.name)?;
+        if is_sent(attribute) {
+            return None;
+        }
+        let message = format!(
+            "`{}` requires `{}` to choose among its values, but it is also marked read-only and is never sent",
+            create.call(),
+            tag.name
+        );
+        let finding = Finding::new(Kind::InputUnsent, &tag.name, &create.position, message);
+        Some(finding.repaired_by([Repair::rule(&[name], "required", true)]))
+    });
+    findings.collect()
+}
+
+/// The create has no body, and takes the object's values as optional parameters that no argument sets.
+fn values_in_query(subject: &Subject<'_>) -> Option<Finding> {
+    let create = subject.create;
+    if create.documented.request.is_some() {
+        return None;
+    }
+    let is_value = |name: &str| {
+        let has = |body: &Body| {
+            body.names(subject.api)
+                .iter()
+                .any(|one| fold(one) == fold(name))
+        };
+        has(&subject.read) || has(&subject.created)
+    };
+    let unsent = create
+        .documented
+        .parameters_in(Location::Query)
+        .filter(|one| {
+            !create.call.query.contains_key(&one.name)
+                && !words::is_scope(&one.name)
+                && is_value(&one.name)
+        });
+    let names = Vec::from_iter(unsent.map(|one| one.name.as_str()));
+    // A single parameter is mostly an option of the request.
+    if names.len() < 2 && !names.iter().any(|name| id::TITLES.contains(name)) {
+        return None;
+    }
+    let message = format!(
+        "`{}` takes the object's {} as optional parameters, which no argument sets",
+        create.documented.call(),
+        listed(&names)
+    );
+    let finding = Finding::new(
+        Kind::ArgumentUnsettable,
+        "",
+        &create.documented.position,
+        message,
+    );
+    Some(finding.repaired_by([Repair::entry("parameters", Value::list(names))]))
+}

@@ -1,0 +1,49 @@
+//! Is anything shown that the document calls a secret?
+
+use super::subject::{Member, Subject};
+use super::{Finding, Kind, Repair, words};
+use crate::model::{Presence, Validator};
+
+pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
+    let shown = subject
+        .members
+        .iter()
+        .filter(|one| is_shown_text(subject, one));
+    let findings = shown.filter_map(|member| {
+        let evidence = if words::names_secret(member.name) {
+            "its name is that of a secret"
+        } else if words::describes_secret(member.name, &member.attribute.description) {
+            "its description calls it a secret"
+        } else {
+            return None;
+        };
+        let address = &member.address;
+        let message = format!("plans and outputs show `{address}`, but {evidence}");
+        let place = member
+            .in_request(subject.api, &subject.sent)
+            .join(member.in_response(subject.api, &subject.read));
+        let finding = Finding::new(
+            Kind::SecretShown,
+            address,
+            &subject.position(&place),
+            message,
+        );
+        Some(finding.repaired_by([Repair::rule(&[address], "sensitive", true)]))
+    });
+    findings.collect()
+}
+
+fn is_shown_text(subject: &Subject<'_>, member: &Member<'_>) -> bool {
+    let attribute = member.attribute;
+    let is_enum = attribute
+        .validators
+        .iter()
+        .any(|one| matches!(one, Validator::OneOf(_)));
+    let is_hidden = member.chain().any(|one| one.sensitive || one.write_only);
+    attribute.kind.innermost().is_text()
+        && attribute.presence != Presence::Constant
+        && !is_enum
+        && !is_hidden
+        && !attribute.is_sensitivity_mapped()
+        && !subject.resource.import.contains(&member.address)
+}

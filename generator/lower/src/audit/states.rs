@@ -1,0 +1,235 @@
+//! Is each documented state of the object's lifecycle treated as what it means: busy, done, failed or gone?
+
+use super::finding::listed;
+use super::subject::{Member, Subject};
+use super::words::{self, State};
+use super::{Finding, Kind, Repair};
+use crate::fit::Role;
+use crate::model::{self, Fact, LifeStep, Presence, Sign, Wait};
+use crate::source::{Position, Tree};
+use tfsdk_conventions::id;
+use tfsdk_conventions::suggestion::Value;
+
+/// An attribute with the object's state, and its documented values.
+struct Status<'a> {
+    address: &'a str,
+    position: Position,
+    is_computed: bool,
+    values: Vec<(String, State)>,
+}
+
+impl Status<'_> {
+    fn those(&self, wanted: &[State]) -> Vec<&str> {
+        let all = self
+            .values
+            .iter()
+            .filter(|(_, state)| wanted.contains(state));
+        all.map(|(value, _)| value.as_str()).collect()
+    }
+
+    fn has(&self, state: State) -> bool {
+        !self.those(&[state]).is_empty()
+    }
+}
+
+pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
+    let statuses = Vec::from_iter(
+        subject
+            .members
+            .iter()
+            .filter_map(|one| status(subject, one)),
+    );
+    let mut waits = subject.resource.waiting.waits.iter();
+    let after_create = match waits.find(|one| one.after.contains(&LifeStep::Create)) {
+        Some(wait) => statuses
+            .iter()
+            .find_map(|status| misread(subject, status, wait)),
+        None => (statuses
+            .iter()
+            .find_map(|status| unawaited(subject, status)))
+        .or_else(|| accepted(subject)),
+    };
+    let after_delete = statuses.iter().find_map(|status| gone(subject, status));
+    after_create.into_iter().chain(after_delete).collect()
+}
+
+fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a>> {
+    let attribute = member.attribute;
+    // An object with an id of its own is a copy of another object.
+    let is_foreign = member.outer.iter().any(|outer| {
+        let members = outer.kind.object();
+        members.is_some_and(|all| id::OPAQUE.iter().any(|key| all.contains_key(*key)))
+    });
+    let is_own = member.outer.len() <= 1 && member.is_single() && !is_foreign;
+    if !is_own
+        || attribute.kind != model::Kind::String
+        || attribute.presence == Presence::Required
+        || !words::is_status(member.name)
+    {
+        return None;
+    }
+    let place = member.in_response(subject.api, &subject.read);
+    let mut values: Vec<(String, State)> = Vec::new();
+    for schema in &place.schemas {
+        let extensible = schema
+            .extensions
+            .get("x-extensible-enum")
+            .map_or(&[][..], Tree::elements);
+        for value in schema
+            .values
+            .iter()
+            .chain(extensible)
+            .filter_map(Tree::as_str)
+        {
+            if values.iter().all(|(known, _)| known != value) {
+                values.push((value.to_owned(), words::state(value)));
+            }
+        }
+    }
+    Some(Status {
+        address: &member.address,
+        position: subject.position(&place),
+        is_computed: !member.is_sent_argument(),
+        values,
+    })
+}
+
+fn returns_202(subject: &Subject<'_>) -> bool {
+    subject
+        .create
+        .documented
+        .responses
+        .iter()
+        .any(|one| one.status == "202")
+}
+
+fn unawaited(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
+    // A status that users set, as in an inventory, does not change by itself.
+    if !status.is_computed && !returns_202(subject) {
+        return None;
+    }
+    let mut busy = status.those(&[State::Creating]);
+    let is_own = status.is_computed && words::is_lifecycle(status.address);
+    if is_own && returns_202(subject) {
+        busy.extend(status.those(&[State::Working, State::Pending]));
+    } else if is_own
+        && status.has(State::Failed)
+        && status.has(State::Ready)
+        && !status.has(State::Finished)
+    {
+        busy.extend(status.those(&[State::Working]));
+    }
+    let ready = status.those(&[State::Ready, State::Finished]);
+    if busy.is_empty() || ready.is_empty() {
+        return None;
+    }
+    let message = format!(
+        "`{}` may be {} before it is {}, and the create does not wait for that",
+        status.address,
+        listed(&busy),
+        listed(&ready)
+    );
+    let finding = Finding::new(Kind::StateUnawaited, "", &status.position, message);
+    Some(finding.repaired_by(wait_for(subject, status)))
+}
+
+/// The create returns 202, and no status shows what to wait for. A `wait` in the mapping removes the fact.
+fn accepted(subject: &Subject<'_>) -> Option<Finding> {
+    let create = subject.create.documented;
+    if !Fact::WaitUndecided.is_among(&subject.resource.reasons) {
+        return None;
+    }
+    let message = format!(
+        "`{}` returns 202, and nothing waits until it has finished",
+        create.call()
+    );
+    Some(Finding::new(
+        Kind::StateUnawaited,
+        "",
+        &create.position,
+        message,
+    ))
+}
+
+fn misread(subject: &Subject<'_>, status: &Status<'_>, wait: &Wait) -> Option<Finding> {
+    if !matches!(&wait.sign, Sign::Attribute(own) if own == status.address) {
+        return None;
+    }
+    let mut wrong = status.those(&[
+        State::Failed,
+        State::Gone,
+        State::Creating,
+        State::Changing,
+        State::Deleting,
+    ]);
+    wrong.retain(|value| wait.done.iter().any(|done| done == value));
+    if wrong.is_empty() {
+        return None;
+    }
+    let message = format!(
+        "a create succeeds when `{}` is {}",
+        status.address,
+        listed(&wrong)
+    );
+    let finding = Finding::new(Kind::StateMisread, "", &status.position, message);
+    Some(finding.repaired_by(wait_for(subject, status)))
+}
+
+/// The key `wait` replaces all waits, so it repeats that of a delete. `None` if there is a wait for a task.
+fn wait_for(subject: &Subject<'_>, status: &Status<'_>) -> Option<Repair> {
+    let done = status.those(&[State::Ready, State::Finished, State::Awaiting, State::Other]);
+    let fail = status.those(&[State::Failed, State::Gone]);
+    let mut own = vec![
+        ("field", status.address.into()),
+        ("done", Value::list(done)),
+    ];
+    if !fail.is_empty() {
+        own.push(("fail", Value::list(fail)));
+    }
+    let mut others = Vec::new();
+    for wait in &subject.resource.waiting.waits {
+        match &wait.sign {
+            Sign::Gone => others.push(Value::object([("after", Value::list(["delete"]))])),
+            Sign::Attribute(address) if address == status.address => {
+                if !wait.message.is_empty() {
+                    own.push(("message", wait.message.as_str().into()));
+                }
+            }
+            _ => return None,
+        }
+    }
+    let own = Value::object(own);
+    Some(match others.is_empty() {
+        true => Repair::entry("wait", own),
+        false => Repair::entry("wait", Value::list([own].into_iter().chain(others))),
+    })
+}
+
+fn gone(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
+    let resource = subject.resource;
+    let is_own = subject.step(Role::Delete).is_some() && words::is_lifecycle(status.address);
+    let values = status.those(&[State::Gone]);
+    if !is_own || values.is_empty() || resource.soft_delete.is_some() {
+        return None;
+    }
+    let waits_for_404 = resource
+        .waiting
+        .waits
+        .iter()
+        .any(|one| one.sign == Sign::Gone);
+    let consequence = match waits_for_404 {
+        true => "a destroy waits for a 404 instead",
+        false => "a refresh keeps such an object",
+    };
+    let message = format!(
+        "`{}` is {} for a deleted object, but {consequence}",
+        status.address,
+        listed(&values)
+    );
+    let sign = Value::object([
+        ("field", status.address.into()),
+        ("values", Value::list(values)),
+    ]);
+    let finding = Finding::new(Kind::StateGone, "", &status.position, message);
+    Some(finding.repaired_by([Repair::entry("soft_delete", sign)]))
+}

@@ -1,0 +1,203 @@
+//! Does a change update the object where the API can, and replace it where it cannot?
+
+use super::finding::listed;
+use super::subject::{Member, Step, Subject, pointer};
+use super::{Finding, Kind, Repair, words};
+use crate::fit::Role;
+use crate::fit::body::Body;
+use crate::model::{self, Presence, Sent};
+use crate::openapi::{Location, Method, Operation};
+use crate::source::{Pointer, Tree};
+use std::collections::BTreeSet;
+
+pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
+    let Some(update) = subject.step(Role::Update) else {
+        return Vec::from_iter(unused(subject));
+    };
+    let updated = Vec::from_iter(subject.members.iter().filter(|one| is_updated(one)));
+    let mut found = Vec::from_iter(updated.iter().filter_map(|one| immutable(subject, one)));
+    if update.call.body == model::Body::JsonPatch {
+        found.extend(unpatched(subject, update, &updated));
+    }
+    found
+}
+
+fn is_updated(member: &Member<'_>) -> bool {
+    let is_in_place = |one: &model::Attribute| {
+        !one.replaces
+            && one.replaces_when.is_empty()
+            && one.sent == Sent::Always
+            && !one.has_mapped("replace")
+    };
+    member.is_sent_argument() && member.is_single() && member.chain().all(is_in_place)
+}
+
+fn immutable(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
+    let address = &member.address;
+    if !words::says_immutable(&member.attribute.description) {
+        return None;
+    }
+    let message = format!(
+        "`{address}` is updated in place, but its description says that it cannot be changed"
+    );
+    let position = subject.position(&member.in_request(subject.api, &subject.sent));
+    let finding = Finding::new(Kind::UpdateRefused, address, &position, message);
+    Some(finding.repaired_by([Repair::rule(&[address], "replace", true)]))
+}
+
+/// A JSON Patch has no schema of the object, so only the values or the examples of `path` show what it can change.
+fn unpatched(subject: &Subject<'_>, update: Step<'_>, updated: &[&Member<'_>]) -> Option<Finding> {
+    let api = subject.api;
+    let media = update.documented.commands().or(update.documented.body())?;
+    let commands = Body::of([api.schema(media.schema.as_ref()?)]).at(api, &update.call.wraps);
+    let allowed = commands.elements(api).at(api, "path");
+    let values = allowed
+        .schemas
+        .iter()
+        .flat_map(|one| &one.values)
+        .filter_map(Tree::as_str);
+    let patterns = allowed.schemas.iter().flat_map(|one| &one.patterns);
+    let mut paths = Vec::from_iter(
+        values
+            .map(str::to_owned)
+            .chain(patterns.flat_map(|one| alternatives(one))),
+    );
+    let is_complete = !paths.is_empty();
+    if !is_complete {
+        paths = paths_of_examples(subject, update);
+    }
+    let properties = paths
+        .iter()
+        .filter_map(|path| pointer(path).segments().next());
+    let properties = BTreeSet::from_iter(properties);
+    // Examples are never complete, so they only tell against what defines the object.
+    let others = updated.iter().filter(|one| {
+        let is_defining =
+            one.attribute.presence == Presence::Required && words::is_defining(one.name);
+        one.outer.is_empty()
+            && !one.attribute.inline
+            && (is_complete || is_defining)
+            && !properties.contains(&one.attribute.request_property())
+    });
+    let others = Vec::from_iter(others.map(|one| one.name));
+    if properties.is_empty() || others.is_empty() {
+        return None;
+    }
+    let message = format!(
+        "a change of {} is sent as a JSON Patch, but `{}` {} only {}",
+        listed(&others),
+        update.documented.call(),
+        if is_complete {
+            "can patch"
+        } else {
+            "has examples that patch"
+        },
+        listed(&Vec::from_iter(properties))
+    );
+    let finding = Finding::new(
+        Kind::UpdateRefused,
+        "",
+        &update.documented.position,
+        message,
+    );
+    Some(finding.repaired_by([Repair::rule(&others, "replace", true)]))
+}
+
+/// The start of each path in a pattern such as `^(/name|/order/number)$`; none for any other kind of pattern.
+fn alternatives(pattern: &str) -> Vec<String> {
+    let plain = pattern.replace('\\', "");
+    let start = |alternative: &str| {
+        let rest = alternative
+            .trim_start_matches(['^', '('])
+            .strip_prefix('/')?;
+        let name = rest.split(['/', ')', '$', '(']).next()?;
+        let is_literal =
+            !name.is_empty() && name.chars().all(|one| one.is_alphanumeric() || one == '_');
+        is_literal.then(|| format!("/{name}"))
+    };
+    let all: Option<Vec<String>> = plain.split('|').map(start).collect();
+    all.unwrap_or_default()
+}
+
+/// The `path` of each command in all examples of the request.
+fn paths_of_examples(subject: &Subject<'_>, update: Step<'_>) -> Vec<String> {
+    let position = &update.documented.position;
+    let file = subject.api.sources.file(position.file);
+    let resolved = |node: &'_ Tree| -> Option<Tree> {
+        match node.get("$ref").and_then(Tree::as_str) {
+            Some(target) => file
+                .at(&Pointer::from_fragment(target.strip_prefix('#')?))
+                .cloned(),
+            None => Some(node.clone()),
+        }
+    };
+    let request = file
+        .at(&position.pointer.child("requestBody"))
+        .and_then(resolved)
+        .unwrap_or_default();
+    let mut examples = Vec::new();
+    for (_, media) in request.get("content").map_or(&[][..], Tree::members) {
+        examples.extend(media.get("example").cloned());
+        for (_, named) in media.get("examples").map_or(&[][..], Tree::members) {
+            examples.extend(resolved(named).and_then(|one| one.get("value").cloned()));
+        }
+    }
+    let lists = examples
+        .iter()
+        .filter_map(|one| one.at(&pointer(&update.call.wraps)));
+    let paths = lists
+        .flat_map(Tree::elements)
+        .filter_map(|command| command.get("path")?.as_str());
+    paths.map(str::to_owned).collect()
+}
+
+/// Every change replaces the object, although an unused operation takes some of its arguments.
+fn unused(subject: &Subject<'_>) -> Option<Finding> {
+    if subject.resource.operations.update.is_some() {
+        return None;
+    }
+    let calls = subject
+        .audit
+        .unused_updates
+        .get(subject.type_name)?
+        .split(", ");
+    let operations = calls.filter_map(|call| subject.audit.operations.get(call).copied());
+    let mut operations = operations.filter(|one| one.method != Method::Post || words::edits(one));
+    let (operation, names) = operations.find_map(|one| {
+        let names = taken_by(subject, one);
+        (!names.is_empty()).then_some((one, names))
+    })?;
+    let call = operation.call();
+    let message = format!(
+        "a change of {} replaces the object, although `{call}` takes it",
+        listed(&names)
+    );
+    let finding = Finding::new(Kind::UpdateUnused, "", &operation.position, message);
+    Some(finding.repaired_by([Repair::entry("update", call)]))
+}
+
+/// The arguments that force replacement, and that the operation has in its body or its query.
+fn taken_by<'a>(subject: &Subject<'a>, operation: &Operation) -> Vec<&'a str> {
+    let api = subject.api;
+    let body = Body::request(api, Some(operation), "");
+    let mut properties = body.names(api);
+    if let [envelope] = &properties[..] {
+        let inner = body
+            .at(api, pointer("").child(envelope).as_str())
+            .names(api);
+        properties.extend(inner);
+    }
+    properties.extend(
+        operation
+            .parameters_in(Location::Query)
+            .map(|one| one.name.clone()),
+    );
+    let taken = subject.members.iter().filter(|one| {
+        one.outer.is_empty()
+            && one.attribute.replaces
+            && one.is_sent_argument()
+            && !subject.resource.import.contains(&one.address)
+            && properties.contains(&one.attribute.request_property())
+    });
+    taken.map(|one| one.name).collect()
+}

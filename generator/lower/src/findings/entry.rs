@@ -1,0 +1,102 @@
+//! A finding as reports show it, once for all resources that share it.
+
+use super::Found;
+use super::lines::{self, Place, Repairs};
+use crate::audit::Kind;
+use crate::report::one_line;
+use serde::Serialize;
+
+/// The most resources that the text names.
+const SHOWN: usize = 6;
+
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Entry {
+    /// The kind, and perhaps an attribute: `secret.shown/md5`.
+    pub id: String,
+    /// Type names.
+    pub resources: Vec<String>,
+    /// That of the first resource.
+    pub message: String,
+    /// `openapi.yaml:12:7`
+    pub document: String,
+    /// Lines to merge into the mapping, which have ended the finding in a trial. Mostly there is one, or none.
+    pub repair: Vec<String>,
+    /// The resources that `repair` does not help.
+    pub unrepaired: Vec<String>,
+    pub dismissal: String,
+    /// Whether it is about a request or a response, which the mock follows, and not about the server's behaviour.
+    #[serde(skip)]
+    pub may_fail_on_mock: bool,
+    /// The repair and the dismissal for a mapping in block style.
+    #[serde(skip)]
+    pub repair_places: Vec<Place>,
+    #[serde(skip)]
+    pub dismissal_places: Vec<Place>,
+}
+
+impl Entry {
+    pub(super) fn of(group: &[&Found]) -> Self {
+        let first = group[0];
+        let repairs = Repairs::of(group);
+        let (dismissal, dismissal_places) = lines::dismissal(group);
+        let unrepaired = group.iter().filter(|one| one.repair.is_none());
+        Self {
+            id: first.finding.id(),
+            resources: group.iter().map(|one| one.type_name.clone()).collect(),
+            message: one_line(&first.finding.message),
+            document: first.document.clone(),
+            repair: repairs.lines(),
+            unrepaired: unrepaired.map(|one| one.type_name.clone()).collect(),
+            dismissal,
+            may_fail_on_mock: matches!(
+                first.finding.kind,
+                Kind::KeyMissing
+                    | Kind::InputUnsent
+                    | Kind::InputOptional
+                    | Kind::BodyEnvelope
+                    | Kind::BodyType
+                    | Kind::ArgumentUnsettable
+                    | Kind::CreateEdits
+                    | Kind::UpdateRefused
+                    | Kind::ArgumentTwice
+            ),
+            repair_places: repairs.places(),
+            dismissal_places,
+        }
+    }
+
+    /// Its lines for a terminal, of which all but the first are indented.
+    pub fn text(&self) -> Vec<String> {
+        let mut rows = Vec::new();
+        if let [_, others @ ..] = &self.resources[..]
+            && !others.is_empty()
+        {
+            rows.push(("likewise", names(others)));
+        }
+        rows.push(("document", self.document.clone()));
+        rows.extend(self.repair.iter().map(|line| ("repair", line.clone())));
+        if self.repair.is_empty() {
+            rows.push(("repair", NO_REPAIR.to_owned()));
+        } else if !self.unrepaired.is_empty() {
+            rows.push(("not for", names(&self.unrepaired)));
+        }
+        rows.push(("dismiss", self.dismissal.clone()));
+        let headline = format!("{}: {} [{}]", self.resources[0], self.message, self.id);
+        let rows = rows
+            .iter()
+            .map(|(label, text)| format!("  {label:<8}  {}", one_line(text)));
+        std::iter::once(one_line(&headline)).chain(rows).collect()
+    }
+}
+
+const NO_REPAIR: &str = "none is known; correct the mapping, or the document with an overlay";
+
+fn names(all: &[String]) -> String {
+    match all.split_at_checked(SHOWN) {
+        Some((shown, more)) if !more.is_empty() => {
+            format!("{} and {} more", shown.join(", "), more.len())
+        }
+        _ => all.join(", "),
+    }
+}

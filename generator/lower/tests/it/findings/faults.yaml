@@ -1,0 +1,180 @@
+# A sound API. Each fault changes it, and has exactly the finding `id` with the line `repair`.
+document:
+  openapi: 3.0.3
+  info: {title: Acme, version: "1"}
+  paths:
+    /kilns:
+      post:
+        requestBody: &body {content: {application/json: {schema: &kiln {$ref: "#/components/schemas/Kiln"}}}}
+        responses: {"201": &found {description: Done, content: {application/json: {schema: *kiln}}}}
+    /kilns/{id}:
+      parameters: [{name: id, in: path, required: true, schema: &text {type: string}}]
+      get: {responses: {"200": *found}}
+      put: {requestBody: *body, responses: {"200": *found}}
+      delete: {responses: {"204": {description: Gone}}}
+  components:
+    schemas:
+      Kiln:
+        type: object
+        required: [name]
+        properties:
+          id: {type: string, readOnly: true}
+          name: *text
+          heat: {type: integer}
+
+faults:
+  - {}
+
+  # Keys
+  - id: key.missing/id
+    patch: {paths: {/kilns: {post: {responses: {"201": {content: null}}}}}}
+  - patch: {paths: {/kilns: {post: {responses: {"201": {content: null, headers: {Location: {schema: *text}}}}}}}}
+  # The provider tries such a value as the id.
+  - patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, type: object, properties: {kilnId: *text}}}}}}}}}}
+  - id: read.first_page
+    repair: "resources: {kiln: {list: {call: GET /kilns, pagination: {page: page}}}}"
+    mapping: {resources: {kiln: {read: {list: GET /kilns}, list: {call: GET /kilns, pagination: none}}}}
+    patch:
+      paths:
+        /kilns:
+          get:
+            parameters: [{name: page, in: query, schema: {type: integer}}]
+            responses: {"200": {description: All, content: {application/json: {schema: {type: array, items: *kiln}}}}}
+
+  # Creates
+  - id: create.edits
+    mapping: {resources: {kiln: {create: "PUT /kilns/{id}", read: "GET /kilns/{id}", delete: "DELETE /kilns/{id}"}}}
+    patch: {paths: {/kilns: null, "/kilns/{id}": {put: {summary: Update a kiln}}}}
+  - patch: {paths: {/kilns: null, "/kilns/{id}": {put: {summary: Create or update a kiln}}}}
+  - id: list.shared
+    repair: "resources: {firing_rules: {attributes: {rules: {own: listed, order: {key: name}}}}}"
+    mapping: {resources: {firing_rules: /firing-rules}}
+    patch:
+      paths:
+        /firing-rules:
+          get:
+            responses:
+              "200":
+                description: All
+                content: &rules
+                  application/json:
+                    schema:
+                      type: object
+                      properties:
+                        rules: {type: array, items: {type: object, required: [name], properties: {name: *text, limit: *text}}}
+          put: {requestBody: {content: *rules}, responses: {"204": {description: Done}}}
+
+  # Inputs
+  - id: input.unsent/type
+    repair: 'rules: [{match: "kiln:type", required: true}]'
+    properties: {type: {type: string, readOnly: true, enum: [gas, wood]}}
+    patch: {components: {schemas: {Kiln: {required: [name, type]}}}}
+  - id: input.unsent/name
+    mapping: {resources: {kiln: {attributes: {name: {ignore: true}}}}}
+  - id: input.unsent/delete
+    repair: 'resources: {kiln: {delete: {body: {name: "{name}"}}}}'
+    mapping: {resources: {kiln: {delete: {body: none}}}}
+    patch: {paths: {"/kilns/{id}": {delete: {requestBody: {required: true, content: {application/json: {schema: *kiln}}}}}}}
+
+  # Arguments
+  - id: argument.unsettable/hall
+    repair: 'rules: [{match: "kiln:hall", type: json}]'
+    properties: {hall: {type: object, properties: {id: *text, floor: {type: integer}}}}
+    patch:
+      paths:
+        /kilns:
+          post:
+            requestBody:
+              content:
+                application/json:
+                  schema:
+                    $ref: null
+                    type: object
+                    required: [name]
+                    properties: {name: *text, hall: {anyOf: [{type: array, items: *text}, *text]}}
+        /kilns/{id}: {put: null}
+  - id: argument.assigned/serial
+    repair: 'rules: [{match: "kiln:serial", computed: true}]'
+    properties: {serial: {type: string, description: A number that is assigned by the server.}}
+    patch: {components: {schemas: {Kiln: {required: [name, serial]}}}}
+  - id: argument.twice/studio_in_query
+    repair: 'resources: {kiln: {read: {query: {studio: "{studio.id}"}}}}'
+    properties: {studio: {type: object, required: [id], properties: {id: *text, link: {type: string, readOnly: true}}}}
+    patch:
+      components: {schemas: {Kiln: {required: [name, studio]}}}
+      paths: {"/kilns/{id}": {get: {parameters: [{name: studio, in: query, required: true, schema: *text}]}}}
+
+  # Scopes
+  - id: scope.unset/teamId
+    repair: "parameters: [teamId]"
+    patch:
+      paths:
+        /kilns: {post: &team {parameters: [{name: teamId, in: query, schema: *text}]}}
+        /kilns/{id}: {get: *team, put: *team, delete: *team}
+  - patch:
+      paths:
+        /kilns: {post: &pretty {parameters: [{name: pretty, in: query, schema: *text}]}}
+        /kilns/{id}: {get: *pretty, put: *pretty, delete: *pretty}
+
+  # States
+  - id: state.unawaited
+    repair: "resources: {kiln: {wait: {field: status.phase, done: [READY, PENDING_ACCEPT], fail: [FAILED]}}}"
+    properties:
+      status:
+        type: object
+        readOnly: true
+        properties: {phase: {type: string, x-extensible-enum: [PROVISIONING, READY, PENDING_ACCEPT, FAILED]}}
+  - id: state.misread
+    repair: "resources: {kiln: {wait: {field: state, done: [PROVISIONED], fail: [NOT_PROVISIONED]}}}"
+    properties: {state: {type: string, readOnly: true, enum: [PROVISIONING, PROVISIONED, NOT_PROVISIONED]}}
+  - id: state.gone
+    repair: "resources: {kiln: {soft_delete: {field: state, values: [DEPROVISIONED]}}}"
+    properties: {state: {type: string, readOnly: true, enum: [PROVISIONED, DEPROVISIONED]}}
+  - properties: {state: {type: string, readOnly: true, enum: [creating, active, failed]}}
+
+  # Updates
+  - id: update.refused/zone
+    repair: 'rules: [{match: "kiln:zone", replace: true}]'
+    properties: {zone: {type: string, description: The zone. It cannot be changed.}}
+  - properties: {zone: {type: string, description: It cannot be changed while the kiln is hot.}}
+  - id: update.refused
+    repair: 'rules: [{match: "kiln:heat", replace: true}]'
+    patch:
+      paths:
+        /kilns/{id}:
+          put: null
+          patch:
+            requestBody:
+              content:
+                application/json-patch+json:
+                  schema:
+                    type: array
+                    items: {type: object, properties: {op: *text, path: {type: string, pattern: "^(/name|/note)$"}, value: {}}}
+            responses: {"200": *found}
+
+  # Secrets
+  - id: secret.shown/md5
+    repair: 'rules: [{match: "kiln:md5", sensitive: true}]'
+    properties: {md5: {type: string, description: The plaintext peering password shared by both routers.}}
+  - id: secret.shown/auth.value
+    repair: 'rules: [{match: "kiln:auth.value", sensitive: true}]'
+    properties:
+      auth: {type: object, properties: {key: *text, value: {type: string, description: The value. This secret is sent with each call.}}}
+  - properties: {prompt: {type: string, description: The label above the password field.}}
+  - properties: {cvv: *text}
+    mapping: {resources: {kiln: {attributes: {cvv: {sensitive: false}}}}}
+
+  # Examples
+  - patch: {paths: {/kilns: {post: {requestBody: {content: {application/json: {example: {id: k1, name: a, heat: 9}}}}}}}}
+  - id: example.invalid/request
+    patch: {paths: {/kilns: {post: {requestBody: {content: {application/json: {example: {kiln: {name: a}}}}}}}}}
+  - id: example.unfit/request
+    mapping: {resources: {kiln: {attributes: {heat: {ignore: true}}}}}
+    patch: {paths: {/kilns: {post: {requestBody: {content: {application/json: {example: {name: a, heat: 9}}}}}}}}
+  - id: body.envelope/read
+    repair: "resources: {kiln: {read: {unwrap: /data, undocumented: true}}}"
+    patch: {paths: {"/kilns/{id}": {get: {responses: {"200": {content: {application/json: {example: {data: {id: k1, name: a}}}}}}}}}}
+
+  # A recursive schema ends the walks.
+  - properties: {spare: *kiln}
+    patch: {paths: {/kilns: {post: {requestBody: {content: {application/json: {example: {name: a, spare: {name: b, spare: {name: c}}}}}}}}}}

@@ -1,0 +1,60 @@
+//! Prints findings, the contradictions between a provider and its document, for several commands.
+
+use super::report;
+use gen_lower::findings::Entry;
+
+/// The most entries that are printed without `--verbose`.
+const SHOWN: usize = 10;
+
+/// A titled list; empty without findings.
+pub fn section(entries: &[Entry], is_verbose: bool) -> String {
+    if entries.is_empty() {
+        return String::new();
+    }
+    let lines = lines(entries, is_verbose);
+    let lines = String::from_iter(lines.iter().map(|line| format!("  {line}\n")));
+    format!("\n{}\n{lines}", title(entries))
+}
+
+/// Text from the document appears only in an indented block, so it is never markup.
+pub fn markdown(entries: &[Entry], is_verbose: bool) -> String {
+    if entries.is_empty() {
+        return String::new();
+    }
+    let lines = lines(entries, is_verbose);
+    let lines = String::from_iter(lines.iter().map(|line| format!("    {line}\n")));
+    format!(
+        "\n<details><summary>{}</summary>\n\n{lines}\n</details>\n",
+        title(entries)
+    )
+}
+
+fn title(entries: &[Entry]) -> String {
+    format!(
+        "Findings: where the provider contradicts the document ({})",
+        entries.len()
+    )
+}
+
+fn lines(entries: &[Entry], is_verbose: bool) -> Vec<String> {
+    let most = if is_verbose { usize::MAX } else { SHOWN };
+    let mut lines = Vec::from_iter(entries.iter().take(most).flat_map(Entry::text));
+    if entries.len() > most {
+        lines.push(format!(
+            "and {} more: `--verbose` lists all",
+            entries.len() - most
+        ));
+    }
+    lines
+}
+
+/// One line that points to the list; empty without findings.
+pub fn summary(count: usize) -> String {
+    match count {
+        0 => String::new(),
+        _ => format!(
+            "{}, where the provider contradicts the document; `gen coverage` lists them with their repairs\n",
+            report::count(count, "finding")
+        ),
+    }
+}

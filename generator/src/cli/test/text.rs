@@ -1,0 +1,174 @@
+//! Prints the results of `gen test` on the mock: the table, and the reason for each failure and skip.
+
+use super::{Found, NeverRead, Reports};
+use crate::cli::report;
+use crate::report::one_line;
+use gen_lower::findings::Entry;
+use std::collections::BTreeMap;
+use tfsdk_acceptance::{Cause, Check, Report, Step, Verdict};
+
+pub fn table(reports: &Reports, found: &Found) -> String {
+    let steps = Step::ALL.iter().map(Step::to_string);
+    let titles: Vec<_> = steps
+        .chain(Check::ALL.iter().map(Check::to_string))
+        .collect();
+    let width = reports
+        .keys()
+        .map(String::len)
+        .fold("resource".len(), usize::max);
+    let mut text = format!("{:width$}  {}  reason\n", "resource", titles.join("  "));
+    for (name, test) in reports {
+        let mut row = format!("{name:width$}  ");
+        let verdicts = BTreeMap::from_iter(test.verdicts());
+        for title in &titles {
+            let cell = match verdicts.get(title) {
+                Some(Verdict::Passed) => "ok",
+                Some(Verdict::NotApplicable(_)) => "n/a",
+                Some(Verdict::Failed(_)) => "FAIL",
+                None => "-",
+            };
+            row += &format!("{cell:0$}  ", title.len());
+        }
+        let mut reasons = Vec::new();
+        if let Some((_, failure)) = test.failure() {
+            reasons.push(failure.cause.to_string());
+        } else if test.outcome.skipped.is_some() {
+            reasons.push("skipped".to_owned());
+        }
+        if let Some(own @ [worst, ..]) = found.get(name).map(Vec::as_slice) {
+            reasons.push(format!(
+                "{}: {}",
+                report::count(own.len(), "finding"),
+                one_line(&worst.id)
+            ));
+        }
+        row += &reasons.join("; ");
+        text += &format!("{}\n", row.trim_end());
+    }
+    text
+}
+
+pub fn unverified(never_read: &NeverRead) -> String {
+    let mut text = String::new();
+    if !never_read.is_empty() {
+        text += "\nThese arguments are never read back, so neither the test nor a plan shows \
+            whether the server has them. Check them by hand, or set `from` in the mapping if \
+            responses use another name:\n";
+    }
+    for (name, paths) in never_read {
+        text += &format!("  {name}: {}\n", paths.join(", "));
+    }
+    text
+}
+
+/// Why steps do not apply, counted by reason, and then each failure and skip.
+pub fn details(reports: &Reports, found: &Found, verbose: bool) -> String {
+    let mut reasons = BTreeMap::<_, usize>::new();
+    for (step, verdict) in reports.values().flat_map(Report::verdicts) {
+        if let Verdict::NotApplicable(reason) = verdict {
+            *reasons.entry((step, reason)).or_default() += 1;
+        }
+    }
+    let mut text = String::from(if reasons.is_empty() {
+        ""
+    } else {
+        "\nThese steps have nothing to test, which is not a failure and needs no action:\n"
+    });
+    for ((step, reason), count) in reasons {
+        text += &format!(
+            "`{step}` does not apply to {}: {}\n",
+            report::count(count, "test"),
+            one_line(reason)
+        );
+    }
+    for (name, test) in reports {
+        if verbose || test.outcome.skipped.is_some() || test.failure().is_some() {
+            text += &format!("\n{name}\n");
+            for line in test
+                .outcome
+                .requests
+                .iter()
+                .filter(|_| verbose)
+                .chain(&test.remarks())
+            {
+                text += &format!("  {}\n", one_line(line));
+            }
+            if let Some((_, failure)) = test.failure() {
+                let own = found.get(name).map_or(&[][..], Vec::as_slice);
+                text += &help(failure.cause, &test.outcome.requests, own);
+            }
+        }
+    }
+    text
+}
+
+/// Only a wrong request, response or plan can follow from a finding.
+fn help(cause: Cause, requests: &[String], findings: &[Entry]) -> String {
+    if cause == Cause::Timeout && !was_polling(requests) {
+        return format!("  help: {OUT_OF_TIME}\n");
+    }
+    let is_explained = !matches!(cause, Cause::Setup | Cause::ProtocolViolation);
+    let Some(finding) = findings
+        .iter()
+        .find(|one| is_explained && one.may_fail_on_mock)
+    else {
+        return format!("  help: {}\n", advice(cause));
+    };
+    let mut text = format!(
+        "  likely cause: {} ({})\n",
+        finding.message,
+        one_line(&finding.document)
+    );
+    match finding.repair.first() {
+        Some(line) => text += &format!("  help: add `{line}` to the mapping\n"),
+        None => {
+            text += "  help: no mapping line is known to repair that; correct the document with an overlay, or leave the resource out with `ignore`\n"
+        }
+    }
+    text
+}
+
+const OUT_OF_TIME: &str = "the provider was not waiting for the API, so the machine was too busy; raise `--timeout`, \
+    or test this resource alone";
+
+/// Whether the test ended in more equal requests than its steps send without a wait.
+fn was_polling(requests: &[String]) -> bool {
+    const REPEATS: usize = 10;
+    let last = requests.rchunks_exact(REPEATS).next().unwrap_or_default();
+    let mut distinct = Vec::from_iter(last);
+    distinct.sort();
+    distinct.dedup();
+    matches!(distinct.len(), 1 | 2)
+}
+
+/// The end of the last line; empty if no resource with a finding has passed.
+pub fn passed_with_findings(reports: &Reports, found: &Found) -> String {
+    let own = found.keys().filter_map(|name| reports.get(name));
+    match own
+        .filter(|one| one.failure().is_none() && one.outcome.skipped.is_none())
+        .count()
+    {
+        0 => String::new(),
+        count => format!("; {count} passed with findings, which the mock cannot judge"),
+    }
+}
+
+/// What to do about a failure against the mock API.
+fn advice(cause: Cause) -> &'static str {
+    match cause {
+        Cause::Setup => "the test could not start; correct the cause and run it again",
+        Cause::InvalidConfiguration => "give the test valid values in the `--overrides` file",
+        Cause::InvalidRequest => {
+            "the request violates the OpenAPI document; correct the mapping or the document, or \
+             give other values in the `--overrides` file"
+        }
+        Cause::ProtocolViolation => "this is a bug in gen; please report it with the document",
+        Cause::Timeout => {
+            "the provider kept repeating one request; check the resource's `read` and `wait` in the mapping"
+        }
+        Cause::ProviderError | Cause::UnexpectedPlan | Cause::NotDestroyed => {
+            "correct the resource in the mapping, or give other values in the `--overrides` \
+             file; `--verbose` shows the requests"
+        }
+    }
+}
