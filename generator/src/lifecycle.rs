@@ -4,6 +4,7 @@ use crate::model::Provider;
 use crate::{declared, view};
 use openapi_mock::Document;
 use serde_json::Value as Json;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::time::Duration;
@@ -78,7 +79,8 @@ impl Tests<'_> {
         let target = Target::Declaration(declared::provider(model));
         let extensions = declared::extensions(model);
         let run = |cases: &Cases, checks: &Checks| {
-            let test = Test::new(cases, checks, name, self.limit).extended(&extensions);
+            let cases = without_unsent_credentials(cases, model);
+            let test = Test::new(&cases, checks, name, self.limit).extended(&extensions);
             test.on_mock(self.document, target)
         };
         let report = run(self.cases, self.checks);
@@ -109,6 +111,33 @@ impl Tests<'_> {
         reports.push((name.to_owned(), report));
         reports
     }
+}
+
+/// A provider refuses credentials that none of its requests would send.
+fn without_unsent_credentials<'a>(cases: &'a Cases, model: &Provider) -> Cow<'a, Cases> {
+    let resources = model.resources.values().flat_map(|one| {
+        let all = &one.operations;
+        let further = all.then.iter().map(|then| &then.call);
+        all.steps()
+            .into_iter()
+            .flatten()
+            .chain(&all.list)
+            .chain(&one.find)
+            .chain(further)
+    });
+    let mut requests = resources.chain(model.data_sources.values().map(|one| &one.read));
+    if model.authentication.is_empty() || requests.any(|one| !one.anonymous) {
+        return Cow::Borrowed(cases);
+    }
+    let mut cases = cases.clone();
+    for name in model
+        .authentication
+        .iter()
+        .flat_map(|scheme| scheme.attributes())
+    {
+        cases.provider.remove(name);
+    }
+    Cow::Owned(cases)
 }
 
 /// Whether a sample has the empty object that stands for JSON of an unknown schema.

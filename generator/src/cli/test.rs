@@ -3,6 +3,7 @@
 
 mod contradictions;
 mod examples;
+mod guesses;
 mod live;
 mod text;
 
@@ -109,12 +110,11 @@ pub fn run(arguments: &Arguments) -> u8 {
     let mut never_read: NeverRead = (analysis.model.resources.iter())
         .map(|(name, resource)| (name.clone(), view::never_read(resource)))
         .collect();
-    let (reports, examples) = match test(arguments, &analysis) {
+    let (reports, examples, findings) = match test(arguments, &analysis) {
         Ok(results) => results,
         Err(problem) => return report::problem(&problem, input.format),
     };
     never_read.retain(|name, paths| reports.contains_key(name) && !paths.is_empty());
-    let findings = Findings::of_some(&analysis, &|name| reports.contains_key(name));
     let found = findings.by_resource();
     let failed = reports
         .values()
@@ -133,8 +133,8 @@ pub fn run(arguments: &Arguments) -> u8 {
         report::out(&text::table(&reports, &found));
         report::out(&text::unverified(&never_read));
         report::out(&text::details(&reports, &found, input.verbose));
-        report::out(&examples.text());
         report::out(&findings::section(&findings.entries(), input.verbose));
+        report::out(&examples.text());
         report::out(&format!(
             "\n{passed} passed, {failed} failed, {skipped} skipped{}\n",
             text::passed_with_findings(&reports, &found)
@@ -154,7 +154,7 @@ pub fn run(arguments: &Arguments) -> u8 {
 fn test(
     arguments: &Arguments,
     analysis: &Analysis,
-) -> Result<(Reports, examples::Checked), Problem> {
+) -> Result<(Reports, examples::Checked, Findings), Problem> {
     let cases = cases(arguments, analysis)?;
     let checks = view::checks(&analysis.model, &cases);
     let checks = overridden(arguments, checks, Checks::overridden)?;
@@ -192,14 +192,17 @@ fn test(
     });
     bar.set_message("examples");
     let examples = examples::check(arguments, &analysis.model, tests, &reports);
-    bar.finish_and_clear();
+    bar.set_message("findings");
+    let findings = Findings::of_some(analysis, &|name| reports.contains_key(name));
     if !arguments.record {
         contradictions::skip_explained(&mut reports, &contradictions);
+        guesses::skip_disputed(&mut reports, &findings.by_resource(), analysis, tests)?;
     }
+    bar.finish_and_clear();
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
         record(&reports, &folder.join(KNOWN_FAILURES))?;
     }
-    Ok((reports, examples?))
+    Ok((reports, examples?, findings))
 }
 
 fn record(reports: &Reports, path: &Path) -> Result<(), Problem> {

@@ -62,14 +62,19 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
     }
     refresh(root, analysis);
     let rules = root.entry("rules");
-    rules.introduce(
-        "These may be secrets, and plans show them. Set `sensitive: false` for any that is not.",
-    );
+    if !coverage.unmarked_secrets.is_empty() {
+        rules.introduce(
+            "These may be secrets, and plans show them. Set `sensitive: false` for any that is not.",
+        );
+    }
     for secret in &coverage.unmarked_secrets {
-        rules.suggest(&format!(
+        let line = format!(
             "- {{match: {}, sensitive: true}}",
             flow(&secret.replacen('.', ":", 1))
-        ));
+        );
+        if !rules.suggests(&line) {
+            rules.suggest(&line);
+        }
     }
     data_sources(root, analysis);
     unused(root, analysis, coverage);

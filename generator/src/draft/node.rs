@@ -102,6 +102,10 @@ impl Node {
         self.below.push(Remark::Line(line.to_owned()));
     }
 
+    pub fn suggests(&self, line: &str) -> bool {
+        (self.below.iter()).any(|one| matches!(one, Remark::Line(own) if own == line))
+    }
+
     /// Comments out the deepest entry on `path`, and returns its keys; `None` if it was commented out already.
     pub fn withdraw(&mut self, path: &[String]) -> Option<String> {
         let (key, rest) = path.split_first()?;

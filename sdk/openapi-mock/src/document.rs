@@ -249,6 +249,12 @@ impl Index {
             && self.route(Verb::Post, split(&route.shape).0).is_none()
     }
 
+    /// Whether a parameter is the key of a security scheme. The mock checks no credentials.
+    pub fn is_credential(&self, name: &str, location: &str) -> bool {
+        let mut schemes = members(&self.root["components"]["securitySchemes"]);
+        schemes.any(|(_, scheme)| scheme["name"] == name && scheme["in"] == location)
+    }
+
     pub fn is_token_path(&self, path: &str) -> bool {
         let flows = members(&self.root["components"]["securitySchemes"])
             .flat_map(|(_, scheme)| members(&scheme["flows"]));

@@ -149,6 +149,7 @@ impl<'a> Request<'a> {
         };
         let subject = format!("{location} parameter {name}");
         let value = match (value, style) {
+            (Value::Null, _) if self.document.is_credential(name, location) => return Vec::new(),
             (Value::Null, _) if parameter["required"] == true && location != "path" => {
                 return vec![(format!("{subject}: is required"), None)];
             }

@@ -298,6 +298,18 @@ pub fn identify(
     {
         entry.value[own] = codec::typed(&object.property(own), json!(id));
     }
+    // The `{id}` of `/companies/{id}` is the `CompanyID` of a company.
+    let is_own_id = |field: &str| {
+        let noun = fold(field).strip_suffix("id").map(words::stem);
+        noun.is_some_and(|noun| noun == words::stem(request.route.noun()))
+    };
+    for schema in [object, &returned] {
+        for own in schema.names().into_iter().filter(|own| is_own_id(own)) {
+            if entry.value[own].is_null() && !schema.has(&field) {
+                entry.value[own] = codec::typed(&schema.property(own), json!(id));
+            }
+        }
+    }
     codec::encode(&id)
 }
 

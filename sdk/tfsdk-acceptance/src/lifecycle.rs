@@ -226,11 +226,10 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
         self.driver.set_state(state);
         plan.changes
             .retain(|(path, _)| !self.case.is_not_imported(path));
+        let is_partly_unread = !self.case.not_imported.is_empty() || has_empty_object(&self.config);
         match plan.action {
             Action::NoOp => Ok(()),
-            Action::Update if plan.changes.is_empty() && !self.case.not_imported.is_empty() => {
-                Ok(())
-            }
+            Action::Update if plan.changes.is_empty() && is_partly_unread => Ok(()),
             _ => Err(self.unexpected(&when, plan)),
         }
     }
@@ -299,6 +298,12 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             _ => Err(Cause::NotDestroyed.with("a read still finds the object")),
         }
     }
+}
+
+/// An import cannot tell an empty object from an unset one.
+fn has_empty_object(config: &Json) -> bool {
+    let mut members = config.as_object().into_iter().flat_map(|all| all.values());
+    members.any(|one| one.as_object().is_some_and(|all| all.is_empty()) || has_empty_object(one))
 }
 
 fn reset(mock: &Mock, objects: &Objects) {

@@ -98,11 +98,10 @@ impl Finding {
 pub enum Repair {
     /// Keys of the resource's entry.
     Entry(Vec<(String, Value)>),
-    /// A key of a rule for the attributes that match the pattern.
+    /// The keys of a rule for the attributes that match the pattern.
     Rule {
         pattern: String,
-        key: &'static str,
-        value: Value,
+        settings: Vec<(&'static str, Value)>,
     },
     /// An element of the mapping's own `parameters`.
     Parameter(String),
@@ -118,11 +117,15 @@ impl Repair {
             [only] => (*only).to_owned(),
             several => format!("{{{}}}", several.join(",")),
         };
-        let value = value.into();
+        let settings = vec![(key, value.into())];
+        Self::Rule { pattern, settings }
+    }
+
+    /// Makes a computed attribute a required argument.
+    pub fn configured(address: &str) -> Self {
         Self::Rule {
-            pattern,
-            key,
-            value,
+            pattern: address.to_owned(),
+            settings: vec![("required", true.into()), ("computed", false.into())],
         }
     }
 }

@@ -5,7 +5,7 @@ use super::subject::{Member, Step, Subject};
 use super::{Finding, Kind, Repair, words};
 use crate::fit::body::{Body, is_sent};
 use crate::fit::{Check, Fault, Misfit, Role, is_described, requirements};
-use crate::model::{self, Attribute, Presence};
+use crate::model::{self, Attribute, Fact, Presence};
 use crate::naming::fold;
 use crate::openapi::{Location, Shape};
 use tfsdk_conventions::id;
@@ -113,7 +113,8 @@ fn lacking(
     let api = subject.api;
     let schema = step.request(api).at(api, &misfit.place);
     let description = schema.schemas.first().map_or("", |one| &one.description);
-    if is_assigned(property, description) {
+    // By the time of an update, the server's values are known.
+    if step.role == Role::Create && is_assigned(property, description) {
         return None;
     }
     let is_beside =
@@ -132,7 +133,7 @@ fn lacking(
     );
     let repair = own
         .filter(|one| one.attribute.presence == Presence::Computed && step.role == Role::Create)
-        .map(|one| Repair::rule(&[&one.address], "required", true));
+        .map(|one| Repair::configured(&one.address));
     Some(
         Finding::new(Kind::InputUnsent, path, &step.documented.position, message)
             .repaired_by(repair),
@@ -141,7 +142,7 @@ fn lacking(
 
 /// Whether updates have the value that was read.
 fn is_sent_back(attribute: &Attribute) -> bool {
-    attribute.presence == Presence::Computed && attribute.sent != model::Sent::Never
+    attribute.is(Fact::Repeated) || attribute.is(Fact::Echoed)
 }
 
 /// The operation needs a body, and the request has none.
@@ -246,7 +247,7 @@ fn read_only_tags(subject: &Subject<'_>) -> Vec<Finding> {
             tag.name
         );
         let finding = Finding::new(Kind::InputUnsent, &tag.name, &create.position, message);
-        Some(finding.repaired_by([Repair::rule(&[name], "required", true)]))
+        Some(finding.repaired_by([Repair::configured(name)]))
     });
     findings.collect()
 }

@@ -183,7 +183,9 @@ fn id_in_response(subject: &Subject<'_>, key: &Member<'_>) -> Option<String> {
     let is_own = |name: &str| {
         let folded = fold(name);
         let noun = folded.strip_suffix("id").filter(|noun| !noun.is_empty());
-        folded == fold(key.name) || noun.is_some_and(|noun| fold(subject.type_name).ends_with(noun))
+        folded == fold(key.name)
+            || folded == "id"
+            || noun.is_some_and(|noun| fold(subject.type_name).ends_with(noun))
     };
     let is_envelope = |name: &str| {
         envelope::is_generic(&fold(name)) || fold(subject.type_name).ends_with(&fold(name))

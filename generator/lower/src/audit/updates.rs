@@ -16,7 +16,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     };
     let updated = Vec::from_iter(subject.members.iter().filter(|one| is_updated(one)));
     let mut found = Vec::from_iter(updated.iter().filter_map(|one| immutable(subject, one)));
-    if update.call.body == model::Body::JsonPatch {
+    if update.call.body == model::Body::JsonPatch || update.call.media_type.contains("json-patch") {
         found.extend(unpatched(subject, update, &updated));
     }
     found

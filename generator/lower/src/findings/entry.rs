@@ -59,7 +59,6 @@ impl Entry {
                     | Kind::ArgumentUnsettable
                     | Kind::CreateEdits
                     | Kind::UpdateRefused
-                    | Kind::ArgumentTwice
             ),
             repair_places: repairs.places(),
             dismissal_places,

@@ -27,12 +27,16 @@ pub fn of_entry(repair: &Repair) -> Vec<String> {
     }
 }
 
-pub fn rule(names: &[&str], pattern: &str, key: &str, value: &Value) -> Value {
+pub fn rule(names: &[&str], pattern: &str, settings: &[(&str, Value)]) -> Value {
     let selector = match names {
         [only] => format!("{only}:{pattern}"),
         several => format!("{{{}}}:{pattern}", several.join(",")),
     };
-    Value::object([("match", selector.into()), (key, value.clone())])
+    Value::object(
+        [("match", selector.into())]
+            .into_iter()
+            .chain(settings.iter().cloned()),
+    )
 }
 
 /// The verified repairs of findings, by the top-level key that takes them.
@@ -59,16 +63,12 @@ impl Repairs {
                 }
                 _ if shared.contains(&repair) => {}
                 Repair::Parameter(name) => all.parameters.push(name.as_str().into()),
-                Repair::Rule {
-                    pattern,
-                    key,
-                    value,
-                } => {
+                Repair::Rule { pattern, settings } => {
                     let same = group
                         .iter()
                         .filter(|one| one.repair.as_ref() == Some(repair));
                     let names = Vec::from_iter(same.map(|one| one.name.as_str()));
-                    all.rules.push(rule(&names, pattern, key, value));
+                    all.rules.push(rule(&names, pattern, settings));
                 }
             }
             if !matches!(repair, Repair::Entry(_)) && !shared.contains(&repair) {

@@ -173,14 +173,10 @@ impl Written {
                     ));
                     continue;
                 }
-                Repair::Rule {
-                    pattern,
-                    key,
-                    value,
-                } => (
+                Repair::Rule { pattern, settings } => (
                     "rules",
                     &mut rules,
-                    tree(&lines::rule(&[&found.name], pattern, key, value)),
+                    tree(&lines::rule(&[&found.name], pattern, settings)),
                 ),
                 Repair::Parameter(name) => (
                     "parameters",

@@ -281,3 +281,15 @@ async fn a_name_that_an_update_does_not_change_gets_no_line_that_replaces() {
     let problem = no_line_for(subject, server, &[named("a"), named("b")]).await;
     assert!(problem.contains("still has its old `name`"), "{problem}");
 }
+
+#[tokio::test]
+async fn new_object_not_found_lookalike_is_never_found() {
+    let server = |store: &mut Store, line: &str, body: &Json| match line {
+        "GET /widgets/w1" => (404, json!({"message": "no such widget"})),
+        "POST /widgets" => (201, json!({"id": store.respond(line, body).1["id"]})),
+        _ => store.respond(line, body),
+    };
+    let subject = (&unlisted(), "timeouts: {create: 2s}");
+    let problem = no_line_for(subject, server, &[named("a")]).await;
+    assert!(problem.contains("does not exist"), "{problem}");
+}

@@ -32,13 +32,13 @@ faults:
   # The provider tries such a value as the id.
   - patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, type: object, properties: {kilnId: *text}}}}}}}}}}
   - id: read.first_page
-    repair: "resources: {kiln: {list: {call: GET /kilns, pagination: {page: page}}}}"
-    mapping: {resources: {kiln: {read: {list: GET /kilns}, list: {call: GET /kilns, pagination: none}}}}
+    repair: "resources: {kiln: {list: {call: GET /kilns, pagination: {offset: first}}}}"
+    mapping: {resources: {kiln: {read: {list: GET /kilns}}}}
     patch:
       paths:
         /kilns:
           get:
-            parameters: [{name: page, in: query, schema: {type: integer}}]
+            parameters: [{name: first, in: query, schema: {type: integer}}]
             responses: {"200": {description: All, content: {application/json: {schema: {type: array, items: *kiln}}}}}
 
   # Creates
@@ -66,7 +66,7 @@ faults:
 
   # Inputs
   - id: input.unsent/type
-    repair: 'rules: [{match: "kiln:type", required: true}]'
+    repair: 'rules: [{match: "kiln:type", required: true, computed: false}]'
     properties: {type: {type: string, readOnly: true, enum: [gas, wood]}}
     patch: {components: {schemas: {Kiln: {required: [name, type]}}}}
   - id: input.unsent/name
@@ -97,8 +97,8 @@ faults:
     repair: 'rules: [{match: "kiln:serial", computed: true}]'
     properties: {serial: {type: string, description: A number that is assigned by the server.}}
     patch: {components: {schemas: {Kiln: {required: [name, serial]}}}}
-  - id: argument.twice/studio_in_query
-    repair: 'resources: {kiln: {read: {query: {studio: "{studio.id}"}}}}'
+  - id: argument.twice/studio
+    repair: 'resources: {kiln: {read: {query: {studio: "{studio_id}"}}}}'
     properties: {studio: {type: object, required: [id], properties: {id: *text, link: {type: string, readOnly: true}}}}
     patch:
       components: {schemas: {Kiln: {required: [name, studio]}}}

@@ -1,0 +1,233 @@
+//! Findings in each command, and the verdicts of `gen test` that depend on them.
+
+use super::{Project, assert_has};
+use serde_json::{Value, json};
+
+/// An API of kilns, whose objects have these further properties.
+fn kilns(properties: Value) -> Value {
+    let mut all = json!({"id": {"type": "string", "readOnly": true}, "name": {"type": "string"}});
+    all.as_object_mut()
+        .unwrap()
+        .extend(properties.as_object().unwrap().clone());
+    let content = body(json!({"type": "object", "required": ["name"], "properties": all}));
+    let found = json!({"200": {"description": "Done", "content": content}});
+    json!({
+        "openapi": "3.0.3",
+        "info": {"title": "Acme", "version": "1"},
+        "paths": {
+            "/kilns": {"post": {"requestBody": {"content": content}, "responses": found}},
+            "/kilns/{id}": {
+                "parameters": [{"name": "id", "in": "path", "required": true, "schema": {"type": "string"}}],
+                "get": {"responses": found},
+                "delete": {"responses": {"204": {"description": "Gone"}}},
+            },
+        },
+    })
+}
+
+fn body(schema: Value) -> Value {
+    json!({"application/json": {"schema": schema}})
+}
+
+fn object_of(document: &Value) -> Value {
+    document["paths"]["/kilns"]["post"]["requestBody"]["content"]["application/json"]["schema"]
+        .clone()
+}
+
+fn project(document: &Value) -> Project {
+    Project::new(&document.to_string())
+}
+
+fn failed_test(project: &Project) -> String {
+    String::from_utf8(project.output("test", 1).stdout).expect("UTF-8")
+}
+
+#[track_caller]
+fn assert_passes(document: &Value) {
+    assert_has(
+        &project(document).text("test"),
+        &["1 passed, 0 failed, 0 skipped\n"],
+    );
+}
+
+const WAIT: &str = "wait: {field: status.phase, done: [READY]}";
+
+fn unawaited() -> Value {
+    let phase = json!({"type": "string", "enum": ["PROVISIONING", "READY"]});
+    kilns(json!({"status": {"type": "object", "readOnly": true, "properties": {"phase": phase}}}))
+}
+
+#[test]
+fn each_command_shows_a_finding_and_none_fails_for_it() {
+    let project = project(&unawaited());
+    for command in [
+        "init --print",
+        "coverage",
+        "coverage --format markdown",
+        "explain kiln",
+        "test",
+    ] {
+        assert_has(
+            &project.text(&format!("{command} --strict")),
+            &["state.unawaited", WAIT, "REASON"],
+        );
+    }
+    assert_has(
+        &project.text("coverage --format html"),
+        &["state.unawaited"],
+    );
+    assert_has(
+        &project.text("test"),
+        &["1 finding: state.unawaited", "1 passed with findings"],
+    );
+    assert_has(
+        &project.text("provider --out out --sdk 1 --strict"),
+        &["1 finding, where"],
+    );
+    assert_eq!(
+        project.json("test")["findings"]["acme_kiln"][0]["id"],
+        "state.unawaited"
+    );
+
+    project.write(
+        "mapping.yaml",
+        "declined: {kiln: [{state.unawaited: it is usable at once}]}",
+    );
+    assert_has(&project.text("provider --out out --check"), &["up to date"]);
+    assert_eq!(project.json("coverage")["findings"], json!([]));
+}
+
+#[test]
+fn the_lines_of_a_draft_work_when_they_are_uncommented() {
+    let project = project(&unawaited());
+    project.text("init");
+    let draft = project.read("mapping.yaml");
+    let repaired = draft.replace(&format!("# {WAIT}"), WAIT);
+    let (start, declined) = draft.split_once("# declined:").expect("a dismissal");
+    let dismissed = format!("{start}declined:{}", declined.replace("\n# ", "\n"));
+    for mapping in [repaired, dismissed] {
+        project.write("mapping.yaml", &mapping);
+        assert_eq!(project.json("coverage")["findings"], json!([]), "{mapping}");
+    }
+}
+
+#[test]
+fn text_of_the_document_stays_text_in_a_finding() {
+    let hostile = "x\u{1b}[2J\n# heading";
+    let mut document = kilns(json!({}));
+    document["paths"]["/kilns"]["post"]["requestBody"]["content"]["application/json"]["example"] =
+        json!({hostile: 1});
+    let project = project(&document);
+    for command in [
+        "init --print",
+        "coverage",
+        "coverage --format markdown",
+        "explain kiln",
+        "test",
+    ] {
+        let text = project.text(command);
+        assert_has(&text, &["example.invalid", "heading"]);
+        assert!(
+            !text.contains('\u{1b}') && !text.contains("\n# heading"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_failure_names_its_cause_in_the_document() {
+    let mut document = kilns(json!({}));
+    document["paths"]["/kilns"]["post"]["responses"] = json!({"201": {"description": "Done"}});
+    let text = failed_test(&project(&document));
+    assert_has(
+        &text,
+        &[
+            "likely cause: `GET /kilns/{id}` needs `id`",
+            "openapi.yaml:1:",
+        ],
+    );
+    assert!(
+        !text.contains("correct the resource in the mapping"),
+        "{text}"
+    );
+}
+
+#[test]
+fn the_mock_lists_below_a_suffix() {
+    let mut document = kilns(json!({}));
+    let text = json!({"type": "string"});
+    let page = json!({"end": text, "uri": text, "kilns": {"type": "array", "items": object_of(&document)}});
+    let content = body(json!({"type": "object", "properties": page}));
+    document["paths"]["/kilns"]["get"] =
+        json!({"responses": {"200": {"description": "All", "content": content}}});
+    let paths = document["paths"].take();
+    document["paths"] =
+        json!({"/Kilns.json": paths["/kilns"], "/Kilns/{id}.json": paths["/kilns/{id}"]});
+    assert_passes(&document);
+}
+
+#[test]
+fn the_mock_finds_an_object_by_a_key_that_the_document_leaves_open() {
+    let text = kilns(json!({"sign_label": {"type": "string"}})).to_string();
+    let text = text
+        .replace("{id}", "{sign}")
+        .replace(r#""name":"id""#, r#""name":"sign""#);
+    let project = Project::new(&text);
+    project.write(
+        "mapping.yaml",
+        "resources: {kiln: {at: /kilns, id: sign_label}}",
+    );
+    assert_has(&project.text("test"), &["1 passed, 0 failed"]);
+}
+
+#[test]
+fn the_mock_takes_any_value_in_a_json_patch() {
+    let mut document = kilns(json!({}));
+    let text = json!({"type": "string"});
+    let command = json!({"type": "object", "properties": {"op": text, "path": text, "value": {"type": "object"}}});
+    let content =
+        json!({"application/json-patch+json": {"schema": {"type": "array", "items": command}}});
+    let item = &mut document["paths"]["/kilns/{id}"];
+    item["patch"] =
+        json!({"requestBody": {"content": content}, "responses": item["get"]["responses"]});
+    assert_passes(&document);
+}
+
+#[test]
+fn the_mock_returns_the_id_under_the_name_of_the_noun() {
+    let mut document = kilns(json!({}));
+    let content = body(json!({"type": "object", "properties": {"KilnID": {"type": "string"}}}));
+    document["paths"]["/kilns"]["post"]["responses"]["200"]["content"] = content;
+    assert_passes(&document);
+}
+
+#[test]
+fn a_resource_without_authentication_is_tested_without_credentials() {
+    let mut document = kilns(json!({}));
+    document["components"] =
+        json!({"securitySchemes": {"key": {"type": "http", "scheme": "bearer"}}});
+    document["security"] = json!([{"key": []}]);
+    for (path, method) in [
+        ("/kilns", "post"),
+        ("/kilns/{id}", "get"),
+        ("/kilns/{id}", "delete"),
+    ] {
+        document["paths"][path][method]["security"] = json!([]);
+    }
+    assert_passes(&document);
+}
+
+#[test]
+fn a_failure_that_only_the_mocks_guess_causes_is_a_skip() {
+    let mut document = kilns(json!({"heat": {"type": "integer"}}));
+    let list = json!({"type": "array", "items": object_of(&document)});
+    let text = json!({"type": "string"});
+    let page = json!({"title": text, "note": text, "legend": text, "name": text, "result": list});
+    let content = body(json!({"type": "object", "properties": page}));
+    document["paths"]["/kilns"]["get"] =
+        json!({"responses": {"200": {"description": "All", "content": content}}});
+    assert_has(
+        &project(&document).text("test"),
+        &["needs a live test", "0 failed, 1 skipped"],
+    );
+}
