@@ -121,11 +121,11 @@ impl Repair {
         Self::Rule { pattern, settings }
     }
 
-    /// Makes a computed attribute a required argument.
+    /// Makes a read-only attribute a required argument.
     pub fn configured(address: &str) -> Self {
         Self::Rule {
             pattern: address.to_owned(),
-            settings: vec![("required", true.into()), ("computed", false.into())],
+            settings: vec![("required", true.into()), ("undocumented", true.into())],
         }
     }
 }

@@ -26,7 +26,14 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         );
         found.extend(unsent_body(subject, *step));
         found.extend(list_body(subject, *step));
+        found.extend(undescribed(subject, *step));
     }
+    found.extend(
+        subject
+            .step(Role::Update)
+            .into_iter()
+            .flat_map(|update| optional_in_update(subject, update)),
+    );
     found.extend(read_only_tags(subject));
     found.extend(values_in_query(subject));
     found
@@ -143,6 +150,76 @@ fn lacking(
 /// Whether updates have the value that was read.
 fn is_sent_back(attribute: &Attribute) -> bool {
     attribute.is(Fact::Repeated) || attribute.is(Fact::Echoed)
+}
+
+/// The schema requires a property that it does not describe, so no attribute sends it.
+fn undescribed(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
+    let body = step.request(subject.api);
+    let Shape::Object(object) = &body.schemas.first()?.shape else {
+        return None;
+    };
+    if !step.call.sends_full_object()
+        || step.call.template().is_some()
+        || object.choice.is_some()
+        || !is_described(&body)
+    {
+        return None;
+    }
+    let is_unknown = |name: &&String| {
+        let mut attributes = subject.resource.attributes.values();
+        object.properties.iter().all(|one| one.name != **name)
+            && !words::is_servers_value(name)
+            && !attributes.any(|one| is_sent(one) && one.request_property() == **name)
+    };
+    let names = Vec::from_iter(object.required.iter().filter(is_unknown));
+    let first = names.first()?;
+    let message = format!(
+        "`{}` requires {}, which its schema does not describe and which is never sent",
+        step.documented.call(),
+        listed(&names)
+    );
+    Some(Finding::new(
+        Kind::InputUnsent,
+        first,
+        &subject.position(&body),
+        message,
+    ))
+}
+
+/// Arguments that the update requires, and that have no value unless they are configured.
+fn optional_in_update(subject: &Subject<'_>, update: Step<'_>) -> Vec<Finding> {
+    let variants = requirements::of(subject.api, &update.request(subject.api));
+    if variants.is_empty() || !update.call.sends_full_object() {
+        return Vec::new();
+    }
+    let unset = subject.members.iter().filter(|one| {
+        let attribute = one.attribute;
+        one.outer.is_empty()
+            && one.is_sent_argument()
+            && attribute.presence == Presence::Optional
+            && attribute.default.is_none()
+            && !attribute.inline
+            && !attribute.is_mapped()
+            && variants
+                .iter()
+                .all(|variant| variant.needs_value(&attribute.request_property()))
+    });
+    let findings = unset.map(|one| {
+        let message = format!(
+            "`{}` requires `{}`, but `{}` is optional, so an update without it is refused",
+            update.documented.call(),
+            one.attribute.request_property(),
+            one.address
+        );
+        let finding = Finding::new(
+            Kind::InputOptional,
+            &one.address,
+            &update.documented.position,
+            message,
+        );
+        finding.repaired_by([Repair::rule(&[&one.address], "required", true)])
+    });
+    findings.collect()
 }
 
 /// The operation needs a body, and the request has none.

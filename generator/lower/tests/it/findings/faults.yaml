@@ -66,11 +66,23 @@ faults:
 
   # Inputs
   - id: input.unsent/type
-    repair: 'rules: [{match: "kiln:type", required: true, computed: false}]'
+    repair: 'rules: [{match: "kiln:type", required: true, undocumented: true}]'
     properties: {type: {type: string, readOnly: true, enum: [gas, wood]}}
     patch: {components: {schemas: {Kiln: {required: [name, type]}}}}
   - id: input.unsent/name
     mapping: {resources: {kiln: {attributes: {name: {ignore: true}}}}}
+  - id: input.unsent/fuel
+    patch: {components: {schemas: {Kiln: {required: [name, fuel]}}}}
+    mapping: {resources: {kiln: {attributes: {fuel: {ignore: true}}}}}
+  - id: input.optional/reason
+    repair: 'rules: [{match: "kiln:reason", required: true}]'
+    patch:
+      paths:
+        /kilns/{id}:
+          put:
+            requestBody:
+              content:
+                application/json: {schema: {$ref: null, type: object, required: [reason], properties: {name: *text, reason: *text}}}
   - id: input.unsent/delete
     repair: 'resources: {kiln: {delete: {body: {name: "{name}"}}}}'
     mapping: {resources: {kiln: {delete: {body: none}}}}
