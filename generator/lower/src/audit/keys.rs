@@ -6,7 +6,7 @@ use super::{Finding, Kind, Repair, words};
 use crate::fit::Role;
 use crate::fit::body::{Body, is_sent};
 use crate::model::{self, LifeStep, Presence, Sign};
-use crate::naming::fold;
+use crate::naming::{fold, singular};
 use crate::openapi::{Location, Shape};
 use tfsdk_conventions::suggestion::Value;
 use tfsdk_conventions::{envelope, id};
@@ -19,6 +19,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         found.extend(missing.map(|key| missing_key(subject, *step, key)));
         found.extend(reused_key(*step));
     }
+    found.extend(foreign_key(subject));
     found.extend(subject.step(Role::Read).and_then(first_page));
     found
 }
@@ -76,7 +77,6 @@ fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
         || polls_task
         || headers.any(|name| name.eq_ignore_ascii_case("location"))
         || is_in_example
-        || subject.created.is_free_form()
         || id_parameter(subject, key).is_some_and(|parameter| {
             let response = Body::response(subject.api, Some(create.documented), "");
             is_scalar(&response) || has_candidate(subject, &response, &fold(parameter), 0)
@@ -154,6 +154,9 @@ fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Findi
     let create = subject.create.documented;
     let address = &key.address;
     let lack = match create.success() {
+        Some(_) if subject.created.is_free_form() => {
+            format!("the response of `{}` names no properties", create.call())
+        }
         Some(_) => format!("the response of `{}` does not have it", create.call()),
         None => format!("`{}` documents no JSON response", create.call()),
     };
@@ -255,6 +258,43 @@ fn reused_key(step: Step<'_>) -> Option<Finding> {
         &step.documented.position,
         message,
     ))
+}
+
+/// The object's own key is filled with the id of an object that it refers to.
+fn foreign_key(subject: &Subject<'_>) -> Option<Finding> {
+    let read = subject
+        .step(Role::Read)
+        .filter(|one| one.call.among.is_empty())?;
+    let create = subject.create.call;
+    let (collection, last) = read.call.path.trim_end_matches('/').rsplit_once('/')?;
+    let parameter = last.strip_prefix('{')?.split_once('}')?.0;
+    let key = subject.member(read.call.path_parameters.get(parameter)?)?;
+    let noun = |path: &str| {
+        singular(&fold(
+            path.trim_end_matches('/')
+                .rsplit('/')
+                .next()
+                .unwrap_or_default(),
+        ))
+    };
+    let is_collection =
+        create.method == model::Method::Post && noun(&create.path) == noun(collection);
+    if !is_collection {
+        return None;
+    }
+    let address = &key.address;
+    let own = words::owner_of_id(parameter)?;
+    let other = words::owner_of_id(key.name)?;
+    let is_configured = key.is_sent_argument() && key.attribute.presence == Presence::Required;
+    if !is_configured || !noun(collection).ends_with(&own) || noun(collection).ends_with(&other) {
+        return None;
+    }
+    let message = format!(
+        "`{address}` identifies another object, but also fills `{{{parameter}}}` of `{}`, which may then find a wrong one",
+        read.documented.call()
+    );
+    let position = &read.documented.position;
+    Some(Finding::new(Kind::KeyMissing, address, position, message))
 }
 
 fn first_page(read: Step<'_>) -> Option<Finding> {

@@ -110,7 +110,9 @@ fn unawaited(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     }
     let mut busy = status.those(&[State::Creating]);
     let is_own = status.is_computed && words::is_lifecycle(status.address);
-    if is_own && returns_202(subject) {
+    // The states of a business process, such as an order's, have neither of these.
+    let is_technical = status.has(State::Ready) || status.has(State::Failed);
+    if is_own && is_technical && returns_202(subject) {
         busy.extend(status.those(&[State::Working, State::Pending]));
     } else if is_own
         && status.has(State::Failed)

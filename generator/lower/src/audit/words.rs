@@ -36,8 +36,11 @@ fn verbs(operation: &Operation) -> Vec<Verb> {
         .chain(split(&operation.summary))
         .chain(described);
     let words = words.filter(|word| !word.eq_ignore_ascii_case(operation.method.as_str()));
-    let verb =
-        |word: String| Verb::leading(&word).or_else(|| Verb::leading(&naming::singular(&word)));
+    let verb = |word: String| match naming::singular(&word).as_str() {
+        // An operation that can also create says so.
+        "replace" => Some(Verb::Update),
+        singular => Verb::leading(&word).or_else(|| Verb::leading(singular)),
+    };
     words.filter_map(verb).collect()
 }
 
@@ -66,6 +69,13 @@ pub fn edits(operation: &Operation) -> bool {
 pub fn is_opaque_id(name: &str) -> bool {
     let last = last_word(name);
     id::OPAQUE.contains(&last.as_str()) || last == "sid"
+}
+
+/// `policy` for `legal_policy_id`.
+pub fn owner_of_id(name: &str) -> Option<String> {
+    let mut words = split(name);
+    words.pop_if(|last| last == "id")?;
+    words.pop()
 }
 
 pub fn is_timestamp(name: &str) -> bool {

@@ -283,13 +283,11 @@ async fn a_name_that_an_update_does_not_change_gets_no_line_that_replaces() {
 }
 
 #[tokio::test]
-async fn new_object_not_found_lookalike_is_never_found() {
-    let server = |store: &mut Store, line: &str, body: &Json| match line {
-        "GET /widgets/w1" => (404, json!({"message": "no such widget"})),
-        "POST /widgets" => (201, json!({"id": store.respond(line, body).1["id"]})),
-        _ => store.respond(line, body),
+async fn new_object_not_found_lookalike_has_a_wrong_id() {
+    let server = |_: &mut Store, line: &str, body: &Json| match line {
+        "POST /widgets" => (201, body.clone()),
+        _ => (404, json!({"message": "no such widget"})),
     };
-    let subject = (&unlisted(), "timeouts: {create: 2s}");
-    let problem = no_line_for(subject, server, &[named("a")]).await;
+    let problem = no_line_for((&unlisted(), "id: name"), server, &[named("a")]).await;
     assert!(problem.contains("does not exist"), "{problem}");
 }

@@ -29,6 +29,19 @@ faults:
   - id: key.missing/id
     patch: {paths: {/kilns: {post: {responses: {"201": {content: null}}}}}}
   - patch: {paths: {/kilns: {post: {responses: {"201": {content: null, headers: {Location: {schema: *text}}}}}}}}
+  - id: key.missing/id
+    patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, type: object}}}}}}}}}
+  - id: key.missing/yard_id
+    mapping: {resources: {kiln: {id: yard_id}}}
+    properties: {yard_id: *text}
+    patch:
+      components: {schemas: {Kiln: {required: [name, yard_id]}}}
+      paths:
+        /kilns/{id}: null
+        /kilns/{kiln_id}:
+          parameters: [{name: kiln_id, in: path, required: true, schema: *text}]
+          get: {responses: {"200": *found}}
+          delete: {responses: {"204": {description: Gone}}}
   # The provider tries such a value as the id.
   - patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, type: object, properties: {kilnId: *text}}}}}}}}}}
   - id: read.first_page
