@@ -281,3 +281,13 @@ async fn a_name_that_an_update_does_not_change_gets_no_line_that_replaces() {
     let problem = no_line_for(subject, server, &[named("a"), named("b")]).await;
     assert!(problem.contains("still has its old `name`"), "{problem}");
 }
+
+#[tokio::test]
+async fn new_object_not_found_lookalike_has_a_wrong_id() {
+    let server = |_: &mut Store, line: &str, body: &Json| match line {
+        "POST /widgets" => (201, body.clone()),
+        _ => (404, json!({"message": "no such widget"})),
+    };
+    let problem = no_line_for((&unlisted(), "id: name"), server, &[named("a")]).await;
+    assert!(problem.contains("does not exist"), "{problem}");
+}
