@@ -55,3 +55,44 @@ async fn a_write_only_value_stays_with_its_element_among_those_of_others() {
     apply_late(&mut api, config, "accounts", all.clone()).await;
     assert_eq!(api.first()["accounts"], all);
 }
+
+#[tokio::test]
+async fn a_shared_set_keeps_the_order_of_the_server() {
+    let tags = json!({"type": "array", "items": text(), "uniqueItems": true});
+    let mapping = mapping("{attributes: {tags: {own: listed}}}");
+    let mut api = api(
+        &document("put", json!({"tags": tags})),
+        &mapping,
+        Store::respond,
+    )
+    .await;
+    api.converges(&json!({"name": "a", "tags": ["a", "b"]}))
+        .await;
+    let config = json!({"name": "a", "tags": ["a", "c"]});
+    apply_late(&mut api, config, "tags", json!(["z", "a", "y", "b"])).await;
+    assert_eq!(api.first()["tags"], json!(["z", "a", "y", "c"]));
+}
+
+#[tokio::test]
+async fn a_merge_patch_of_one_key_does_not_restore_another() {
+    let labels = json!({"type": "object", "additionalProperties": text()});
+    let document = as_merge_patch(document("patch", json!({"labels": labels})));
+    let mut api = api(&document, "", |store, line, body| {
+        let mut body = body.clone();
+        if line.starts_with("PATCH") && body["labels"]["bot"].is_null() {
+            body["labels"]["bot"] = store.widgets["w1"]["labels"]["bot"].clone();
+        }
+        store.respond(line, &body)
+    })
+    .await;
+    let config = |tier| json!({"name": "a", "labels": {"tier": tier, "bot": "idle"}});
+    api.converges(&config("gold")).await;
+    apply_late(
+        &mut api,
+        config("tin"),
+        "labels",
+        json!({"tier": "gold", "bot": "busy"}),
+    )
+    .await;
+    assert_eq!(api.first()["labels"], json!({"tier": "tin", "bot": "busy"}));
+}

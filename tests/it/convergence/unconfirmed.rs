@@ -1,7 +1,7 @@
 //! A value that a failed update may have stored, or that responses omit, is not forgotten.
 
 use super::WIDGET;
-use super::api::{Response, Store, api, document};
+use super::api::{Response, Store, api, content, document};
 use super::mismatches::text;
 use super::writes::{hiding, mapping, password, plan_warning};
 use serde_json::{Value as Json, json};
@@ -107,4 +107,35 @@ async fn the_state_has_the_first_of_two_requests_if_the_second_fails() {
     api.converges(&json!({"name": "a", "password": "first"}))
         .await;
     assert_eq!(api.first()["password"], "first");
+}
+
+#[tokio::test]
+async fn the_state_follows_a_rename_that_was_stored_and_failed() {
+    let mut document = document("patch", json!({}));
+    let mut item = document["paths"]
+        .as_object_mut()
+        .unwrap()
+        .remove("/widgets/{id}")
+        .unwrap();
+    item["parameters"][0]["name"] = json!("name");
+    item["patch"]["requestBody"] =
+        content(&json!({"type": "object", "properties": {"name": text()}}));
+    document["paths"]["/widgets/{name}"] = item;
+    let mut api = api(&document, "", |store, line, body| {
+        let name = store.widgets.get("w1").and_then(|one| one["name"].as_str());
+        match line.split_once(" /widgets/") {
+            Some((method, own)) if Some(own) == name => {
+                failing_late(store, &format!("{method} /widgets/w1"), body)
+            }
+            _ => store.respond(line, body),
+        }
+    })
+    .await;
+    api.converges(&json!({"name": "a"})).await;
+    api.store().count = 1;
+    api.try_apply(&json!({"name": "b"})).await.unwrap_err();
+    api.store().count = 0;
+    api.converges(&json!({"name": "a"})).await;
+    assert_eq!(api.ids(), ["w1"]);
+    assert_eq!(api.first()["name"], "a");
 }

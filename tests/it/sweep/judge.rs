@@ -110,7 +110,10 @@ pub fn order_of_elements(draw: &Draw, before: &Json, after: &Json) -> Result<(),
             found.push(widget["accounts"].clone());
         }
         each_field(draw, &mut widget.clone(), |field, _, object| {
-            if field.ty == Type::List && field.has(Key::OwnListed) {
+            if matches!(field.ty, Type::List | Type::Set)
+                && field.has(Key::OwnListed)
+                && !field.has(Key::OrderIgnore)
+            {
                 found.push(object[field.sent_as()].clone());
             }
         });

@@ -87,6 +87,10 @@ impl Ledger {
         (self.entries.iter()).filter(|one| one.outcome == Outcome::Accepted)
     }
 
+    pub(crate) fn has_doubtful(&self) -> bool {
+        (self.entries.iter()).any(|one| one.outcome == Outcome::Doubtful)
+    }
+
     pub(crate) fn has_accepted(&self, operation: &Operation) -> bool {
         self.accepted().any(|one| one.is_of(operation))
     }

@@ -251,9 +251,11 @@ impl<'a> Exchange<'a> {
     ) -> Result<Reply, Failure> {
         let source = self.source(arguments);
         let (kept, blanks_omitted) = self.kept_by(operation);
+        let orders = self.writes().orders.clone();
         let others = Others {
             current,
             kept: &kept,
+            orders: &orders,
             blanks_omitted,
         };
         let mut request = Request::build_onto(operation, source, decision, others)?;

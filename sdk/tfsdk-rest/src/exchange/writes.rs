@@ -10,7 +10,7 @@ use crate::failure::Failure;
 use crate::value::secrets::{Secrets, may_be_secret};
 use crate::wire::edit::Edit;
 use crate::wire::request::kept::Kept;
-use crate::wire::request::{Masks, Request};
+use crate::wire::request::{Masks, Order, Request};
 use crate::wire::response::Response;
 use std::collections::BTreeSet;
 use std::sync::{MutexGuard, PoisonError};
@@ -27,6 +27,8 @@ pub(crate) struct Writes {
     pub kept: Vec<Kept>,
     /// The unmanaged properties that are not sent back: the provider cannot send them, or the server rejects them.
     pub withheld: Vec<Kept>,
+    /// The shared sets that a write sends back.
+    pub orders: Vec<Order>,
     /// The pointers of the properties that a rejection has named.
     pub rejected: BTreeSet<String>,
     /// Whether `kept` and `withheld` come from a read.

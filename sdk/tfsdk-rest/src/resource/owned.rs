@@ -11,7 +11,7 @@ use crate::value::{
 };
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
-    Decision, Masks, Phase, View, is_json_object, is_of_another_variant, unseen_secrets,
+    Decision, Masks, Order, Phase, View, is_json_object, is_of_another_variant, unseen_secrets,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
@@ -131,6 +131,10 @@ impl RestResource {
         let mut masks = Masks::of(attributes, content, &current.value);
         masks.is_foreign = true;
         let mut decision = write.decision.clone();
+        let orders = due
+            .iter()
+            .filter_map(|(name, _)| order_of_set(attributes, name, &json));
+        exchange.writes().orders = orders.collect();
         for (name, attribute) in due {
             let (plan, prior) = (at(content.plan, name), at(content.prior, name));
             let stored = at(&current.value, name);
@@ -177,6 +181,21 @@ impl RestResource {
         }
         Ok(Some(decision))
     }
+}
+
+/// The order of the set at `address` in `json`, the object as it was read.
+fn order_of_set(attributes: &'static [Attribute], address: &str, json: &Json) -> Option<Order> {
+    let outer = address.match_indices('.').map(|(dot, _)| &address[..dot]);
+    let chain = outer.chain([address]).map(|one| declared(attributes, one));
+    let chain: Vec<&Attribute> = chain.collect::<Option<_>>()?;
+    if !matches!(chain.last()?.kind, Kind::Set(_)) {
+        return None;
+    }
+    let place = String::from_iter(chain.iter().map(|one| pointer::of_attribute(one)));
+    Some(Order {
+        pointer: chain.iter().map(|one| pointer::in_request(one)).collect(),
+        stored: json.pointer(&place)?.as_array()?.to_vec(),
+    })
 }
 
 /// Whether the plan drops a variant around the collection at `address`, or an object that cannot exist with it alone.

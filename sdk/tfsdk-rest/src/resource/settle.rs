@@ -313,7 +313,8 @@ impl RestResource {
         let is_removed = prior.is_some() && plan.is_none();
         let chain = observations::chain(self.declaration, path);
         let ledger = exchange.writes().ledger.clone();
-        let is_sent = ledger.accepted().any(|entry| self.had(entry, &chain));
+        let is_sent = ledger.accepted().any(|entry| self.had(entry, &chain))
+            || (ledger.added_elements().iter()).any(|(set, _)| difference.is_in(set.name));
         let (summary, cause) = match (is_similar, is_removed || is_sent) {
             (true, _) => (
                 "The API stored a similar value",

@@ -73,7 +73,7 @@ impl RestResource {
                 (false, _) => "Check it in the API. This warning ends with the next update.",
                 (true, true) => "The next update of this object sends it again.",
                 (true, false) => {
-                    "The next update of this object clears it, unless `ignore_changes` lists it."
+                    "The next update of this object clears it. Only a partial one spares a value under `ignore_changes`."
                 }
             };
             diagnostics.warning(

@@ -82,6 +82,9 @@ impl RestResource {
             return Ok(());
         };
         let ledger = exchange.writes().ledger.clone();
+        if ledger.has_doubtful() {
+            Box::pin(self.follow_doubtful_rename(exchange, &request, &mut response.state)).await;
+        }
         members.keep_in(&mut response.state);
         self.record_doubts(&ledger, (content, decision), &mut response.state);
         let stored = self.stored_by_batches(&ledger).join("`, `");

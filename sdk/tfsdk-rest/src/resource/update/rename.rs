@@ -3,7 +3,7 @@
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::RestResource;
-use crate::value::{look_up, put};
+use crate::value::{at, look_up, put};
 use tfsdk::Value;
 use tfsdk::resource::UpdateRequest;
 
@@ -40,6 +40,31 @@ impl RestResource {
             "Another object already has this `{name}`, so nothing was changed. Choose another \
              value, or delete that object first."
         )))
+    }
+
+    /// After a request that may have been applied: gives `state` the new name if the object is found only by that.
+    pub(super) async fn follow_doubtful_rename(
+        &self,
+        exchange: &Exchange<'_>,
+        request: &UpdateRequest<'_>,
+        state: &mut Value,
+    ) {
+        if let Some(name) = self.renamed(request) {
+            if matches!(self.fetch(exchange, request.prior).await, Ok(None))
+                && matches!(self.fetch(exchange, request.plan).await, Ok(Some(_)))
+            {
+                put(state, name, at(request.plan, name).clone());
+            }
+        } else if let Ok(Some(moved)) = self
+            .locate_renamed(exchange, request.plan, request.prior)
+            .await
+        {
+            for name in self.identity() {
+                if at(request.plan, name).is_unknown() && !at(&moved, name).is_null() {
+                    put(state, name, at(&moved, name).clone());
+                }
+            }
+        }
     }
 
     /// Keeps the old name in the state if the server accepted the update and did not rename the object.

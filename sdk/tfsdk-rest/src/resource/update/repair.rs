@@ -96,7 +96,19 @@ impl RestResource {
         } else {
             removal.first(&wanted)
         };
-        let drifted = self.changed_by_others(written, [&target, &refreshed], restored != target);
+        let mut drifted =
+            self.changed_by_others(written, [&target, &refreshed], restored != target);
+        if View::of(update) == View::Merge && content.phase == Phase::Update {
+            // A merge patch lacks the unchanged members of a changed object too.
+            let unsent = differences.iter().filter(|one| {
+                one.mismatch == Mismatch::Changed
+                    && content.plan.get(&one.path) == content.prior.get(&one.path)
+            });
+            for difference in unsent {
+                let names = attributes.iter().map(|one| one.name);
+                drifted.extend(names.filter(|name| difference.is_in(name)));
+            }
+        }
         let mut repair = Repair {
             update,
             decision: written.decision.keeping(plan),

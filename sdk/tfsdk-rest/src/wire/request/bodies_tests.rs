@@ -53,7 +53,7 @@ fn sent(operation: &'static Operation, current: Option<&str>) -> (String, String
     let request = Request::build_onto(
         operation,
         source,
-        Some(&Decision::of(source.attributes, content)),
+        Some(&super::Decision::of(source.attributes, content)),
         current
             .as_ref()
             .map(super::Others::echoing)

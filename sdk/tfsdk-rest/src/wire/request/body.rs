@@ -134,7 +134,11 @@ fn unwrapped(
         View::of(operation),
     );
     let mut json = match (kind(operation), others.current) {
-        (Body::Echo, Some(current)) => return echo::of(decision, current),
+        (Body::Echo, Some(current)) => {
+            let mut json = echo::of(decision, current)?;
+            others.restore_orders(&mut json, "");
+            return Ok(json);
+        }
         (Body::Fixed(text), _) => return template(operation, decision, others, None).filled(text),
         (Body::JsonPatch, _) => return commands(decision, others, ""),
         (Body::Only(names), _) => {

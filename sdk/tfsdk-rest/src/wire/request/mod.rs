@@ -17,6 +17,7 @@ mod key;
 mod mask;
 mod masks;
 mod multipart;
+mod order;
 mod part;
 pub(crate) mod path;
 mod removed;
@@ -30,6 +31,7 @@ pub(crate) use arguments::parameter_attribute;
 pub(crate) use body::{element_body, is_further_read, is_json_object, is_merge_patch};
 pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
 pub(crate) use masks::{Masks, unseen_secrets};
+pub(crate) use order::Order;
 pub(crate) use part::misses_change;
 pub(crate) use path::argument;
 pub(crate) use removed::with_nulls;
@@ -99,6 +101,7 @@ pub(crate) struct Others<'a> {
     /// The object that an echo starts from.
     pub current: Option<&'a Json>,
     pub kept: &'a [kept::Kept],
+    pub orders: &'a [Order],
     /// Whether the server erases what a partial body lacks.
     pub blanks_omitted: bool,
 }
@@ -116,6 +119,11 @@ impl<'a> Others<'a> {
         self.kept
             .iter()
             .for_each(|one| one.add_to(json, base, !self.blanks_omitted || !base.is_empty()));
+        self.restore_orders(json, base);
+    }
+
+    fn restore_orders(self, json: &mut Json, base: &str) {
+        self.orders.iter().for_each(|one| one.restore(json, base));
     }
 }
 

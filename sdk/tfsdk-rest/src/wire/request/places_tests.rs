@@ -55,9 +55,12 @@ fn every_kind_of_body_has_the_place_of_requests() {
     ] {
         let built = body::build(
             &operation,
-            ATTRIBUTES,
-            Some(content),
-            content.plan,
+            super::Source {
+                attributes: ATTRIBUTES,
+                path_parameters: &[],
+                arguments: content.plan,
+            },
+            Some(&super::Decision::of(ATTRIBUTES, content)),
             super::Others::echoing(&current),
         );
         assert_eq!(built.unwrap().unwrap().0, expected);
