@@ -253,6 +253,8 @@ async fn a_name_must_be_of_one_object() {
         .map(|id| format!(r#"{{"id": {id}, "name": "Tea"}}"#))
         .collect();
     let mock = Mock::start(move |call| match call.before {
+        // A lookup that finds nothing asks again without its filter.
+        _ if !call.line.contains("Tea") => list(""),
         0 => list(r#"{"id": 1, "name": "tea"}"#),
         1 => list(&same.join(", ")),
         2 => answer(

@@ -84,9 +84,9 @@ async fn planned_destruction(front: &Front, prior: &Value) -> Diagnostics {
 
 #[tokio::test]
 async fn a_reset_sends_only_what_is_otherwise() {
-    let mock = Mock::start(|call| match call.before {
-        0 => answer(200, HOT_KETTLE),
-        1 => answer(204, ""),
+    let mock = Mock::start(|call| match (call.method(), call.before) {
+        ("GET", 0) => answer(200, HOT_KETTLE),
+        ("PATCH", _) => answer(204, ""),
         _ => answer(200, r#"{"id": "k", "name": "Big", "mode": "off"}"#),
     })
     .await;
@@ -101,9 +101,9 @@ async fn a_reset_sends_only_what_is_otherwise() {
 
 #[tokio::test]
 async fn a_refused_reset_is_an_error_and_a_lost_object_is_none() {
-    let mock = Mock::start(|call| match call.before {
-        0 => answer(200, HOT_KETTLE),
-        1 => answer(422, r#"{"message": "too hot"}"#),
+    let mock = Mock::start(|call| match (call.method(), call.before) {
+        ("GET", 0) => answer(200, HOT_KETTLE),
+        ("PATCH", 0) => answer(422, r#"{"message": "too hot"}"#),
         _ => answer(404, ""),
     })
     .await;
