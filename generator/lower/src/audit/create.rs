@@ -110,6 +110,7 @@ fn shared_list(subject: &Subject<'_>) -> Option<Finding> {
     let create = subject.create;
     let read = subject.step(Role::Read)?;
     let is_replaced = create.call.method == Method::Put && create.call.path == read.call.path;
+    let is_replaced = is_replaced && !words::only_adds(create.documented);
     // The list of one parent belongs to whoever manages that parent.
     let is_global = create
         .call

@@ -200,6 +200,7 @@ fn optional_in_update(subject: &Subject<'_>, update: Step<'_>) -> Vec<Finding> {
             && attribute.default.is_none()
             && !attribute.inline
             && !attribute.is_mapped()
+            && attribute.request_path().len() == 1
             && variants
                 .iter()
                 .all(|variant| variant.needs_value(&attribute.request_property()))

@@ -64,11 +64,13 @@ fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
         .responses
         .iter()
         .flat_map(|one| &one.headers);
-    let example = create
+    let responses = create
         .documented
-        .answer()
-        .and_then(|media| subject.example(media));
-    let is_in_example = example.is_some_and(|(example, _)| {
+        .responses
+        .iter()
+        .flat_map(|one| &one.content);
+    let mut examples = responses.filter_map(|media| subject.example(media));
+    let is_in_example = examples.any(|(example, _)| {
         let object = example.at(&pointer(&create.call.unwraps));
         object.is_some_and(|one| one.at(&pointer(&key.attribute.wire)).is_some())
     });

@@ -9,6 +9,7 @@ use crate::model::{self, Presence, Sent};
 use crate::openapi::{Location, Method, Operation};
 use crate::source::{Pointer, Tree};
 use std::collections::BTreeSet;
+use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let Some(update) = subject.step(Role::Update) else {
@@ -18,6 +19,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let mut found = Vec::from_iter(updated.iter().filter_map(|one| immutable(subject, one)));
     if update.call.body == model::Body::JsonPatch || update.call.media_type.contains("json-patch") {
         found.extend(unpatched(subject, update, &updated));
+        found.extend(object_as_patch(update));
     }
     found
 }
@@ -43,6 +45,27 @@ fn immutable(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let position = subject.position(&member.in_request(subject.api, &subject.sent));
     let finding = Finding::new(Kind::UpdateRefused, address, &position, message);
     Some(finding.repaired_by([Repair::rule(&[address], "replace", true)]))
+}
+
+/// A `PUT` sends the whole object, also under the media type of a JSON Patch.
+fn object_as_patch(update: Step<'_>) -> Option<Finding> {
+    if !update.call.sends_full_object() {
+        return None;
+    }
+    let message = format!(
+        "`{}` takes a JSON Patch, and the whole object is sent",
+        update.documented.call()
+    );
+    let repair = Repair::entry("update", Value::object([("body", "json_patch".into())]));
+    Some(
+        Finding::new(
+            Kind::BodyType,
+            "update",
+            &update.documented.position,
+            message,
+        )
+        .repaired_by([repair]),
+    )
 }
 
 /// A JSON Patch has no schema of the object, so only the values or the examples of `path` show what it can change.

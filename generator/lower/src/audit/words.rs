@@ -61,6 +61,14 @@ pub fn may_create(operation: &Operation) -> bool {
         || has_phrase(&operation.description, UPSERTS)
 }
 
+pub fn only_adds(operation: &Operation) -> bool {
+    let verbs = verbs(operation);
+    !verbs.is_empty()
+        && verbs
+            .iter()
+            .all(|verb| matches!(verb, Verb::Create | Verb::Add))
+}
+
 pub fn edits(operation: &Operation) -> bool {
     verbs(operation).contains(&Verb::Update)
 }

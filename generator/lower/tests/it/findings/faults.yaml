@@ -42,6 +42,7 @@ faults:
           parameters: [{name: kiln_id, in: path, required: true, schema: *text}]
           get: {responses: {"200": *found}}
           delete: {responses: {"204": {description: Gone}}}
+  - patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: null, example: {id: k1}}}}}}}}}
   # The provider tries such a value as the id.
   - patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, type: object, properties: {kilnId: *text}}}}}}}}}}
   - id: read.first_page
@@ -176,6 +177,17 @@ faults:
                     type: array
                     items: {type: object, properties: {op: *text, path: {type: string, pattern: "^(/name|/note)$"}, value: {}}}
             responses: {"200": *found}
+
+  - id: body.type/update
+    repair: "resources: {kiln: {update: {body: json_patch}}}"
+    patch:
+      paths:
+        /kilns/{id}:
+          put:
+            requestBody:
+              content:
+                application/json: null
+                application/json-patch+json: {schema: {type: array, items: {type: object, properties: {op: *text, path: *text}}}}
 
   # Secrets
   - id: secret.shown/md5
