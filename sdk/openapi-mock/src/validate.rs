@@ -171,6 +171,7 @@ impl<'a> Translator<'a> {
     /// `None` drops a keyword that is unknown, malformed or not applicable.
     fn keyword(&mut self, key: &str, node: &'a Value, owner: &'a Value) -> Option<Value> {
         let value = &node[key];
+        let root = self.root;
         let keep = |valid: bool| valid.then(|| value.clone());
         let is_type = |name: &Value| {
             matches!(
@@ -184,7 +185,7 @@ impl<'a> Translator<'a> {
             "properties" | "patternProperties" | "dependentSchemas" => Some(
                 members(value)
                     .filter(|(name, _)| key != "patternProperties" || is_readable(name))
-                    .filter(|(name, _)| !is_patch_value(name, value))
+                    .filter(|(name, _)| !is_misstated_in_patch(root, name, value))
                     .map(|(name, member)| (name.clone(), self.standalone(member)))
                     .collect(),
             ),
@@ -227,11 +228,18 @@ impl<'a> Translator<'a> {
     }
 }
 
-/// The `value` of a JSON Patch command may be anything. Many documents can only say that as a bare `type: object`.
-fn is_patch_value(name: &str, properties: &Value) -> bool {
-    let schema = &properties[name];
-    let is_command = properties["op"].is_object() && properties["path"].is_object();
-    name == "value" && is_command && schema["type"] == "object" && schema["properties"].is_null()
+/// Whether a schema of JSON Patch commands misstates this member. RFC 6902 allows any `value`, which many documents call
+/// an object or a string, and has `op` in lower case, where they list the names of an enumeration in their code.
+fn is_misstated_in_patch(root: &Value, name: &str, properties: &Value) -> bool {
+    if !properties["op"].is_object() || !properties["path"].is_object() {
+        return false;
+    }
+    let schema = Schema::new(root, vec![&properties[name]]);
+    match name {
+        "value" => schema.names().is_empty() && schema.values().is_empty(),
+        "op" => schema.values().iter().any(|one| one == "Replace"),
+        _ => false,
+    }
 }
 
 fn is_readable(pattern: &str) -> bool {

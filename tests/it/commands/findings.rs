@@ -181,10 +181,10 @@ fn the_mock_finds_an_object_by_a_key_that_the_document_leaves_open() {
 }
 
 #[test]
-fn the_mock_takes_any_value_in_a_json_patch() {
+fn the_mock_takes_a_json_patch_as_its_standard_has_it() {
     let mut document = kilns(json!({}));
     let text = json!({"type": "string"});
-    let command = json!({"type": "object", "properties": {"op": text, "path": text, "value": {"type": "object"}}});
+    let command = json!({"type": "object", "properties": {"op": {"enum": ["Add", "Replace"]}, "path": text, "value": {"type": "object"}}});
     let content =
         json!({"application/json-patch+json": {"schema": {"type": "array", "items": command}}});
     let item = &mut document["paths"]["/kilns/{id}"];

@@ -42,7 +42,6 @@ faults:
           parameters: [{name: kiln_id, in: path, required: true, schema: *text}]
           get: {responses: {"200": *found}}
           delete: {responses: {"204": {description: Gone}}}
-  - patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: null, example: {id: k1}}}}}}}}}
   # The provider tries such a value as the id.
   - patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, type: object, properties: {kilnId: *text}}}}}}}}}}
   - id: read.first_page

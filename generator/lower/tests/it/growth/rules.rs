@@ -303,15 +303,16 @@ fn an_envelope_stays_when_it_gets_a_neighbour() {
 
 #[test]
 fn a_harmful_guess_is_corrected_in_spite_of_the_lock() {
-    for (item, change) in [
-        (&["get", "delete"][..], "was removed"),
-        (BAR.item, "id is now required"),
+    let lost = "has lost its create `POST /drinks`, and `PUT /drinks/{id}` may only change existing objects";
+    for (item, changes) in [
+        (&["get", "delete"][..], &["was removed"][..]),
+        (BAR.item, &[lost, "id is now required"]),
     ] {
         let api = Api { item, ..BAR };
         let mut document = document(api);
         document["paths"]["/drinks"]["post"]["summary"] = json!("Search drinks");
         let run = Run::first(api).regenerated(&document, api, &[]);
-        assert_eq!(run.breaks, [change]);
+        assert_eq!(run.breaks, changes);
     }
 }
 
