@@ -256,13 +256,13 @@ fn is_about_secret(sentence: &str) -> bool {
 pub fn is_status(name: &str) -> bool {
     is_listed(
         name.rsplit('_').next().unwrap_or_default(),
-        "status state phase",
+        "status state phase stage",
     )
 }
 
 /// Whether the status at this address is that of the object itself, and not of a payment or a backup.
 pub fn is_lifecycle(address: &str) -> bool {
-    const OWN: &str = "status state phase lifecycle provisioning attachment";
+    const OWN: &str = "status state phase stage lifecycle provisioning attachment";
     address.split(['.', '_']).all(|word| is_listed(word, OWN))
 }
 
