@@ -40,6 +40,6 @@ pub(crate) use memory::{Memory, typed};
 pub(crate) use restore::{mark_configured, restore_blanked, restore_filled, unite_subsets};
 pub(crate) use secrets::{
     drop_masks, expect_new_secrets, forget_unread, is_unread, keep_open_secrets, keep_secrets,
-    renew_secrets,
+    renew_secrets, without_write_only,
 };
 pub(crate) use theirs::Theirs;

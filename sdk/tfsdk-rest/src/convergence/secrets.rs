@@ -1,12 +1,56 @@
 //! Keeps a secret that the API returned once, when later responses omit or mask it, until a request renews it.
+//! Keeps masks out of requests, and write-only values out of the memory.
 
-use super::visit::{Peers, visit};
+use super::memory::{Fact, Memory};
+use super::visit::{Peers, inside, visit};
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{changed, is_empty, member};
 use crate::wire::identity;
 use tfsdk::Value;
 use tfsdk_conventions::secret;
+
+/// `memory` without the values that it has of write-only arguments, which were ordinary ones in an earlier release of
+/// the provider; `None` if it has no such value.
+pub(crate) fn without_write_only(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    state: &Value,
+) -> Option<Memory> {
+    if !memory.has_anywhere(Fact::Sent) || !Kind::Object(attributes).has(|one| one.write_only) {
+        return None;
+    }
+    let (mut rest, root) = (memory.clone(), Peers::root(state, &Value::Null));
+    visit(
+        attributes,
+        &mut state.clone(),
+        &root,
+        &mut |one, _, peers| {
+            let holds_value = one.write_only || one.kind.has(|inner| inner.write_only);
+            let sent = memory.value(&peers.key, Fact::Sent, &one.kind);
+            if holds_value && sent.is_some_and(|sent| has_write_only(one, &sent)) {
+                rest.forget(&peers.key);
+            }
+            holds_value
+        },
+    );
+    (rest != *memory).then_some(rest)
+}
+
+fn has_write_only(attribute: &Attribute, value: &Value) -> bool {
+    let mut is_found = attribute.write_only && !value.is_null();
+    let root = Peers::root(&Value::Null, &Value::Null);
+    inside(
+        &attribute.kind,
+        &mut value.clone(),
+        &root,
+        &mut |one, value, _| {
+            is_found |= one.write_only && !value.is_null();
+            true
+        },
+    );
+    is_found
+}
 
 /// Removes from a request the masks, such as `****`, and hashes that the state has for unconfigured secrets.
 pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {

@@ -3,7 +3,7 @@
 //! way. The state keeps the configured value, the memory records the server's, and plans warn.
 
 use super::memory::{Fact, Memory};
-use super::visit::{Peers, entry_key, visit};
+use super::visit::{Peers, entry_key, inside, visit};
 use crate::declaration::{Attribute, Kind};
 use crate::value::secrets::mask;
 use crate::value::{View, changed, equal, holds_secrets, member, of_elements};
@@ -138,9 +138,9 @@ pub(crate) fn is_planned(
     attributes: &'static [Attribute],
     memory: &Memory,
     address: &str,
-    plan: &Value,
+    [plan, prior]: [&Value; 2],
 ) -> bool {
-    let (mut is_found, root) = (false, Peers::root(&Value::Null, &Value::Null));
+    let (mut is_found, root) = (false, Peers::root(prior, &Value::Null));
     if memory.has_values() {
         let copy = &mut plan.clone();
         visit(attributes, copy, &root, &mut |one, planned, peers| {
@@ -150,13 +150,28 @@ pub(crate) fn is_planned(
                 && one.is_argument()
                 && one.returned;
             let is_stored = || {
-                memory
-                    .sent(&peers.key, &one.kind, [&Value::Null, planned])
-                    .is_some()
+                let sent = memory.sent(&peers.key, &one.kind, [&Value::Null, planned]);
+                sent.is_some() && !changes_unreturned(one, planned, peers.prior)
             };
             is_found |= is_around && one.replaces && planned.is_wholly_known() && is_stored();
             is_around && !one.replaces && matches!(one.kind, Kind::Object(_))
         });
     }
     is_found
+}
+
+/// Whether a member changes that no response has, so that the server's value says nothing about it.
+fn changes_unreturned(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
+    let mut is_changed = false;
+    let root = Peers::root(prior, &Value::Null);
+    inside(
+        &attribute.kind,
+        &mut plan.clone(),
+        &root,
+        &mut |one, value, peers| {
+            is_changed |= one.is_argument() && !one.returned && value != peers.prior;
+            true
+        },
+    );
+    is_changed
 }

@@ -117,7 +117,7 @@ pub(super) fn visit(
     }
 }
 
-fn inside(kind: &Kind, value: &mut Value, peers: &Peers<'_>, visitor: &mut Visitor<'_>) {
+pub(super) fn inside(kind: &Kind, value: &mut Value, peers: &Peers<'_>, visitor: &mut Visitor<'_>) {
     match (kind, &mut *value) {
         (Kind::Object(attributes), value) => visit(attributes, value, peers, visitor),
         (Kind::Map(Kind::Object(attributes)), Value::Map(entries)) => {

@@ -28,17 +28,16 @@ impl RestResource {
         if lacks_sent_value(attributes, outline, prior) {
             record.created = false;
         }
-        let is_reset =
-            |one: &Attribute| one.presence == Presence::OptionalComputed && one.is_reset();
-        if Kind::Object(attributes).has(is_reset)
+        if Kind::Object(attributes).has(keeps_prior)
             && *outline != ignored::outline(attributes, config)
         {
             let applied = ignored::configured_part(attributes, outline, prior);
-            mark_configured(
-                attributes,
-                [&applied, prior],
-                Arc::make_mut(&mut record.memory),
-            );
+            let create_only = create_only::configured(self.declaration, &applied);
+            record.create_only.extend(create_only);
+            if Kind::Object(attributes).has(|one| keeps_prior(one) && one.is_reset()) {
+                let memory = Arc::make_mut(&mut record.memory);
+                mark_configured(attributes, [&applied, prior], memory);
+            }
         }
     }
 
@@ -50,6 +49,10 @@ impl RestResource {
             }
         }
     }
+}
+
+fn keeps_prior(attribute: &Attribute) -> bool {
+    attribute.presence == Presence::OptionalComputed
 }
 
 /// Whether `state` lacks a create-only value that was sent, as it does if that was write-only then. Null in the state

@@ -2,7 +2,7 @@
 //! object may need *further reads* after the main one, for attributes that have an endpoint of their own.
 
 use super::RestResource;
-use crate::convergence::{compare_read, order, substitutes};
+use crate::convergence::{compare_read, order, substitutes, without_write_only};
 use crate::declaration::Method;
 use crate::exchange::{Exchange, Reply, check_types, further_reads, warn_of_misfits};
 use crate::failure::Failure;
@@ -109,6 +109,9 @@ impl RestResource {
         if let Some(memory) =
             substitutes::without_outdated(attributes, &self.memory(), [prior, &stored])
         {
+            self.private.get().memory = memory.into();
+        }
+        if let Some(memory) = without_write_only(attributes, &self.memory(), prior) {
             self.private.get().memory = memory.into();
         }
         response.state = Some(state);

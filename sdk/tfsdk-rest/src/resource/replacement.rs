@@ -27,7 +27,14 @@ pub(super) fn drop_needless(
     response.requires_replace.retain(|path| {
         changes_at(resource.attributes, path.steps(), values, gaps)
             && !is_already_stored(resource, &record.memory, &path.to_string(), objects)
+            && !is_first_version(resource, record, &path.to_string())
     });
+}
+
+/// Whether `address` is a version that the schema has gained for a value which the object already has.
+fn is_first_version(resource: &Resource, record: &Record, address: &str) -> bool {
+    let mut versions = resource.binding.versions.iter();
+    versions.any(|(secret, version)| *version == address && record.untracked.contains(*secret))
 }
 
 /// Which values the state may lack although the object has them.
@@ -58,7 +65,7 @@ pub(super) fn is_already_stored(
     address: &str,
     objects: [&Value; 2],
 ) -> bool {
-    substitutes::is_planned(resource.attributes, memory, address, objects[0])
+    substitutes::is_planned(resource.attributes, memory, address, objects)
         || fits_import(resource, memory, address, objects)
 }
 

@@ -10,7 +10,7 @@ use crate::wire::request::{Content, is_of_another_variant};
 use std::collections::BTreeMap;
 use tfsdk::collect::IntoMap as _;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
-use tfsdk::{AttributePath, Number, Value};
+use tfsdk::{AttributePath, Diagnostics, Number, Value};
 
 impl RestResource {
     /// Increments each automatic version whose write-only value differs from the one last sent. A change that no update
@@ -40,20 +40,21 @@ impl RestResource {
             let around = chain(resource, &path(version));
             let is_create_only = around.iter().any(|one| one.replaces);
 
+            let starts_tracking = is_create_only
+                && !is_new
+                && is_untracked
+                && !record.was_imported()
+                && text(value).is_some();
+            if starts_tracking {
+                warn_of_tracking(secret, &mut response.diagnostics);
+            }
+
             let planned = match text(value) {
                 _ if !stated.is_null() => stated.clone(),
                 Some(text) if digest.is_some_and(|one| digest::matches(one, &text)) => {
                     prior.clone()
                 }
-                Some(_) if is_create_only && !is_new && is_untracked && !record.was_imported() => {
-                    let detail = format!(
-                        "The provider cannot tell whether `{secret}` has changed, and takes the object to have the configured \
-                         value. From now on, a change replaces the object."
-                    );
-                    (response.diagnostics)
-                        .warning("A write-only value is tracked from now on", detail);
-                    next(prior)
-                }
+                Some(_) if starts_tracking => next(prior),
                 _ if is_create_only && !is_new && (!is_known || record.was_imported()) => {
                     if record.was_imported() && !value.is_null() {
                         let detail = format!(
@@ -105,6 +106,14 @@ impl RestResource {
         });
         removed.map(|(secret, _)| *secret)
     }
+}
+
+fn warn_of_tracking(secret: &str, diagnostics: &mut Diagnostics) {
+    let detail = format!(
+        "The provider cannot tell whether `{secret}` has changed, and takes the object to have the configured \
+         value. From now on, a change replaces the object."
+    );
+    diagnostics.warning("A write-only value is tracked from now on", detail);
 }
 
 /// Replaces `digests` by those of the values that were sent.

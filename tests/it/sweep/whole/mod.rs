@@ -127,6 +127,16 @@ fn an_apply_keeps_its_promise() {
     );
 }
 
+/// A removed create-only value, a first version, a value that became write-only, and an unreturned member of a
+/// substitute.
+#[test]
+fn the_facts_of_an_earlier_mapping_mislead_no_plan() {
+    for seed in [5199, 5255, 5262, 5304] {
+        let row = check(seed, Episode::Remapped, Engine::Simulated, false);
+        assert_eq!(row.line(), None);
+    }
+}
+
 /// Between them, these seeds have each kind of step that the simulated core takes for Terraform.
 const SAMPLES: [(Episode, u64); 7] = [
     (Episode::Ignored, 63),
