@@ -8,6 +8,7 @@ use crate::fit::body::{Body, is_sent};
 use crate::model::{self, LifeStep, Presence, Sign};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Shape};
+use crate::source::Tree;
 use tfsdk_conventions::suggestion::Value;
 use tfsdk_conventions::{envelope, id};
 
@@ -64,13 +65,7 @@ fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
         .responses
         .iter()
         .flat_map(|one| &one.headers);
-    let responses = create
-        .documented
-        .responses
-        .iter()
-        .flat_map(|one| &one.content);
-    let mut examples = responses.filter_map(|media| subject.example(media));
-    let is_in_example = examples.any(|(example, _)| {
+    let is_in_example = response_examples(subject).any(|example| {
         let object = example.at(&pointer(&create.call.unwraps));
         object.is_some_and(|one| one.at(&pointer(&key.attribute.wire)).is_some())
     });
@@ -83,6 +78,22 @@ fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
             let response = Body::response(subject.api, Some(create.documented), "");
             is_scalar(&response) || has_candidate(subject, &response, &fold(parameter), 0)
         })
+}
+
+/// The examples of the create's responses, also of those without a schema.
+fn response_examples<'a>(subject: &'a Subject<'_>) -> impl Iterator<Item = Tree> + 'a {
+    let create = subject.create.documented;
+    create.responses.iter().flat_map(move |response| {
+        let content = (create.position.child("responses"))
+            .child(&response.status)
+            .child("content");
+        response.content.iter().filter_map(move |media| {
+            let bare = content.child(&media.name).child("example");
+            let file = subject.api.sources.file(bare.file);
+            let described = subject.example(media).map(|(example, _)| example);
+            described.or_else(|| file.at(&bare.pointer).cloned())
+        })
+    })
 }
 
 /// The parameter that the key fills in the object's own URL.
