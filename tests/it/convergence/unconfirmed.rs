@@ -131,6 +131,7 @@ async fn the_state_follows_a_rename_that_was_stored_and_failed() {
         }
     })
     .await;
+    api.core.allow_identity_changes();
     api.converges(&json!({"name": "a"})).await;
     api.store().count = 1;
     api.try_apply(&json!({"name": "b"})).await.unwrap_err();
