@@ -115,6 +115,15 @@ impl Api {
         self.store().widgets.get_mut("w1").unwrap()[name] = value;
     }
 
+    /// Starts a new provider with the same states, as each run of Terraform does.
+    pub async fn next_run(&mut self, document: &Json, mapping: &str, addresses: &[String]) {
+        let mut core = attach(document, mapping, &self.server.url).await;
+        for address in addresses {
+            core.set_state(address, self.core.state(address).cloned());
+        }
+        self.core = core;
+    }
+
     pub fn ids(&self) -> Vec<String> {
         self.store().widgets.keys().cloned().collect()
     }

@@ -29,7 +29,9 @@ async fn check(seed: u64) {
     api.store()
         .respond("POST /widgets", &json!({"name": "theirs", "hint": 1}));
     let mut expected: Vec<Json> = Vec::new();
+    let addresses = Vec::from_iter((0..5).map(|number| format!("acme_user.n{number}")));
     for _ in 0..12 {
+        api.next_run(&document, &mapping, &addresses).await;
         let number = dice.below(5);
         let (address, key) = (format!("acme_user.n{number}"), key(number));
         let config = json!({"widget_id": "w1", name: key});
