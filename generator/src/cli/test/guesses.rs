@@ -10,7 +10,7 @@ use crate::{mock_moves, mock_steps, openapi};
 use openapi_mock::Document;
 use tfsdk_acceptance::{Cases, Cause, Report};
 
-/// Repeats the doubtful tests on a mock that is told each operation's purpose, and still validates all requests. One that
+/// Repeats the doubtful tests on a mock that is given each operation's purpose, and still validates all requests. One that
 /// passes there is skipped.
 pub fn skip_disputed(
     reports: &mut Reports,
@@ -60,7 +60,7 @@ pub fn skip_disputed(
         {
             *report = Report::skipped(&format!(
                 "needs a live test (`--live`), because the document does not show that its operations belong \
-                 together; {step} fails on the mock, and passes once the mock is told their purposes"
+                 together; {step} fails on the mock, and passes once the mock is given their purposes"
             ));
         }
     }
