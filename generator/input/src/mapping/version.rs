@@ -10,9 +10,10 @@ pub enum Version {
     One = 1,
     Two = 2,
     Three = 3,
+    Four = 4,
     /// The default for a new provider.
     #[default]
-    Four = 4,
+    Five = 5,
 }
 
 /// A change of behaviour that applies from some version on.
@@ -92,6 +93,38 @@ pub enum Rule {
     PublishableAttributes,
     /// A module's name is a prefix only where type names would collide.
     ModulePrefixes,
+    /// A resource whose create cannot work or cannot be tracked is repaired, or else a candidate.
+    RepairedDrafts,
+    /// A second path to the objects of another resource is a candidate.
+    SecondPaths,
+    /// A finding fails `--strict` until it is dismissed.
+    StrictFindings,
+    /// A status may be nested or an `x-extensible-enum`, and its values may mean failed, not yet ready or gone.
+    LifecycleStates,
+    /// A name or a description that means a secret makes a value sensitive, and a key or a reference is no secret.
+    DescribedSecrets,
+    /// A value that requests take in several places is one attribute.
+    SingleAttributes,
+    /// A property that a request requires is sent, also if a base schema calls it read-only.
+    RequiredInputs,
+    /// Variants are named and read by their constant.
+    TaggedVariants,
+    /// A body under the resource's name is an envelope, also around a union or beside options.
+    NamedEnvelopes,
+    /// An optional scope of most operations is an argument with a default in the provider.
+    OptionalScopes,
+    /// Where requests and responses share a schema, the server's values are no arguments.
+    ServerValues,
+    /// A reference takes the id or the natural key of its target, without a wrapper.
+    KeyReferences,
+    /// Counters of other objects and copies of other resources are only in the data source.
+    QuietPlans,
+    /// Removing an enum that is read as `{value, label}` resets it.
+    LabelledEnumsReset,
+    /// A singleton keeps its unconfigured values after an import.
+    ImportedSettings,
+    /// A child's name keeps its parent's qualifier, and no name is generic or numbered.
+    StandaloneNames,
 }
 
 impl Rule {
@@ -133,6 +166,22 @@ impl Rule {
             | Self::ChosenDataSources
             | Self::PublishableAttributes
             | Self::ModulePrefixes => Version::Four,
+            Self::RepairedDrafts
+            | Self::SecondPaths
+            | Self::StrictFindings
+            | Self::LifecycleStates
+            | Self::DescribedSecrets
+            | Self::SingleAttributes
+            | Self::RequiredInputs
+            | Self::TaggedVariants
+            | Self::NamedEnvelopes
+            | Self::OptionalScopes
+            | Self::ServerValues
+            | Self::KeyReferences
+            | Self::QuietPlans
+            | Self::LabelledEnumsReset
+            | Self::ImportedSettings
+            | Self::StandaloneNames => Version::Five,
         }
     }
 }
@@ -152,7 +201,8 @@ impl Version {
             None | Some(1) => Self::One,
             Some(2) => Self::Two,
             Some(3) => Self::Three,
-            Some(_) => Self::Four,
+            Some(4) => Self::Four,
+            Some(_) => Self::Five,
         }
     }
 }

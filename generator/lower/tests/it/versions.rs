@@ -3,7 +3,13 @@
 use super::Version;
 
 /// Newest first.
-pub const VERSIONS: [Version; 4] = [Version::Four, Version::Three, Version::Two, Version::One];
+pub const VERSIONS: [Version; 5] = [
+    Version::Five,
+    Version::Four,
+    Version::Three,
+    Version::Two,
+    Version::One,
+];
 
 #[test]
 fn every_mapping_version_is_listed() {

@@ -336,7 +336,7 @@ ephemeral:
 ---
 # The start of a mapping that has more files.
 $schema: mapping.schema.json
-version: 4
+version: 5
 include: [mapping/*.yaml]
 overlays: [overlay.yaml]
 extensions: [x-ms]

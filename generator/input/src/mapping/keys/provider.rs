@@ -10,7 +10,7 @@ blocks! {
     PROVIDER_BLOCKS =>
     MAPPING: "The mapping file of `gen`. Every key is optional." {
         "$schema": Text => "The URL of this schema, for editors. `gen` does not fetch it.";
-        "version": Whole(1, 4) => "Which rules apply. Default: the version of the existing crate, or 4 for a new provider.";
+        "version": Whole(1, 5) => "Which rules apply. Default: the version of the existing crate, or 5 for a new provider.";
         "include": TEXTS => "More mapping files, relative to this one, with `*`, `**` and `{a,b}`. They must be inside the main mapping's folder.";
         "provider": Object(&PROVIDER) => "The provider's name, documents, server and authentication.";
         "generate": Object(&GENERATE) => "What is generated.";
