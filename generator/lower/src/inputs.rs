@@ -80,6 +80,9 @@ pub fn load(
     if mapping.follows(mapping::version::Rule::CredentialParameters) {
         infer::credentials::make_schemes(&mut api);
     }
+    if mapping.follows(mapping::version::Rule::SessionHeaders) {
+        infer::credentials::make_session_schemes(&mut api);
+    }
     api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
     lower::restate(&mut api, &mut mapping, &name, sink);
     match sink.has_errors() {

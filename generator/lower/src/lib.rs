@@ -16,6 +16,7 @@ pub mod findings;
 mod fit;
 pub mod infer;
 mod inputs;
+mod lexicon;
 pub mod lower;
 mod old_types;
 pub mod replay;

@@ -120,15 +120,24 @@ fn run(
     let old = old_provider(input, &sources, &mut inputs).ok()?;
     let (types, mut sink) = (old.as_ref().map(OldProvider::types), Sink::default());
     let progress = Progress::start("inferring resources");
+    let mut findings = Vec::new();
     let (sources, mut model) = gen_lower::understand_reviewed(
         sources,
         &inputs,
         types.as_ref(),
         &mut sink,
         inspect,
-        review,
+        |api, mapping, model| {
+            if input.strict {
+                findings = gen_lower::findings::warnings(api, mapping, model);
+            }
+            review(api, mapping, model);
+        },
     );
     drop(progress);
+    for warning in findings {
+        sink.push(warning);
+    }
     if let (Some(old), Ok(model)) = (&old, &mut model) {
         old.add_to(model, &sources, &mut sink);
     }
@@ -193,6 +202,18 @@ fn analyse_opened(
     let mut sink = Sink::default();
     let progress = Progress::start("inferring resources");
     let (sources, analysis) = analyse(sources, inputs, &mut sink);
+    if input.strict
+        && let Ok(Analysis {
+            api,
+            mapping,
+            model,
+            ..
+        }) = &analysis
+    {
+        for warning in gen_lower::findings::warnings(api, mapping, model) {
+            sink.push(warning);
+        }
+    }
     drop(progress);
     report::hosts(&sources, input);
     if analysis.is_err() || input.verbose || input.strict {

@@ -10,9 +10,11 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
     (
         "generator/lower/src/",
         &[
+            &["lexicon"],
             &["infer", "check", "compare"],
             &["fit"],
-            &["lower", "audit"],
+            &["audit"],
+            &["lower"],
             &["replay"],
             &["evolve", "report"],
             &["inputs", "old_types", "findings"],

@@ -93,8 +93,16 @@ pub enum Rule {
     PublishableAttributes,
     /// A module's name is a prefix only where type names would collide.
     ModulePrefixes,
-    /// A resource whose create cannot work or cannot be tracked is repaired, or else a candidate.
-    RepairedDrafts,
+    /// A resource with a certain finding is a candidate.
+    WorkingResources,
+    /// A create that only edits gives way to the `POST` that makes the object.
+    RealCreates,
+    /// The id may be named after the object, and an argument that is no key does not stand in for it.
+    OwnIds,
+    /// A new object is also tracked by an id under another name, or by several arguments in a list.
+    TrackedCreates,
+    /// A required header with a session's token is an attribute of the provider.
+    SessionHeaders,
     /// A second path to the objects of another resource is a candidate.
     SecondPaths,
     /// A finding fails `--strict` until it is dismissed.
@@ -166,7 +174,11 @@ impl Rule {
             | Self::ChosenDataSources
             | Self::PublishableAttributes
             | Self::ModulePrefixes => Version::Four,
-            Self::RepairedDrafts
+            Self::WorkingResources
+            | Self::RealCreates
+            | Self::OwnIds
+            | Self::TrackedCreates
+            | Self::SessionHeaders
             | Self::SecondPaths
             | Self::StrictFindings
             | Self::LifecycleStates

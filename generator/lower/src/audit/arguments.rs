@@ -4,6 +4,7 @@ use super::subject::{Member, Step, Subject};
 use super::{Finding, Kind, Repair, words};
 use crate::fit::Role;
 use crate::fit::body::Body;
+use crate::lexicon::writes;
 use crate::model::{self, Attribute, Presence, Sent};
 use crate::naming::fold;
 use crate::openapi::Shape;
@@ -19,7 +20,8 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         } else if member.attribute.presence == Presence::Required
             && member.attribute.sent == Sent::Never
         {
-            found.extend(twice(subject, member));
+            found
+                .extend(twice(subject, member).or_else(|| only_in_later_requests(subject, member)));
         }
     }
     found
@@ -91,14 +93,20 @@ fn assigned(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
         schemas.any(|(sent, read)| sent.position == read.position)
     };
     let is_shared = is_shared(&subject.read) || is_shared(&subject.created);
-    let is_counter = member.name == "id"
-        && attribute.kind == model::Kind::Integer
-        && subject.resource.import.last() == Some(&member.address);
+    let place = member.in_request(subject.api, &subject.sent);
+    let is_own_id = writes::is_opaque_id(member.name)
+        && subject.is_id(&member.address)
+        && (member.name == "id" && attribute.kind == model::Kind::Integer || !place.is_required);
     let evidence = match () {
-        () if words::says_assigned(&attribute.description) => {
+        () if writes::says_assigned(&attribute.description) => {
             "its description says that the server assigns it"
         }
-        () if is_shared && (is_counter || words::is_timestamp(member.name)) => {
+        () if is_shared
+            && (is_own_id
+                || member.name == "timestamp"
+                    && place.schemas.iter().any(|one| one.format == "byte")
+                || words::is_timestamp(member.name)) =>
+        {
             "that comes from a schema which the request shares with responses"
         }
         () => return None,
@@ -108,6 +116,41 @@ fn assigned(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let position = subject.position(&member.in_request(subject.api, &subject.sent));
     let finding = Finding::new(Kind::ArgumentAssigned, address, &position, message);
     Some(finding.repaired_by([Repair::rule(&[address], "computed", true)]))
+}
+
+/// A required argument that the create does not send, but returns.
+fn only_in_later_requests(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
+    let address = &argument.address;
+    let is_used = |role| {
+        subject
+            .step(role)
+            .is_some_and(|step| step.call.inputs().any(|one| one == address))
+    };
+    if is_used(Role::Create) || argument.attribute.is_mapped() || !argument.outer.is_empty() {
+        return None;
+    }
+    let (step, parameter) = subject
+        .steps
+        .iter()
+        .find_map(|step| Some((*step, parameter_of(*step, address)?)))?;
+    let has = |body: &Body| {
+        body.names(subject.api)
+            .iter()
+            .any(|name| fold(name) == fold(parameter))
+    };
+    if !has(&subject.created) || has(&subject.sent) || words::is_scope(parameter) {
+        return None;
+    }
+    let message = format!(
+        "`{address}` must be configured for `{}`, but the create does not take it, and returns it",
+        step.documented.call()
+    );
+    Some(Finding::new(
+        Kind::ArgumentAssigned,
+        address,
+        &step.documented.position,
+        message,
+    ))
 }
 
 /// A required argument that only fills a parameter, beside one for the body's property of the same name.

@@ -40,9 +40,11 @@ fn has_most(api: &Api, body: &Body, attributes: &[&Attribute]) -> bool {
 /// An object argument that is never read, while the read has its members at the top.
 fn request_envelope(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
     let attribute = argument.attribute;
-    let model::Kind::Object(members) = &attribute.kind else {
+    let members = attribute.kind.object()?;
+    let is_batch = !matches!(attribute.kind, model::Kind::Object(_));
+    if is_batch && subject.arguments().any(|one| one.attribute.is_readable()) {
         return None;
-    };
+    }
     let members = members
         .values()
         .filter(|one| one.presence != Presence::Computed && !one.sensitive);
@@ -71,9 +73,12 @@ fn request_envelope(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Find
         subject.create.documented.call(),
         argument.address
     );
-    let place = pointer(&subject.create.call.wraps)
+    let mut place = pointer(&subject.create.call.wraps)
         .child(&property)
         .to_string();
+    if is_batch {
+        place.push_str("/0");
+    }
     let writes = subject.steps.iter().filter(|step| {
         step.call.sends_object()
             && step

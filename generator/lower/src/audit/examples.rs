@@ -218,11 +218,14 @@ fn with_variants(attributes: &AttributeMap) -> Vec<&Attribute> {
 }
 
 fn of_response(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
-    let (example, position) = subject.example(step.documented.answer()?)?;
+    let (example, position) = subject
+        .response_examples(step.documented)
+        .into_iter()
+        .next()?;
     let object = example.at(&pointer(&step.call.unwraps))?;
     let attributes = &subject.resource.attributes;
     let call = step.documented.call();
-    if !step.call.among.is_empty() || !is_described(&step.response(subject.api)) {
+    if !step.call.among.is_empty() {
         return None;
     }
     // The provider finds a new id in an envelope, and then reads the object.

@@ -1,7 +1,11 @@
 //! One contradiction between a resource and the document, and the mapping settings that might end it.
 
 use crate::source::Position;
+use std::collections::BTreeMap;
 use tfsdk_conventions::suggestion::Value;
+
+/// Under `declined`, it stands for all resources.
+pub const ALL: &str = "*";
 
 /// The kinds of findings, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,12 +19,17 @@ pub enum Kind {
     BodyType,
     ArgumentUnsettable,
     ArgumentAssigned,
+    ArgumentRefused,
+    ReadUnsearched,
     ReadFirstPage,
+    ReadDiffers,
     StateMisread,
     StateUnawaited,
     StateGone,
     UpdateRefused,
     UpdateUnused,
+    ArgumentOption,
+    ReadUnrelated,
     ScopeUnset,
     ArgumentTwice,
     InputOptional,
@@ -41,12 +50,17 @@ impl Kind {
             Self::BodyType => "body.type",
             Self::ArgumentUnsettable => "argument.unsettable",
             Self::ArgumentAssigned => "argument.assigned",
+            Self::ArgumentRefused => "argument.refused",
+            Self::ReadUnsearched => "read.unsearched",
+            Self::ReadDiffers => "read.differs",
             Self::ReadFirstPage => "read.first_page",
             Self::StateMisread => "state.misread",
             Self::StateUnawaited => "state.unawaited",
             Self::StateGone => "state.gone",
             Self::UpdateRefused => "update.refused",
             Self::UpdateUnused => "update.unused",
+            Self::ArgumentOption => "argument.option",
+            Self::ReadUnrelated => "read.unrelated",
             Self::ScopeUnset => "scope.unset",
             Self::ArgumentTwice => "argument.twice",
             Self::InputOptional => "input.optional",
@@ -66,6 +80,8 @@ pub struct Finding {
     pub position: Position,
     /// The likeliest first. None has been tried yet.
     pub repairs: Vec<Repair>,
+    /// Whether the resource cannot work on any server that follows the document.
+    pub is_certain: bool,
 }
 
 impl Finding {
@@ -76,12 +92,27 @@ impl Finding {
             message,
             position: position.clone(),
             repairs: Vec::new(),
+            is_certain: false,
         }
     }
 
     pub fn repaired_by(mut self, repairs: impl IntoIterator<Item = Repair>) -> Self {
         self.repairs.extend(repairs);
         self
+    }
+
+    pub fn certain_if(mut self, is_certain: bool) -> Self {
+        self.is_certain = is_certain;
+        self
+    }
+
+    /// `dismissed` has the ids of findings by the names of resources.
+    pub fn is_dismissed(&self, dismissed: &BTreeMap<String, Vec<String>>, resource: &str) -> bool {
+        let lists = [resource, ALL].map(|name| dismissed.get(name));
+        lists
+            .into_iter()
+            .flatten()
+            .any(|ids| ids.contains(&self.id()))
     }
 
     /// `secret.shown/md5`

@@ -5,9 +5,10 @@ use super::subject::{Member, Step, Subject};
 use super::{Finding, Kind, Repair, words};
 use crate::fit::body::{Body, is_sent};
 use crate::fit::{Check, Fault, Misfit, Role, is_described, requirements};
+use crate::lexicon::writes;
 use crate::model::{self, Attribute, Fact, Presence};
 use crate::naming::fold;
-use crate::openapi::{Location, Shape};
+use crate::openapi::{Location, Property, Shape};
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
@@ -35,7 +36,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
             .flat_map(|update| optional_in_update(subject, update)),
     );
     found.extend(read_only_tags(subject));
-    found.extend(values_in_query(subject));
+    found.extend(values_in_query(subject).or_else(|| without_values(subject)));
     found
 }
 
@@ -107,7 +108,7 @@ fn has_other_structure(subject: &Subject<'_>, step: Step<'_>, member: &Member<'_
 
 /// A schema that requests share with responses also requires the server's own values.
 fn is_assigned(name: &str, description: &str) -> bool {
-    words::is_servers_value(name) || words::says_assigned(description)
+    words::is_servers_value(name) || writes::says_assigned(description)
 }
 
 fn lacking(
@@ -301,17 +302,21 @@ fn list_body(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
     Some(finding.repaired_by([repair]))
 }
 
-/// A property that chooses the kind of object, which the create requires although a base schema calls it read-only.
+/// Whether the create has a schema of its own, in which `required` cannot be meant for responses.
+fn is_only_of_request(subject: &Subject<'_>, property: &Property) -> bool {
+    let has_id = |body: &Body| body.at(subject.api, "id").exists();
+    has_id(&subject.read) && !has_id(&subject.sent) && !words::is_servers_value(&property.name)
+}
+
+/// A property that the create requires, although a schema that responses share calls it read-only.
 fn read_only_tags(subject: &Subject<'_>) -> Vec<Finding> {
     let api = subject.api;
     let create = subject.create.documented;
     let properties = subject.sent.schemas.iter().flat_map(|one| one.properties());
     let tags = properties.filter(|property| {
         let schema = api.schema(&property.schema);
-        property.required
-            && schema.read_only
-            && schema.values.len() > 1
-            && words::is_tag(&property.name)
+        let is_tag = schema.values.len() > 1 && words::is_tag(&property.name);
+        property.required && schema.read_only && (is_tag || is_only_of_request(subject, property))
     });
     let findings = tags.filter_map(|tag| {
         let mut all = subject.resource.attributes.iter();
@@ -320,7 +325,7 @@ fn read_only_tags(subject: &Subject<'_>) -> Vec<Finding> {
             return None;
         }
         let message = format!(
-            "`{}` requires `{}` to choose among its values, but it is also marked read-only and is never sent",
+            "`{}` requires `{}`, but it is also marked read-only and is never sent",
             create.call(),
             tag.name
         );
@@ -369,4 +374,29 @@ fn values_in_query(subject: &Subject<'_>) -> Option<Finding> {
         message,
     );
     Some(finding.repaired_by([Repair::entry("parameters", Value::list(names))]))
+}
+
+/// The create sends nothing, although its objects have a name.
+fn without_values(subject: &Subject<'_>) -> Option<Finding> {
+    let create = subject.create;
+    let is_named = id::TITLES
+        .iter()
+        .any(|name| subject.resource.attributes.contains_key(*name));
+    let has_values = subject.arguments().next().is_some()
+        || create.call.arguments().any(|one| one.attribute().is_some())
+        || create.call.content.is_some();
+    let is_assigned = subject.id()?.attribute.presence == Presence::Computed;
+    if has_values || !is_named || !is_assigned {
+        return None;
+    }
+    let message = format!(
+        "`{}` is sent without any value, so not even the object's name can be set",
+        create.documented.call()
+    );
+    Some(Finding::new(
+        Kind::ArgumentUnsettable,
+        "",
+        &create.documented.position,
+        message,
+    ))
 }

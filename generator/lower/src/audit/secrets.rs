@@ -2,7 +2,9 @@
 
 use super::subject::{Member, Subject};
 use super::{Finding, Kind, Repair, words};
-use crate::model::{Presence, Validator};
+use crate::fit::Role;
+use crate::lexicon::{has_phrase, secrets};
+use crate::model::{Literal, Presence, Validator};
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let shown = subject
@@ -10,10 +12,12 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         .iter()
         .filter(|one| is_shown_text(subject, one));
     let findings = shown.filter_map(|member| {
-        let evidence = if words::names_secret(member.name) {
+        let evidence = if words::names_secret(member.name, &member.attribute.description) {
             "its name is that of a secret"
-        } else if words::describes_secret(member.name, &member.attribute.description) {
+        } else if secrets::is_described(member.name, &member.attribute.description) {
             "its description calls it a secret"
+        } else if matches!(&member.attribute.example, Some(Literal::String(text)) if secrets::is_shown_by(text)) {
+            "its example has one"
         } else {
             return None;
         };
@@ -30,7 +34,25 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         );
         Some(finding.repaired_by([Repair::rule(&[address], "sensitive", true)]))
     });
-    findings.collect()
+    findings.chain(credential(subject)).collect()
+}
+
+/// A refresh sends the header from the state, so it fails for good once that credential has expired.
+fn credential(subject: &Subject<'_>) -> Option<Finding> {
+    let read = subject.step(Role::Read)?;
+    let (header, address) = read.call.headers.iter().find_map(|(header, value)| {
+        let is_credential = has_phrase(header, &["auth", "token", "secret", "apikey", "api-key"]);
+        is_credential.then_some((header, value.attribute()?))
+    })?;
+    let message = format!(
+        "the credential `{header}` is the argument `{address}`, so states and import IDs hold it; it belongs to the provider"
+    );
+    Some(Finding::new(
+        Kind::SecretShown,
+        address,
+        &read.documented.position,
+        message,
+    ))
 }
 
 fn is_shown_text(subject: &Subject<'_>, member: &Member<'_>) -> bool {

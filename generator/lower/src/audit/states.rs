@@ -2,11 +2,12 @@
 
 use super::finding::listed;
 use super::subject::{Member, Subject};
-use super::words::{self, State};
+use super::words;
 use super::{Finding, Kind, Repair};
 use crate::fit::Role;
+use crate::lexicon::states::{State, States, can_be_revived};
 use crate::model::{self, Fact, LifeStep, Presence, Sign, Wait};
-use crate::source::{Position, Tree};
+use crate::source::Position;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
@@ -15,21 +16,7 @@ struct Status<'a> {
     address: &'a str,
     position: Position,
     is_computed: bool,
-    values: Vec<(String, State)>,
-}
-
-impl Status<'_> {
-    fn those(&self, wanted: &[State]) -> Vec<&str> {
-        let all = self
-            .values
-            .iter()
-            .filter(|(_, state)| wanted.contains(state));
-        all.map(|(value, _)| value.as_str()).collect()
-    }
-
-    fn has(&self, state: State) -> bool {
-        !self.those(&[state]).is_empty()
-    }
+    states: States,
 }
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -50,6 +37,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         .or_else(|| accepted(subject)),
     };
     let after_delete = statuses.iter().find_map(|status| gone(subject, status));
+    let after_delete = after_delete.or_else(|| flagged(subject));
     after_create.into_iter().chain(after_delete).collect()
 }
 
@@ -69,28 +57,11 @@ fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a
         return None;
     }
     let place = member.in_response(subject.api, &subject.read);
-    let mut values: Vec<(String, State)> = Vec::new();
-    for schema in &place.schemas {
-        let extensible = schema
-            .extensions
-            .get("x-extensible-enum")
-            .map_or(&[][..], Tree::elements);
-        for value in schema
-            .values
-            .iter()
-            .chain(extensible)
-            .filter_map(Tree::as_str)
-        {
-            if values.iter().all(|(known, _)| known != value) {
-                values.push((value.to_owned(), words::state(value)));
-            }
-        }
-    }
     Some(Status {
         address: &member.address,
         position: subject.position(&place),
         is_computed: !member.is_sent_argument(),
-        values,
+        states: States::of(&place.schemas),
     })
 }
 
@@ -108,20 +79,20 @@ fn unawaited(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     if !status.is_computed && !returns_202(subject) {
         return None;
     }
-    let mut busy = status.those(&[State::Creating]);
+    let mut busy = status.states.those(&[State::Creating]);
     let is_own = status.is_computed && words::is_lifecycle(status.address);
     // The states of a business process, such as an order's, have neither of these.
-    let is_technical = status.has(State::Ready) || status.has(State::Failed);
+    let is_technical = status.states.has(State::Ready) || status.states.has(State::Failed);
     if is_own && is_technical && returns_202(subject) {
-        busy.extend(status.those(&[State::Working, State::Pending]));
+        busy.extend(status.states.those(&[State::Working, State::Pending]));
     } else if is_own
-        && status.has(State::Failed)
-        && status.has(State::Ready)
-        && !status.has(State::Finished)
+        && status.states.has(State::Failed)
+        && status.states.has(State::Ready)
+        && !status.states.has(State::Finished)
     {
-        busy.extend(status.those(&[State::Working]));
+        busy.extend(status.states.those(&[State::Working]));
     }
-    let ready = status.those(&[State::Ready, State::Finished]);
+    let ready = status.states.those(&[State::Ready, State::Finished]);
     if busy.is_empty() || ready.is_empty() {
         return None;
     }
@@ -135,14 +106,18 @@ fn unawaited(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     Some(finding.repaired_by(wait_for(subject, status)))
 }
 
-/// The create returns 202, and no status shows what to wait for. A `wait` in the mapping removes the fact.
+/// The create is asynchronous, and no status shows what to wait for. A `wait` in the mapping removes the fact.
 fn accepted(subject: &Subject<'_>) -> Option<Finding> {
     let create = subject.create.documented;
-    if !Fact::WaitUndecided.is_among(&subject.resource.reasons) {
+    let evidence = if Fact::WaitUndecided.is_among(&subject.resource.reasons) {
+        "returns 202"
+    } else if words::says_asynchronous(create) && !returns_202(subject) {
+        "is described as asynchronous"
+    } else {
         return None;
-    }
+    };
     let message = format!(
-        "`{}` returns 202, and nothing waits until it has finished",
+        "`{}` {evidence}, and nothing waits until it has finished",
         create.call()
     );
     Some(Finding::new(
@@ -157,13 +132,16 @@ fn misread(subject: &Subject<'_>, status: &Status<'_>, wait: &Wait) -> Option<Fi
     if !matches!(&wait.sign, Sign::Attribute(own) if own == status.address) {
         return None;
     }
-    let mut wrong = status.those(&[
+    let mut wrong = status.states.those(&[
         State::Failed,
-        State::Gone,
         State::Creating,
         State::Changing,
         State::Deleting,
     ]);
+    let delete = subject.step(Role::Delete);
+    if !delete.is_some_and(|one| can_be_revived(subject.api, one.documented)) {
+        wrong.extend(status.states.those(&[State::Ended]));
+    }
     wrong.retain(|value| wait.done.iter().any(|done| done == value));
     if wrong.is_empty() {
         return None;
@@ -179,8 +157,10 @@ fn misread(subject: &Subject<'_>, status: &Status<'_>, wait: &Wait) -> Option<Fi
 
 /// The key `wait` replaces all waits, so it repeats that of a delete. `None` if there is a wait for a task.
 fn wait_for(subject: &Subject<'_>, status: &Status<'_>) -> Option<Repair> {
-    let done = status.those(&[State::Ready, State::Finished, State::Awaiting, State::Other]);
-    let fail = status.those(&[State::Failed, State::Gone]);
+    let done = status
+        .states
+        .those(&[State::Ready, State::Finished, State::Awaiting, State::Other]);
+    let fail = status.states.those(&[State::Failed, State::Ended]);
     let mut own = vec![
         ("field", status.address.into()),
         ("done", Value::list(done)),
@@ -209,8 +189,9 @@ fn wait_for(subject: &Subject<'_>, status: &Status<'_>) -> Option<Repair> {
 
 fn gone(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     let resource = subject.resource;
-    let is_own = subject.step(Role::Delete).is_some() && words::is_lifecycle(status.address);
-    let values = status.those(&[State::Gone]);
+    let is_own = words::is_lifecycle(status.address);
+    let delete = subject.step(Role::Delete)?.documented;
+    let values = status.states.after_delete(subject.api, delete);
     if !is_own || values.is_empty() || resource.soft_delete.is_some() {
         return None;
     }
@@ -233,5 +214,34 @@ fn gone(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
         ("values", Value::list(values)),
     ]);
     let finding = Finding::new(Kind::StateGone, "", &status.position, message);
+    Some(finding.repaired_by([Repair::entry("soft_delete", sign)]))
+}
+
+/// The delete is described as setting a flag that the read returns.
+fn flagged(subject: &Subject<'_>) -> Option<Finding> {
+    let delete = subject.step(Role::Delete)?.documented;
+    if subject.resource.soft_delete.is_some() {
+        return None;
+    }
+    let (name, value) = words::deletion_flags(delete)
+        .into_iter()
+        .find_map(|(flag, value)| {
+            let mut all = subject.resource.attributes.iter();
+            let (name, _) = all.find(|(name, one)| {
+                name.trim_start_matches("is_") == flag
+                    && one.kind == model::Kind::Boolean
+                    && one.is_readable()
+            })?;
+            Some((name, value))
+        })?;
+    let message = format!(
+        "`{}` only sets `{name}` to {value}, but a refresh keeps such an object",
+        delete.call()
+    );
+    let sign = Value::object([
+        ("field", name.as_str().into()),
+        ("values", Value::list([value])),
+    ]);
+    let finding = Finding::new(Kind::StateGone, "", &delete.position, message);
     Some(finding.repaired_by([Repair::entry("soft_delete", sign)]))
 }

@@ -3,13 +3,10 @@
 use crate::fit::Role;
 use crate::fit::body::{Body, is_sent, request_location};
 use crate::fit::index::Index;
-use crate::model::{self, Attribute, AttributeMap, Presence, Provider, Resource};
+use crate::model::{self, Attribute, AttributeMap, Fact, Presence, Provider, Resource};
 use crate::openapi::{Api, MediaType, Operation};
 use crate::source::{Pointer, Position, Tree};
 use std::collections::{BTreeMap, HashSet};
-
-/// Deeper attributes are mostly copies of other objects.
-const DEEPEST: usize = 5;
 
 /// What the audits of all resources share.
 pub struct Audit<'a> {
@@ -136,7 +133,12 @@ pub struct Subject<'a> {
 
 impl<'a> Subject<'a> {
     /// `None` for an element, whose bodies are those of its parent, and for a create that the document lacks.
-    pub fn new(audit: &'a Audit<'a>, type_name: &'a str, resource: &'a Resource) -> Option<Self> {
+    pub fn new(
+        audit: &'a Audit<'a>,
+        type_name: &'a str,
+        resource: &'a Resource,
+        depth: usize,
+    ) -> Option<Self> {
         if resource.element.is_some() {
             return None;
         }
@@ -164,7 +166,7 @@ impl<'a> Subject<'a> {
             sent: create.request(api),
             created: create.response(api),
             read: read.unwrap_or_default(),
-            members: members(&resource.attributes),
+            members: members(&resource.attributes, depth),
             steps,
         })
     }
@@ -202,6 +204,49 @@ impl<'a> Subject<'a> {
         Some((example, self.position_of(&schema.position)))
     }
 
+    /// The examples of an operation's responses, also of those without a schema.
+    pub fn response_examples(&self, operation: &Operation) -> Vec<(Tree, Position)> {
+        let mut all = Vec::new();
+        for response in &operation.responses {
+            let content = operation
+                .position
+                .child("responses")
+                .child(&response.status)
+                .child("content");
+            for media in &response.content {
+                let position = content.child(&media.name);
+                let node = self.api.sources.file(position.file);
+                let bare = node.at(&position.pointer).and_then(|node| {
+                    let named = || node.get("examples")?.members().first()?.1.get("value");
+                    node.get("example").or_else(named)
+                });
+                all.extend(
+                    self.example(media)
+                        .or_else(|| Some((bare?.clone(), position))),
+                );
+            }
+        }
+        all
+    }
+
+    /// The attribute that tells the object from the others of its parent. Headers follow it in the import ID.
+    pub fn id(&self) -> Option<&Member<'a>> {
+        let keys = self.resource.import.iter().rev();
+        let mut keys = keys.filter_map(|address| self.member(address));
+        let own = keys.clone().find(|one| one.attribute.is(Fact::FillsId));
+        own.or_else(|| keys.next())
+    }
+
+    pub fn is_id(&self, address: &str) -> bool {
+        self.id().is_some_and(|id| id.address == address)
+    }
+
+    /// The top-level attributes that users can set, and that a body has.
+    pub fn arguments(&self) -> impl Iterator<Item = &Member<'a>> {
+        let all = self.members.iter().take_while(|one| one.outer.is_empty());
+        all.filter(|one| one.is_sent_argument())
+    }
+
     /// A combination of schemas has a position that no file has.
     fn position_of(&self, schema: &Position) -> Position {
         match self.api.sources.file(schema.file).at(&schema.pointer) {
@@ -220,7 +265,7 @@ pub fn pointer(place: &str) -> Pointer {
 }
 
 /// Level by level, and each shared object once: fully expanded, large documents have millions of attributes.
-fn members(attributes: &AttributeMap) -> Vec<Member<'_>> {
+fn members(attributes: &AttributeMap, depth: usize) -> Vec<Member<'_>> {
     let mut all = Vec::from_iter(attributes.iter().map(|(name, attribute)| Member {
         address: name.clone(),
         name,
@@ -234,7 +279,7 @@ fn members(attributes: &AttributeMap) -> Vec<Member<'_>> {
         let Some(object) = parent.attribute.kind.object() else {
             continue;
         };
-        if parent.outer.len() + 1 >= DEEPEST || !seen.insert(object.identity()) {
+        if parent.outer.len() + 1 >= depth || !seen.insert(object.identity()) {
             continue;
         }
         let inner = Vec::from_iter(object.iter().map(|(name, attribute)| Member {

@@ -1,22 +1,23 @@
-//! Does a change update the object where the API can, and replace it where it cannot?
+//! Can the update change each argument that it is sent for?
 
 use super::finding::listed;
 use super::subject::{Member, Step, Subject, pointer};
 use super::{Finding, Kind, Repair, words};
 use crate::fit::Role;
 use crate::fit::body::Body;
+use crate::lexicon::{has_phrase, sentences};
 use crate::model::{self, Presence, Sent};
-use crate::openapi::{Location, Method, Operation};
 use crate::source::{Pointer, Tree};
 use std::collections::BTreeSet;
 use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let Some(update) = subject.step(Role::Update) else {
-        return Vec::from_iter(unused(subject));
+        return Vec::new();
     };
     let updated = Vec::from_iter(subject.members.iter().filter(|one| is_updated(one)));
     let mut found = Vec::from_iter(updated.iter().filter_map(|one| immutable(subject, one)));
+    found.extend(excluded(update, &updated));
     if update.call.body == model::Body::JsonPatch || update.call.media_type.contains("json-patch") {
         found.extend(unpatched(subject, update, &updated));
         found.extend(object_as_patch(update));
@@ -45,6 +46,40 @@ fn immutable(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let position = subject.position(&member.in_request(subject.api, &subject.sent));
     let finding = Finding::new(Kind::UpdateRefused, address, &position, message);
     Some(finding.repaired_by([Repair::rule(&[address], "replace", true)]))
+}
+
+/// The update's own description names arguments that it cannot change, or the only ones that it can.
+fn excluded(update: Step<'_>, updated: &[&Member<'_>]) -> Option<Finding> {
+    let top = updated
+        .iter()
+        .filter(|one| one.outer.is_empty() && !one.attribute.inline);
+    let fixed = sentences(&update.documented.description).find_map(|sentence| {
+        let is_denial =
+            words::says_immutable(sentence) && !has_phrase(sentence, &["other", "only"]);
+        if !is_denial && !words::limits_update(sentence) {
+            return None;
+        }
+        let names = top.clone().map(|one| one.name);
+        let (named, others): (Vec<_>, Vec<_>) =
+            names.partition(|name| words::mentions(sentence, name));
+        match is_denial {
+            _ if named.is_empty() => None,
+            true => Some(named),
+            false => (!others.is_empty()).then_some(others),
+        }
+    })?;
+    let message = format!(
+        "a change of {} is sent to `{}`, whose description excludes it",
+        listed(&fixed),
+        update.documented.call()
+    );
+    let finding = Finding::new(
+        Kind::UpdateRefused,
+        "",
+        &update.documented.position,
+        message,
+    );
+    Some(finding.repaired_by([Repair::rule(&fixed, "replace", true)]))
 }
 
 /// A `PUT` sends the whole object, also under the media type of a JSON Patch.
@@ -172,55 +207,4 @@ fn paths_of_examples(subject: &Subject<'_>, update: Step<'_>) -> Vec<String> {
         .flat_map(Tree::elements)
         .filter_map(|command| command.get("path")?.as_str());
     paths.map(str::to_owned).collect()
-}
-
-/// Every change replaces the object, although an unused operation takes some of its arguments.
-fn unused(subject: &Subject<'_>) -> Option<Finding> {
-    if subject.resource.operations.update.is_some() {
-        return None;
-    }
-    let calls = subject
-        .audit
-        .unused_updates
-        .get(subject.type_name)?
-        .split(", ");
-    let operations = calls.filter_map(|call| subject.audit.operations.get(call).copied());
-    let mut operations = operations.filter(|one| one.method != Method::Post || words::edits(one));
-    let (operation, names) = operations.find_map(|one| {
-        let names = taken_by(subject, one);
-        (!names.is_empty()).then_some((one, names))
-    })?;
-    let call = operation.call();
-    let message = format!(
-        "a change of {} replaces the object, although `{call}` takes it",
-        listed(&names)
-    );
-    let finding = Finding::new(Kind::UpdateUnused, "", &operation.position, message);
-    Some(finding.repaired_by([Repair::entry("update", call)]))
-}
-
-/// The arguments that force replacement, and that the operation has in its body or its query.
-fn taken_by<'a>(subject: &Subject<'a>, operation: &Operation) -> Vec<&'a str> {
-    let api = subject.api;
-    let body = Body::request(api, Some(operation), "");
-    let mut properties = body.names(api);
-    if let [envelope] = &properties[..] {
-        let inner = body
-            .at(api, pointer("").child(envelope).as_str())
-            .names(api);
-        properties.extend(inner);
-    }
-    properties.extend(
-        operation
-            .parameters_in(Location::Query)
-            .map(|one| one.name.clone()),
-    );
-    let taken = subject.members.iter().filter(|one| {
-        one.outer.is_empty()
-            && one.attribute.replaces
-            && one.is_sent_argument()
-            && !subject.resource.import.contains(&one.address)
-            && properties.contains(&one.attribute.request_property())
-    });
-    taken.map(|one| one.name).collect()
 }

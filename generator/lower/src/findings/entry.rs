@@ -91,7 +91,7 @@ impl Entry {
 
 const NO_REPAIR: &str = "none is known; correct the mapping, or the document with an overlay";
 
-fn names(all: &[String]) -> String {
+pub(super) fn names(all: &[String]) -> String {
     match all.split_at_checked(SHOWN) {
         Some((shown, more)) if !more.is_empty() => {
             format!("{} and {} more", shown.join(", "), more.len())

@@ -10,17 +10,15 @@ mod trial;
 pub use entry::Entry;
 pub use lines::Place;
 
-use crate::audit::{Audit, Finding, Kind, Repair};
-use crate::diagnostic::line_and_column;
+use crate::audit::{ALL, Audit, Finding, Kind, Repair};
+use crate::diagnostic::{Code, Diagnostic, line_and_column};
 use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
 use crate::model::{Fact, Provider, Topic};
 use crate::openapi::Api;
 use crate::report::Analysis;
 use crate::source::{self, Sources};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Under `declined`, it stands for all resources.
-const ALL: &str = "*";
 
 /// A finding of one resource.
 #[derive(Debug)]
@@ -51,6 +49,37 @@ pub fn count(api: &Api, mapping: &Mapping, model: &Provider) -> usize {
     BTreeSet::from_iter(all.iter().map(|one| one.finding.id())).len()
 }
 
+/// The warnings by which findings fail `--strict`, if the mapping's version has that rule.
+pub fn warnings(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Diagnostic> {
+    if !mapping.follows(Rule::StrictFindings) {
+        return Vec::new();
+    }
+    let mut all = audit(api, model, &|_| true);
+    all.retain(|one| !is_dismissed(mapping, one));
+    let warnings = grouped(&all).into_iter().map(|group| {
+        let entry = Entry::of(&group);
+        let message = format!("{}: {} [{}]", entry::names(&entry.resources), entry.message, entry.id);
+        Diagnostic::warning(Code::Lint, message)
+            .at(&group[0].finding.position, "")
+            .help(format!(
+                "`gen coverage` prints a repair if one is known; if the resource is right, write `{}`",
+                entry.dismissal
+            ))
+    });
+    warnings.collect()
+}
+
+/// By their ids: the worst first, and then the most frequent.
+fn grouped(all: &[Found]) -> Vec<Vec<&Found>> {
+    let mut groups = BTreeMap::<_, Vec<&Found>>::new();
+    for one in all {
+        groups.entry(one.finding.id()).or_default().push(one);
+    }
+    let mut groups = Vec::from_iter(groups.into_values());
+    groups.sort_by_key(|group| (group[0].finding.kind, std::cmp::Reverse(group.len())));
+    groups
+}
+
 fn audit(api: &Api, model: &Provider, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Found> {
     let audit = Audit::new(api, model);
     let prefix = format!("{}_", model.name);
@@ -78,11 +107,7 @@ fn audit(api: &Api, model: &Provider, is_wanted: &dyn Fn(&str) -> bool) -> Vec<F
 
 fn is_dismissed(mapping: &Mapping, found: &Found) -> bool {
     let dismissed = &mapping.provider.hooks.dismissed;
-    let lists = [found.name.as_str(), ALL].map(|name| dismissed.get(name));
-    lists
-        .into_iter()
-        .flatten()
-        .any(|ids| ids.contains(&found.finding.id()))
+    found.finding.is_dismissed(dismissed, &found.name)
 }
 
 fn unmatched(mapping: &Mapping, all: &[Found]) -> Vec<String> {
@@ -142,12 +167,7 @@ impl Findings {
 
     /// One entry for each finding, however many resources share it: the worst first, and then the most frequent.
     pub fn entries(&self) -> Vec<Entry> {
-        let mut groups = BTreeMap::<_, Vec<&Found>>::new();
-        for one in &self.all {
-            groups.entry(one.finding.id()).or_default().push(one);
-        }
-        let mut groups = Vec::from_iter(groups.into_values());
-        groups.sort_by_key(|group| (group[0].finding.kind, std::cmp::Reverse(group.len())));
+        let groups = grouped(&self.all);
         groups.iter().map(|group| Entry::of(group)).collect()
     }
 

@@ -1,5 +1,6 @@
 //! Turns credentials that the document declares as ordinary parameters, such as `X-Api-Key`, into security schemes.
 
+use crate::lexicon::has_phrase;
 use crate::naming;
 use crate::openapi::{Api, Location, Parameter, SecurityScheme};
 use std::collections::BTreeMap;
@@ -20,6 +21,19 @@ const NAMES: [&str; 9] = [
 /// Turns each credential parameter that most operations have into a security scheme. As a resource argument, a revoked
 /// credential could not be replaced.
 pub(crate) fn make_schemes(api: &mut Api) {
+    convert(api, credential, api.operations.len() / 2 + 1);
+}
+
+/// The same for a required header that authenticates a part of the API. In the state, it would expire.
+pub(crate) fn make_session_schemes(api: &mut Api) {
+    const FEWEST: usize = 4;
+    convert(api, session_header, FEWEST.max(api.operations.len() / 5));
+}
+
+/// The location and the lower-case name of a parameter.
+type Key = (&'static str, String);
+
+fn convert(api: &mut Api, credential: fn(&Parameter) -> Option<Key>, fewest: usize) {
     let mut counts = BTreeMap::<(&str, String), (usize, Parameter)>::new();
     for parameter in api.operations.iter().flat_map(|one| &one.parameters) {
         if let Some(key) = credential(parameter) {
@@ -29,7 +43,7 @@ pub(crate) fn make_schemes(api: &mut Api) {
                 .0 += 1;
         }
     }
-    counts.retain(|_, (count, _)| 2 * *count > api.operations.len());
+    counts.retain(|_, (count, _)| *count >= fewest);
     for (key, (_, parameter)) in counts {
         let scheme = SecurityScheme::ApiKey {
             location: key.0.to_owned(),
@@ -75,8 +89,7 @@ pub(crate) fn make_schemes(api: &mut Api) {
     }
 }
 
-/// The location and lower-case name of `parameter`, if it is a credential.
-fn credential(parameter: &Parameter) -> Option<(&'static str, String)> {
+fn credential(parameter: &Parameter) -> Option<Key> {
     let location = match parameter.location {
         Location::Header => "header",
         Location::Query => "query",
@@ -86,4 +99,16 @@ fn credential(parameter: &Parameter) -> Option<(&'static str, String)> {
     let is_plain = ["key", "token"].contains(&name.as_str()) && location == "header";
     (is_plain || NAMES.iter().any(|end| name.ends_with(end)))
         .then(|| (location, parameter.name.to_lowercase()))
+}
+
+fn session_header(parameter: &Parameter) -> Option<Key> {
+    const ENDINGS: [&str; 4] = ["auth", "authentication", "secret", "token"];
+    if parameter.location != Location::Header || !parameter.required {
+        return None;
+    }
+    let name = naming::fold(&parameter.name);
+    let text = format!("{name} {}", parameter.description);
+    let is_credential = credential(parameter).is_some()
+        || ENDINGS.iter().any(|end| name.ends_with(end)) && has_phrase(&text, &["auth", "session"]);
+    is_credential.then(|| ("header", parameter.name.to_lowercase()))
 }

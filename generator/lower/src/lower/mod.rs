@@ -153,6 +153,7 @@ pub(crate) fn lower_part(
         rules: &rules,
         objects: &objects,
         relatives: &Default::default(),
+        audit: None,
     };
     arguments::report(api, mapping, sink);
     let mut provider = Provider {

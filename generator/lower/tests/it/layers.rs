@@ -85,7 +85,9 @@ fn folders_of_lower_use_only_those_listed_before_them() {
 
 #[test]
 fn the_audit_uses_no_rule_and_not_the_mapping() {
-    let allowed = ["fit", "model", "naming", "openapi", "source"];
+    let allowed = [
+        "audit", "fit", "lexicon", "model", "naming", "openapi", "source",
+    ];
     let all = files(source("audit"));
     assert!(!all.is_empty());
     for file in all {
@@ -97,7 +99,7 @@ fn the_audit_uses_no_rule_and_not_the_mapping() {
 
 #[test]
 fn inference_uses_neither_the_mapping_nor_diagnostics() {
-    let allowed = ["infer", "model", "naming", "openapi", "source"];
+    let allowed = ["infer", "lexicon", "model", "naming", "openapi", "source"];
     let all = files(source("infer"));
     assert!(!all.is_empty());
     for file in all {

@@ -75,6 +75,7 @@ facts! {
     Unordered = "collection.unordered",
     /// It is sensitive only because a secret inside it has no attribute of its own.
     HoldsSecret = "sensitive.inside",
+    HiddenAsWriteOnly = "sensitive.write_only",
     /// The mapping sets `equal: exact`, which the default equality is not, or the string is a regular expression.
     StrictlyEqual = "equality.exact",
     /// The mapping sets `equal: similar`.

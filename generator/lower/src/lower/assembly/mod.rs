@@ -11,9 +11,11 @@ mod overruled;
 mod pairing;
 mod proposals;
 mod split;
+mod unworkable;
 
+use crate::audit::Audit;
 use crate::diagnostic::Sink;
-use crate::infer::{Proposal, safety};
+use crate::infer::{Proposal, real_create, safety, second_paths};
 use crate::lower::context::Context;
 use crate::lower::context::relatives::Relatives;
 use crate::lower::data_source::named_sources;
@@ -59,11 +61,14 @@ pub(super) fn add_types(
     let mut proposals = proposals::select(context, proposals, &mut decided, sink);
     let named = named_sources::claim(context, &mut proposals, sink);
     let relatives = Relatives::new(proposals.clone());
+    let empty = provider.clone();
+    let is_audited = mapping.follows(Rule::WorkingResources);
+    let audit = is_audited.then(|| Audit::new(api, &empty));
     let context = Context {
         relatives: &relatives,
+        audit: audit.as_ref(),
         ..context
     };
-    let empty = provider.clone();
     let mut used = vec![false; api.operations.len()];
     proposals.retain(|proposal| only.is_none_or(|part| part.names.contains(&*proposal.name)));
     let split_names = add_proposals(context, locked, &proposals, provider, &mut used, sink);
@@ -114,8 +119,14 @@ pub(super) fn add_types(
 fn propose(context: Context<'_>, provider: &str) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
     let mut proposals = former_names::propose(api, mapping, provider);
+    if mapping.follows(Rule::RealCreates) {
+        real_create::choose(api, &mut proposals);
+    }
     if mapping.follows(Rule::PairedBodies) {
         pairing::complete(context, provider, &mut proposals);
+    }
+    if mapping.follows(Rule::SecondPaths) {
+        second_paths::hold_back(api, &mut proposals);
     }
     proposals
 }

@@ -1,6 +1,6 @@
 //! Turns each proposal (an inferred group of operations) into a resource and its data sources, or only the latter.
 
-use super::{pairing, split};
+use super::{pairing, split, unworkable};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
 use crate::lower::attribute::tree;
@@ -14,7 +14,7 @@ use crate::lower::released::same_schema::{self, Update};
 use crate::lower::resource::{self, list_resource, missing_create};
 use crate::lower::selection::{self, extent};
 use crate::mapping::Extent;
-use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped};
+use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped, Topic};
 
 /// Restores the proposals' previous names, then renames, ignores and completes them as the mapping specifies.
 pub fn select(
@@ -200,24 +200,47 @@ fn lower_if_confident(
     };
     // A released resource stays despite later doubts, unless it is harmful.
     let is_released = !is_harmful && context.objects.pinned.was_resource(proposal);
-    if entry.is_none()
-        && worst < threshold
-        && !is_released
-        && let Ok(Resource { at, doubts, .. }) =
-            resource::lower(subject, None, &mut Sink::default())
-        && let Some(gravest) = doubts.iter().min_by_key(|doubt| doubt.confidence)
-        && gravest.confidence < threshold
-    {
-        let because = format!(
-            "confidence is {}, because {}; `{}` under `resources` confirms it",
-            gravest.confidence.as_str(),
-            gravest.because,
-            line(&proposal.name, &at)
-        );
-        provider
-            .candidates
-            .insert(proposal.name.clone(), Candidate { at, doubts });
-        return Err(because);
+    if entry.is_some() || is_released {
+        return locked::resource::lower(subject, locked, None, sink);
     }
-    locked::resource::lower(subject, locked, None, sink)
+    if worst < threshold
+        && let Ok(resource) = resource::lower(subject, None, &mut Sink::default())
+        && Confidence::despite(&resource.doubts) < threshold
+    {
+        return Err(add_candidate(&proposal.name, resource, provider));
+    }
+    // The messages about a resource that is then held back would mislead.
+    let mut messages = Sink::default();
+    let lowered = locked::resource::lower(subject, locked, None, &mut messages);
+    if let Ok(resource) = &lowered
+        && threshold > Confidence::Low
+        && let Some(doubt) = unworkable::doubt(subject, &subject.type_name(provider), resource)
+    {
+        let mut resource = resource.clone();
+        resource
+            .doubts
+            .retain(|one| !Topic::CREATE.has_rule(&one.rule));
+        resource.doubts.insert(0, doubt);
+        return Err(add_candidate(&proposal.name, resource, provider));
+    }
+    for message in messages.diagnostics() {
+        sink.push(message.clone());
+    }
+    lowered
+}
+
+/// Returns why the resource is only a candidate.
+fn add_candidate(name: &str, resource: Resource, provider: &mut Provider) -> String {
+    let Resource { at, doubts, .. } = resource;
+    let gravest = doubts.iter().min_by_key(|doubt| doubt.confidence);
+    let because = format!(
+        "confidence is {}, because {}; `{}` under `resources` confirms it",
+        Confidence::despite(&doubts).as_str(),
+        gravest.map_or("", |doubt| &doubt.because),
+        line(name, &at)
+    );
+    provider
+        .candidates
+        .insert(name.to_owned(), Candidate { at, doubts });
+    because
 }

@@ -141,6 +141,8 @@ impl TypedField<'_> {
             required: self.usage.required,
             required_in_update: self.usage.required_in_update,
             read_back: self.usage.read_back,
+            is_in_jwk: self.name.len() <= 3
+                && self.parent.all().any(|one| one.property("kty").is_some()),
             masked: self.usage.is_masked(),
             is_always_read: self.scope.is_always_read(self.name),
             is_derived: is_corrected && !self.is_moved && self.usage.is_derived(),

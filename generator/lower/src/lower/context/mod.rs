@@ -7,6 +7,7 @@ pub mod undeleted;
 use self::relatives::Relatives;
 use self::skip_reasons::SkipReasons;
 use self::undeleted::WithoutDelete;
+use crate::audit::Audit;
 use crate::infer::Proposal;
 use crate::infer::evidence::CollectionDeletes;
 use crate::lower::attribute::cache::Objects;
@@ -37,6 +38,8 @@ pub struct Context<'a> {
     pub objects: &'a Rc<Objects>,
     /// The selected proposals; empty until they are known.
     pub relatives: &'a Relatives,
+    /// Present while certain findings hold resources back.
+    pub audit: Option<&'a Audit<'a>>,
 }
 
 impl<'a> Context<'a> {

@@ -33,6 +33,15 @@ impl Relatives {
         }
     }
 
+    /// Whether `name` is, or ends with, the noun of a proposal.
+    pub fn has_noun(&self, name: &str) -> bool {
+        let mut starts = self
+            .proposals
+            .iter()
+            .filter_map(|one| name.strip_suffix(&one.noun));
+        starts.any(|start| start.is_empty() || start.ends_with('_'))
+    }
+
     /// In their order, the proposals that share the read of `parent`, are created below its `item` path, or refer to it.
     pub fn of(&self, api: &Api, parent: &Proposal, item: &str) -> Vec<&Proposal> {
         let index = self.index.get_or_init(|| Index::of(api, &self.proposals));

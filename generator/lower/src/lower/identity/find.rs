@@ -1,7 +1,7 @@
 //! Builds a resource's `find` request, which looks up an object in a list by configured attributes. The provider uses
 //! it when the create response lacks the id, or the object may already exist.
 
-use super::list_match;
+use super::{list_match, untracked};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::body::list_response;
@@ -27,6 +27,8 @@ pub struct Finder<'a> {
     pub named: &'a openapi::Operation,
     /// The argument that may hold the object's own fields, if the create request nests them beside other parts.
     pub holder: Option<&'a str>,
+    /// Whether several arguments together may identify the object.
+    pub has_joint_keys: bool,
     pub bound: &'a BTreeMap<String, String>,
     pub attributes: &'a AttributeMap,
 }
@@ -47,10 +49,45 @@ impl Finder<'_> {
         let (list, need) = self.list.zip(need)?;
         let own_list = self.entry.and_then(|entry| entry.list.as_ref());
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
-        let (wire, name) = self.key(&element)?;
+        self.search(list, pointer, &element, need, reasons)
+    }
+
+    /// The request that looks for the `object` among the children that the `read` of its parent returns.
+    pub fn in_parent(
+        &self,
+        read: &openapi::Operation,
+        object: &openapi::Schema,
+        reasons: &mut Vec<Reason>,
+    ) -> Option<Operation> {
+        let pointer = untracked::children_in(self.api, read, object)?;
+        self.search(
+            read,
+            pointer,
+            &object.position,
+            "the create returns the parent",
+            reasons,
+        )
+    }
+
+    fn search(
+        &self,
+        list: &openapi::Operation,
+        pointer: String,
+        element: &Position,
+        need: &str,
+        reasons: &mut Vec<Reason>,
+    ) -> Option<Operation> {
+        let among = match self.key(element) {
+            Some(key) => BTreeMap::from([key]),
+            None if self.has_joint_keys => {
+                untracked::joint_key(self.attributes, &infer::flat(self.api, element))?
+            }
+            None => return None,
+        };
+        let name = Vec::from_iter(among.values().map(String::as_str)).join("` and `");
         let mut call = self.call(list, None)?;
         call.unwraps = pointer;
-        call.among = BTreeMap::from([(wire, name.clone())]);
+        call.among = among;
         reasons.push(infer::reason(
             "identity.find",
             format!(

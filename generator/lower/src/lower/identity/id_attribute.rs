@@ -1,8 +1,8 @@
 //! Picks the id: the attribute that fills the last path parameter, as `id` does in `/pets/{petId}`. The candidate names
 //! come from `infer::id_names`.
 
-use super::id_evidence;
 use super::path_parameters::{self, Paths};
+use super::{id_evidence, own_id};
 use crate::infer::id_names;
 use crate::model::{
     Attribute, AttributeMap, Fact, Kind, Presence, Reason, Returned, Sent, Told, Topic,
@@ -40,6 +40,7 @@ pub fn pick(
         let at = generic.unwrap_or(candidates.len());
         candidates.splice(at..at, by_convention(paths, parameter, attributes));
     }
+    own_id::correct(paths, parameter, attributes, &mut candidates);
     candidates
         .into_iter()
         .filter(|name| parents.values().all(|parent| parent != name))

@@ -1,7 +1,7 @@
 //! Decides where the id of a new object comes from: the configuration, the create response or a list.
 
 use super::find::Finder;
-use super::{Identity, missing_id};
+use super::{Identity, missing_id, untracked};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::address;
@@ -35,9 +35,27 @@ pub fn decide(
         .and_then(|(type_entry, name)| type_entry.attributes.get(name));
     let is_undocumented_id = entry.is_some_and(|entry| entry.is_undocumented())
         && !infer::wording::has_status(create, "204");
-    let is_unknown = resource.operations.create.told.is_none()
+    let mut is_unknown = resource.operations.create.told.is_none()
         && !is_undocumented_id
         && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
+    let is_tracked = id.is_some() && context.mapping.follows(Rule::TrackedCreates);
+    let is_mapped = type_entry
+        .is_some_and(|entry| entry.identity.id.is_some() || entry.identity.find.is_some());
+    let mut parent = None;
+    if is_tracked && !is_mapped {
+        parent = untracked::returned_parent(subject, create, shapes);
+        if is_unknown
+            && parent.is_none()
+            && let Some(told) = untracked::id_in_response(subject, create)
+        {
+            let because = "the create returns the id under another name; `id` overrules this";
+            resource
+                .reasons
+                .push(infer::reason("identity.renamed", because));
+            resource.operations.create.told = Some(told);
+            is_unknown = false;
+        }
+    }
     let is_part = id.is_some() && returns_part(api, shapes);
     let finder = Finder {
         api,
@@ -45,6 +63,8 @@ pub fn decide(
         entry: type_entry,
         list: context.operation(proposal.list),
         named: item,
+        has_joint_keys: is_tracked
+            && (parent.is_some() || is_unknown && !missing_id::has_location(create)),
         holder: is_part.then_some(&proposal.noun),
         bound: &identity.bound,
         attributes: &resource.attributes,
@@ -52,12 +72,18 @@ pub fn decide(
     let may_upsert =
         id.is_some() && context.mapping.follows(Rule::ProvedIdentity) && returns_existing(create);
     let need = match (is_unknown, may_upsert) {
+        _ if parent.is_some() => Some("the create returns the parent"),
         (true, _) => Some("the create response may lack the id"),
         (_, true) => Some("the create may return an existing object"),
         _ if is_part => Some("the create returns a part of the object, with an id of its own"),
         _ => None,
     };
     resource.find = finder.decide(need, &mut resource.reasons, sink);
+    if let Some((parent, object)) = parent.zip(shapes.read.as_ref())
+        && resource.find.is_none()
+    {
+        resource.find = finder.in_parent(parent, object, &mut resource.reasons);
+    }
     if resource.find.is_some() {
         return;
     }

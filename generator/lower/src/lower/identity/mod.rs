@@ -13,12 +13,14 @@ pub mod key_changes;
 pub mod list_match;
 mod mapped_id;
 pub mod missing_id;
+mod own_id;
 mod parent_in_response;
 pub mod parent_name;
 pub mod path_example;
 pub mod path_parameters;
 pub mod stated_keys;
 mod unbound;
+mod untracked;
 
 pub use self::unbound::unbound;
 

@@ -9,6 +9,7 @@ pub mod polling;
 mod rename;
 pub mod soft_delete;
 mod stated_update;
+mod status;
 mod subpaths;
 pub mod then;
 pub mod update;
@@ -84,6 +85,8 @@ pub fn add_waits(
         api,
         name: &subject.proposal.name,
         is_conventional: mapping.follows(Rule::ConventionalOperations),
+        reads_lifecycle: mapping.follows(Rule::LifecycleStates),
+        has_soft_delete: resource.soft_delete.is_some(),
         create,
         update,
         delete,

@@ -1,6 +1,7 @@
 //! Finds the property that marks a soft-deleted object, such as `deleted_at`. The provider treats such an object as
 //! gone, although it can still be read.
 
+use super::status;
 use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer, keywords};
 use crate::lower::attribute::address;
@@ -54,9 +55,17 @@ pub fn decide(
         {
             let Some(read) = &shapes.read else { return };
             let mut marks = attributes.iter().filter_map(|(name, one)| {
-                Some((name, inferred(api, read, one)?, pointer(attributes, name)?))
+                Some((
+                    name.clone(),
+                    inferred(api, read, one)?,
+                    pointer(attributes, name)?,
+                ))
             });
-            if let Some((name, values, field)) = marks.next() {
+            let mark = match marks.next() {
+                Some(flag) if flag.1.is_empty() => Some(flag),
+                other => final_state(subject, read, attributes).or(other),
+            };
+            if let Some((name, values, field)) = mark {
                 let because =
                     format!("`{name}` marks a deleted object; `soft_delete: none` turns this off");
                 resource
@@ -67,6 +76,26 @@ pub fn decide(
         }
         None => {}
     }
+}
+
+/// The address of a status, its values after the delete, and its place in the object.
+fn final_state(
+    subject: Subject<'_>,
+    read: &Schema,
+    attributes: &AttributeMap,
+) -> Option<(String, Vec<String>, String)> {
+    let context = subject.context;
+    if !context.mapping.follows(Rule::LifecycleStates) {
+        return None;
+    }
+    let delete = context.operation(subject.proposal.delete)?;
+    let statuses = status::find(context.api, &subject.proposal.name, read, attributes);
+    statuses.into_iter().find_map(|one| {
+        let values = one.states.after_delete(context.api, delete);
+        let values = Vec::from_iter(values.into_iter().map(str::to_owned));
+        let field = pointer(attributes, &one.address)?;
+        (!values.is_empty()).then_some((one.address, values, field))
+    })
 }
 
 /// The values by which the attribute marks a deleted object; an empty list means any value. `None` if it is no such

@@ -3,9 +3,11 @@
 //! long-running operation (see `infer::long_running`).
 
 use super::polling::Polling;
+use super::status::Outcomes;
 use super::{lock, then};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, keywords, long_running, receipt};
+use crate::lexicon::states;
 use crate::lower::attribute::{address, collision};
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::version::Rule;
@@ -24,6 +26,9 @@ pub struct Facts<'a> {
     pub name: &'a str,
     /// Whether a delete counts as asynchronous if 202 is any of its statuses, and not only its first success status.
     pub is_conventional: bool,
+    /// Whether `status` classifies the states.
+    pub reads_lifecycle: bool,
+    pub has_soft_delete: bool,
     pub create: &'a Operation,
     pub update: Option<&'a Operation>,
     pub delete: Option<&'a Operation>,
@@ -220,67 +225,141 @@ fn states(facts: Facts<'_>, wire: &str) -> Vec<String> {
 /// The attribute that explains `status`, such as `status_message`.
 fn explanation(status: &str, attributes: &AttributeMap) -> Option<String> {
     let words = ["message", "reason", "detail", "details"];
-    let mut names = [status, "error", "failure"]
-        .into_iter()
-        .flat_map(|of| words.map(|word| format!("{of}_{word}")));
+    let starts = match status.rsplit_once('.') {
+        Some((outer, _)) => [
+            format!("{status}_"),
+            format!("{outer}.error_"),
+            format!("{outer}."),
+        ],
+        None => [
+            format!("{status}_"),
+            "error_".to_owned(),
+            "failure_".to_owned(),
+        ],
+    };
+    let mut names = starts
+        .iter()
+        .flat_map(|start| words.map(|word| format!("{start}{word}")));
     names.find(|name| {
-        attributes.get(name).is_some_and(|one| {
+        attributes.find(name).is_some_and(|one| {
             one.presence == Presence::Computed && one.kind == Kind::String && !one.sensitive
         })
     })
 }
 
-/// The waits that are certain: for a computed status that has a "creating" value, and for an asynchronous deletion.
-fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
-    let mut waits = of_operations(facts, reasons);
-    let accepted = |operation: &Operation| {
-        let mut responses = operation.responses.iter();
-        let success = responses.find(|response| response.status.starts_with('2'));
-        success.is_some_and(|response| response.status == "202")
-    };
+/// What the object's status shows about its writes.
+#[derive(Default)]
+struct Progress {
+    /// The address of the status to wait for.
+    awaited: Option<(String, Outcomes)>,
+    /// Why a deletion takes time.
+    slow_delete: Option<String>,
+    /// Whether a deleted object may never count as gone.
+    may_remain: bool,
+}
+
+fn accepted(operation: &Operation) -> bool {
+    let mut responses = operation.responses.iter();
+    let success = responses.find(|response| response.status.starts_with('2'));
+    success.is_some_and(|response| response.status == "202")
+}
+
+fn takes_time(status: &str, value: &str) -> String {
+    format!("`{status}` may be `{value}`, so a deletion takes time")
+}
+
+fn progress(facts: Facts<'_>) -> Progress {
+    let mut progress = Progress::default();
+    if facts.operations.read.is_none() {
+        progress.may_remain = true;
+        return progress;
+    }
+    for one in super::status::find(facts.api, facts.name, facts.read_schema, facts.attributes) {
+        let deleting = one.states.those(&[states::State::Deleting]).pop();
+        progress.slow_delete = progress
+            .slow_delete
+            .or(deleting.map(|value| takes_time(&one.address, value)));
+        let settled = one
+            .states
+            .those(&[states::State::Ended, states::State::Other]);
+        let may_remain = one.states.has(states::State::Ended)
+            || settled
+                .iter()
+                .any(|value| status::of_object(value) == State::Deleted);
+        progress.may_remain |= may_remain && !facts.has_soft_delete;
+        if progress.awaited.is_none() {
+            let outcomes = one.outcomes(facts.api, facts.create, facts.delete);
+            progress.awaited = outcomes.map(|outcomes| (one.address, outcomes));
+        }
+    }
+    progress
+}
+
+/// Before mapping version 5, only the `enum` of a top-level `status` or `state` counts.
+fn released_progress(facts: Facts<'_>) -> Progress {
     let status = ["status", "state"].into_iter().find_map(|name| {
         let attribute = facts.attributes.get(name)?;
         let is_text = attribute.kind == Kind::String;
         (attribute.presence == Presence::Computed && is_text).then_some((name, attribute))
     });
-    let mut slow_delete = None;
-    let mut disappears = facts.operations.read.is_some();
-    if let Some((name, attribute)) = status {
-        let states = states(facts, &attribute.wire);
-        let of = |kind: State| -> Vec<String> {
-            let some = states
-                .iter()
-                .filter(|state| status::of_object(state) == kind);
-            some.cloned().collect()
+    let Some((name, attribute)) = status else {
+        return Progress {
+            may_remain: facts.operations.read.is_none(),
+            ..Progress::default()
         };
-        let (creating, mut pending, mut done) =
-            (of(State::Creating), of(State::Changing), of(State::Settled));
-        match accepted(facts.create) {
-            true => pending.extend(of(State::Open)),
-            false => done.extend(of(State::Open)),
-        }
-        let is_certain = !creating.is_empty() || accepted(facts.create) && !pending.is_empty();
-        slow_delete = of(State::Deleting)
+    };
+    let states = states(facts, &attribute.wire);
+    let of = |kind: State| -> Vec<String> {
+        let some = states
+            .iter()
+            .filter(|state| status::of_object(state) == kind);
+        some.cloned().collect()
+    };
+    let mut busy = of(State::Creating);
+    let mut done = of(State::Settled);
+    match accepted(facts.create) {
+        true => busy.extend([of(State::Changing), of(State::Open)].concat()),
+        false => done.extend(of(State::Open)),
+    }
+    let fail = of(State::Failed);
+    Progress {
+        awaited: match busy.into_iter().next() {
+            Some(busy) if !done.is_empty() => {
+                Some((name.to_owned(), Outcomes { busy, done, fail }))
+            }
+            _ => None,
+        },
+        slow_delete: of(State::Deleting)
             .pop()
-            .map(|state| format!("`{name}` may be `{state}`, so a deletion takes time"));
-        disappears = of(State::Deleted).is_empty();
-        if is_certain && !done.is_empty() {
-            let sign = match creating.first().or(pending.first()) {
-                Some(state) => format!("`{name}`, which only the API sets, may be `{state}`"),
-                None => String::new(),
-            };
-            reasons.push(infer::reason("wait.status", sign));
-            let mut after = vec![LifeStep::Create];
-            after.extend(facts.operations.update.as_ref().map(|_| LifeStep::Update));
-            waits.push(Wait {
-                after,
-                sign: Sign::Attribute(name.to_owned()),
-                done,
-                fail: of(State::Failed),
-                message: explanation(name, facts.attributes).unwrap_or_default(),
-                ..gone()
-            });
-        }
+            .map(|value| takes_time(name, &value)),
+        may_remain: !of(State::Deleted).is_empty(),
+    }
+}
+
+/// The waits that are certain: for a computed status that has a "creating" value, and for an asynchronous deletion.
+fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
+    let mut waits = of_operations(facts, reasons);
+    let Progress {
+        awaited,
+        mut slow_delete,
+        may_remain,
+    } = match facts.reads_lifecycle {
+        true => progress(facts),
+        false => released_progress(facts),
+    };
+    if let Some((name, Outcomes { busy, done, fail })) = awaited {
+        let because = format!("`{name}`, which only the API sets, may be `{busy}`");
+        reasons.push(infer::reason("wait.status", because));
+        let mut after = vec![LifeStep::Create];
+        after.extend(facts.operations.update.as_ref().map(|_| LifeStep::Update));
+        waits.push(Wait {
+            after,
+            message: explanation(&name, facts.attributes).unwrap_or_default(),
+            sign: Sign::Attribute(name),
+            done,
+            fail,
+            ..gone()
+        });
     }
     let may_be_accepted =
         |delete| facts.is_conventional && infer::wording::has_status(delete, "202");
@@ -292,7 +371,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     }
     if let Some(because) = slow_delete
         && facts.operations.delete.is_some()
-        && disappears
+        && !may_remain
     {
         reasons.push(infer::reason("wait.gone", because));
         waits.push(gone());

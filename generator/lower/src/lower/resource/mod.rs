@@ -18,6 +18,7 @@ mod element;
 mod link;
 pub mod list_resource;
 pub mod missing_create;
+mod open_keys;
 pub mod refresh;
 mod root;
 mod secrets;
@@ -129,6 +130,7 @@ fn from_crud<'a>(
     {
         update::keep_create_only(&resource.operations, &mut resource.attributes);
     }
+    open_keys::show(subject, &mut resource);
     shown_once::add(subject, crud, shapes, &mut resource);
     secrets::mark_in_context(subject, create, &mut resource);
     let completed = root.settings.completed(&resource.attributes);

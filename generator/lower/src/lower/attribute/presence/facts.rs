@@ -41,6 +41,8 @@ pub struct Facts<'a> {
     pub is_always_read: bool,
     /// It contains a secret that has no attribute of its own to mark sensitive.
     pub holds_secret: bool,
+    /// It is a member of a JSON Web Key.
+    pub is_in_jwk: bool,
     /// The default of the document, if it is one that the schema allows.
     pub default: Option<Literal>,
 }
@@ -71,6 +73,7 @@ impl<'a> Facts<'a> {
             required_in_update: false,
             version: scope.version,
             masked: false,
+            is_in_jwk: false,
             is_derived: false,
             is_empty_unless_set: false,
             describes_target: false,

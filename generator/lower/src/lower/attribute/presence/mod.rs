@@ -3,6 +3,7 @@
 //! Generated providers most often go wrong here, so each decision is a table of rules. The first rule that matches
 //! decides, and its name is recorded in the model as the reason.
 
+mod described_secrets;
 mod facts;
 mod removal;
 
@@ -256,7 +257,7 @@ const SENSITIVE: &[Rule<bool>] = &[
         |facts, _| (facts.schema.format == "password").then_some(true),
     ),
     rule(
-        "sensitive.write_only",
+        Fact::HiddenAsWriteOnly.rule(),
         "the document marks it as write-only",
         |facts, _| {
             let hides = secrets::hides_write_only(facts.name, facts.schema, facts.kind);
@@ -280,6 +281,11 @@ const SENSITIVE: &[Rule<bool>] = &[
             let called = ["key", "value"].contains(&facts.name);
             (facts.read_back == ReadBack::Once && called && facts.kind.is_text()).then_some(true)
         },
+    ),
+    rule(
+        "sensitive.described",
+        "its name, description or example is that of a secret; `sensitive: false` shows it",
+        described_secrets::hides,
     ),
 ];
 

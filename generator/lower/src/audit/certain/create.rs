@@ -1,16 +1,15 @@
-//! Can the create make an object, and does it leave other people's objects alone?
+//! Can the create make an object?
 
-use super::finding::listed;
-use super::subject::Subject;
-use super::{Finding, Kind, Repair, words};
+use crate::audit::subject::Subject;
+use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
-use crate::model::{self, Attribute, Method};
+use crate::lexicon::{last_word, writes};
+use crate::model::{Method, OnConflict};
 use crate::openapi::{self, Location, Operation};
 use tfsdk_conventions::id;
-use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
-    Vec::from_iter(only_edits(subject).into_iter().chain(shared_list(subject)))
+    Vec::from_iter(only_edits(subject))
 }
 
 /// The parameter in the last segment of a path.
@@ -36,24 +35,26 @@ fn only_edits(subject: &Subject<'_>) -> Option<Finding> {
             .step(role)
             .is_some_and(|one| one.call.path == create.call.path)
     };
-    let is_own_key = subject.resource.import.last() == Some(address);
+    let is_own_key = subject.is_id(address);
     let has_201 = documented.responses.iter().any(|one| one.status == "201");
+    let adopts = subject.resource.on_conflict == OnConflict::Adopt;
     if !is_own_key
+        || adopts && subject.resource.operations.delete.is_none()
         || !(is_own_url(Role::Read) || is_own_url(Role::Delete))
         || has_201
-        || words::may_create(documented)
+        || writes::may_create(documented)
     {
         return None;
     }
-    let is_edit = words::edits(documented);
+    let is_edit = writes::edits(documented);
     let declared = documented.parameter_in(Location::Path, parameter);
-    let is_assigned = declared.is_some_and(|one| words::says_assigned(&one.description));
+    let is_assigned = declared.is_some_and(|one| writes::says_assigned(&one.description));
     // An association has no values of its own, and a setting is named after what it belongs to.
     let has_values = subject.members.iter().any(|one| one.is_sent_argument());
     let deletes = subject.resource.operations.delete.is_some();
     let evidence = match () {
         () if !has_values => return None,
-        () if is_edit && (words::is_opaque_id(parameter) || deletes && has_collection(subject)) => {
+        () if is_edit && (writes::is_opaque_id(parameter) || has_collection(subject)) => {
             "is described as an update".to_owned()
         }
         () if is_assigned => format!("takes a `{{{parameter}}}` that the server assigns"),
@@ -68,7 +69,27 @@ fn only_edits(subject: &Subject<'_>) -> Option<Finding> {
         documented.call()
     );
     let repair = real_create(subject).map(|one| Repair::entry("create", one.call()));
-    Some(Finding::new(Kind::CreateEdits, "", &documented.position, message).repaired_by(repair))
+    // The first "update" often makes a named value, or a link to an object that exists elsewhere.
+    let is_named = id::NATURAL.contains(&last_word(parameter).as_str());
+    let may_make =
+        create.call.method == Method::Put && exists_elsewhere(subject) || is_named && !is_assigned;
+    let finding = Finding::new(Kind::CreateEdits, "", &documented.position, message);
+    Some(finding.repaired_by(repair).certain_if(!may_make))
+}
+
+/// Whether the end of the create's path also addresses an object by itself: `/members/{member}` below a team.
+fn exists_elsewhere(subject: &Subject<'_>) -> bool {
+    let path = &subject.create.documented.path;
+    let mut reads = subject
+        .api
+        .operations
+        .iter()
+        .filter(|one| one.method == openapi::Method::Get);
+    reads.any(|one| {
+        last_parameter(&one.path) == last_parameter(path)
+            && one.path.matches('{').count() < path.matches('{').count()
+            && one.path.rsplit('/').nth(1) == path.rsplit('/').nth(1)
+    })
 }
 
 /// Whether the objects can be listed or posted. A named value without that is mostly set by its first "update".
@@ -95,70 +116,11 @@ fn real_create<'a>(subject: &Subject<'a>) -> Option<&'a Operation> {
     let object = &subject.read.schemas.first()?.position;
     let mut all = api.operations.iter().filter(|one| {
         one.method == openapi::Method::Post
-            && words::may_create(one)
+            && writes::may_create(one)
             && one
                 .success()
                 .is_some_and(|response| api.schema(response).position == *object)
     });
     let first = all.next()?;
     all.next().is_none().then_some(first)
-}
-
-/// The resource is nothing but lists of named objects, which its create replaces as a whole.
-fn shared_list(subject: &Subject<'_>) -> Option<Finding> {
-    let resource = subject.resource;
-    let create = subject.create;
-    let read = subject.step(Role::Read)?;
-    let is_replaced = create.call.method == Method::Put && create.call.path == read.call.path;
-    let is_replaced = is_replaced && !words::only_adds(create.documented);
-    // The list of one parent belongs to whoever manages that parent.
-    let is_global = create
-        .call
-        .path_parameters
-        .keys()
-        .all(|name| words::is_scope(name));
-    if !is_replaced
-        || !is_global
-        || resource.operations.delete.is_some()
-        || !resource.owns_listed.is_empty()
-    {
-        return None;
-    }
-    let arguments = subject
-        .members
-        .iter()
-        .filter(|one| one.outer.is_empty() && one.is_sent_argument());
-    let arguments = Vec::from_iter(arguments);
-    let keys: Option<Vec<&str>> = arguments
-        .iter()
-        .map(|one| element_key(one.attribute))
-        .collect();
-    let keys = keys.filter(|keys| !keys.is_empty())?;
-    let names = Vec::from_iter(arguments.iter().map(|one| one.name));
-    let message = format!(
-        "`{}` replaces all of {}, so a create removes the elements that Terraform did not make",
-        create.documented.call(),
-        listed(&names)
-    );
-    let finding = Finding::new(Kind::ListShared, "", &create.documented.position, message);
-    let settings = names.iter().zip(keys).map(|(name, key)| {
-        let order = Value::object([("key", key.into())]);
-        (
-            *name,
-            Value::object([("own", "listed".into()), ("order", order)]),
-        )
-    });
-    Some(finding.repaired_by([Repair::entry("attributes", Value::object(settings))]))
-}
-
-/// The member that names the objects of a list.
-fn element_key(attribute: &Attribute) -> Option<&'static str> {
-    let (model::Kind::List(element) | model::Kind::Set(element)) = &attribute.kind else {
-        return None;
-    };
-    let members = element.object()?;
-    id::NATURAL
-        .iter()
-        .copied()
-        .find(|key| members.contains_key(*key))
 }

@@ -1,0 +1,260 @@
+//! Does every key that a request needs have a source, in the configuration or in a documented response?
+
+use crate::audit::subject::{Member, Step, Subject, pointer};
+use crate::audit::{Finding, Kind, Repair};
+use crate::fit::Role;
+use crate::fit::body::{Body, is_sent};
+use crate::model::{LifeStep, Presence, Sign};
+use crate::naming::fold;
+use crate::openapi::{Location, Method, Shape};
+use crate::source::Tree;
+use tfsdk_conventions::suggestion::Value;
+use tfsdk_conventions::{envelope, id};
+
+pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
+    let mut found = Vec::new();
+    for step in subject.steps.iter().filter(|one| one.role != Role::Create) {
+        let keys = needed(*step).filter_map(|address| subject.member(address));
+        let missing = keys.filter(|key| !has_source(subject, *step, key));
+        found.extend(missing.map(|key| missing_key(subject, *step, key)));
+    }
+    found
+}
+
+/// The attributes without which the request cannot be built, or its object not be found.
+fn needed(step: Step<'_>) -> impl Iterator<Item = &String> {
+    let required = step.call.query.iter().filter(move |(name, _)| {
+        let parameter = step.documented.parameter_in(Location::Query, name);
+        parameter.is_some_and(|one| one.required)
+    });
+    (step.call.path_parameters.values())
+        .chain(step.call.among.values())
+        .chain(required.filter_map(|(_, value)| value.attribute()))
+}
+
+fn has_source(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> bool {
+    let resource = subject.resource;
+    let attribute = key.attribute;
+    let is_configured = matches!(attribute.presence, Presence::Required | Presence::Constant)
+        || attribute.default.is_some()
+        || resource.from_provider.contains_key(&key.address);
+    // A key that no property has is named after its parameter, in braces.
+    let is_in = |body: &Body| {
+        !attribute.wire.starts_with('{') && key.in_response(subject.api, body).exists()
+    };
+    is_configured
+        || !resource.hooks.is_empty()
+        || is_in(&subject.created)
+        || step.role != Role::Read && is_in(&subject.read)
+        || subject.is_id(&key.address) && is_id_obtained(subject, key)
+}
+
+/// Whether the provider has another way to the new object's id than the attribute's own property.
+fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
+    let resource = subject.resource;
+    let create = subject.create;
+    let polls_task = resource.waiting.waits.iter().any(|wait| {
+        wait.after.contains(&LifeStep::Create) && !matches!(wait.sign, Sign::Attribute(_))
+    });
+    let mut headers = create
+        .documented
+        .responses
+        .iter()
+        .flat_map(|one| &one.headers);
+    let is_in_example = subject
+        .response_examples(create.documented)
+        .iter()
+        .any(|(example, _)| {
+            let object = example.at(&pointer(&create.call.unwraps));
+            let wire = key.attribute.wire.trim_matches(['{', '}']);
+            let has_id = |one: &Tree| one.at(&pointer(wire)).or(one.get("id")).is_some();
+            object.is_some_and(|one| has_id(one) || one.get("data").is_some_and(has_id))
+        });
+    create.call.told.is_some()
+        || resource.find.is_some() && key.attribute.is_readable()
+        || polls_task
+        || headers.any(|name| name.eq_ignore_ascii_case("location"))
+        || is_in_example
+        || id_parameter(subject, key).is_some_and(|parameter| {
+            let response = Body::response(subject.api, Some(create.documented), "");
+            is_scalar(&response) || has_candidate(subject, &response, &fold(parameter), 0)
+        })
+}
+
+/// The parameter that the key fills in the object's own URL.
+fn id_parameter<'a>(subject: &Subject<'a>, key: &Member<'_>) -> Option<&'a String> {
+    let mut parameters = subject
+        .resource
+        .operations
+        .direct_read()?
+        .path_parameters
+        .iter();
+    parameters
+        .find(|(_, own)| **own == key.address)
+        .map(|(name, _)| name)
+}
+
+fn is_scalar(body: &Body) -> bool {
+    (body.schemas.iter()).any(|one| {
+        matches!(
+            one.shape,
+            Shape::String | Shape::Integer | Shape::Number | Shape::Scalar(_)
+        )
+    })
+}
+
+/// Whether the response has a value that the provider tries as the id, by reading the object with it: one that is named
+/// like an id or a link, also inside an envelope that is no argument.
+fn has_candidate(subject: &Subject<'_>, body: &Body, parameter: &str, depth: usize) -> bool {
+    const DEEPEST: usize = 3;
+    let api = subject.api;
+    let is_noun = |name: &str| name.len() > 2 && fold(subject.type_name).ends_with(name);
+    let names = body.names(api);
+    names.iter().any(|name| {
+        let folded = fold(name);
+        let mut value = body.at(api, pointer("").child(name).as_str());
+        if is_scalar(&value) {
+            let mut owners = id::in_responses().filter_map(|id| folded.strip_suffix(id));
+            return folded == parameter
+                || id::is_self_link(&folded)
+                || owners.any(|owner| {
+                    owner.is_empty()
+                        || is_noun(owner)
+                        || matches!(owner, "resource" | "object" | "entity" | "target")
+                });
+        }
+        if value
+            .schemas
+            .iter()
+            .any(|one| matches!(one.shape, Shape::Array(_)))
+        {
+            value = value.elements(api);
+        }
+        let mut attributes = subject.resource.attributes.values();
+        let is_argument =
+            attributes.any(|one| one.wire == *name && one.presence != Presence::Computed);
+        let is_envelope = match is_argument {
+            true => envelope::is_generic(&folded),
+            false => {
+                is_noun(&folded)
+                    || folded == "result"
+                    || envelope::may_hold_id(&folded)
+                    || names.len() == 1
+            }
+        };
+        is_envelope
+            && depth < DEEPEST
+            && (value.is_free_form() || has_candidate(subject, &value, parameter, depth + 1))
+    })
+}
+
+fn missing_key(subject: &Subject<'_>, step: Step<'_>, key: &Member<'_>) -> Finding {
+    let create = subject.create.documented;
+    let address = &key.address;
+    let lack = match create.success() {
+        Some(_) if subject.created.is_free_form() => {
+            format!("the response of `{}` names no properties", create.call())
+        }
+        Some(_) => format!("the response of `{}` does not have it", create.call()),
+        None => format!("`{}` documents no JSON response", create.call()),
+    };
+    let setting = match key.attribute.presence {
+        Presence::Computed => "it cannot be configured",
+        _ => "it is optional",
+    };
+    let message = format!(
+        "`{}` needs `{address}`, but {setting} and {lack}, so a new object may be orphaned",
+        step.documented.call()
+    );
+    let mut repairs = Vec::new();
+    if subject.is_id(address) {
+        repairs.extend(id_in_response(subject, key).map(|place| Repair::entry("id", place)));
+        repairs.extend(lookup(subject));
+    }
+    if is_sent(key.attribute) && id::NATURAL.contains(&key.name) {
+        repairs.insert(0, Repair::rule(&[address], "required", true));
+    }
+    let finding = Finding::new(Kind::KeyMissing, address, &create.position, message);
+    let is_certain = key.attribute.presence == Presence::Computed && is_response_complete(subject);
+    finding.repaired_by(repairs).certain_if(is_certain)
+}
+
+/// Whether the document can be believed that the create returns no more than it shows. Many omit a response or a
+/// `Location` header, in which the provider would still find the id.
+fn is_response_complete(subject: &Subject<'_>) -> bool {
+    const FEWEST: usize = 4;
+    let api = subject.api;
+    let create = subject.create.documented;
+    let response = Body::response(api, Some(create), "");
+    if response.exists() && !response.is_free_form() {
+        // A schema that requests share often omits the id, which the server does return.
+        let is_object = subject.created.names(api) == subject.read.names(api);
+        return !is_object;
+    }
+    if create.responses.iter().all(|one| one.status == "204") {
+        return !create.responses.is_empty();
+    }
+    let posts = Vec::from_iter(
+        api.operations
+            .iter()
+            .filter(|one| one.method == Method::Post),
+    );
+    let described = posts.iter().filter(|one| {
+        let response = Body::response(api, Some(one), "");
+        response.exists() && !response.is_free_form()
+    });
+    described.count() >= FEWEST.max(posts.len() / 2)
+}
+
+/// The only property of the create's response, at its top or one level down, that is named like the object's id.
+fn id_in_response(subject: &Subject<'_>, key: &Member<'_>) -> Option<String> {
+    let api = subject.api;
+    let response = Body::response(api, Some(subject.create.documented), "");
+    let is_own = |name: &str| {
+        let folded = fold(name);
+        let noun = folded.strip_suffix("id").filter(|noun| !noun.is_empty());
+        folded == fold(key.name)
+            || folded == "id"
+            || noun.is_some_and(|noun| fold(subject.type_name).ends_with(noun))
+    };
+    let is_envelope = |name: &str| {
+        envelope::is_generic(&fold(name)) || fold(subject.type_name).ends_with(&fold(name))
+    };
+    let mut places = Vec::new();
+    for name in response.names(api) {
+        let outer = pointer("").child(&name);
+        if is_own(&name) {
+            places.push(outer);
+        } else if is_envelope(&name) {
+            let inner = response.at(api, outer.as_str()).names(api);
+            places.extend(
+                inner
+                    .iter()
+                    .filter(|one| is_own(one))
+                    .map(|one| outer.child(one)),
+            );
+        }
+    }
+    match &places[..] {
+        [only] => Some(only.to_string()),
+        _ => None,
+    }
+}
+
+/// A search of the list for a required name.
+fn lookup(subject: &Subject<'_>) -> Option<Repair> {
+    let operations = &subject.resource.operations;
+    let searched = operations
+        .read
+        .as_ref()
+        .filter(|read| !read.among.is_empty());
+    let list = operations.list.as_ref().or(searched)?;
+    let (name, attribute) = id::UNIQUE.iter().find_map(|name| {
+        let attribute = subject.resource.attributes.get(*name)?;
+        let is_usable = attribute.presence == Presence::Required && attribute.is_readable();
+        is_usable.then_some((*name, attribute))
+    })?;
+    let condition = Value::object([(attribute.wire.as_str(), name.into())]);
+    let find = Value::object([("list", list.call().into()), ("where", condition)]);
+    Some(Repair::entry("find", find))
+}

@@ -1,0 +1,152 @@
+//! The names, descriptions and examples of secrets, beyond the names in `tfsdk_conventions::secret`.
+
+use super::{first_sentence, has_phrase, sentences};
+use tfsdk_conventions::is_listed;
+
+/// Whether the snake-case name is that of a secret, and the description does not deny it.
+pub fn is_named(name: &str, description: &str) -> bool {
+    const LAST_WORDS: &str = "apikey apisecret apitoken authtoken cvc cvc2 cvv cvv2 kubeconfig passcode privkey \
+        secretkey";
+    const KEYS: &str = "auth authentication cipher decryption encryption hmac license master preshared priv shared \
+        signing stream";
+    const ENDINGS: &[&str] = &[
+        "card_number",
+        "card_security_code",
+        "card_verification_code",
+        "community_string",
+        "connection_string",
+        "key_private",
+        "recovery_codes",
+        "snmp_community",
+        "token_plaintext",
+    ];
+    const OTHER_PASSES: &str = "boarding by day first last multi proxy season second single two";
+    let mut words = name.rsplit('_');
+    let last = words.next().unwrap_or_default();
+    let before = words.next().unwrap_or_default();
+    let is_secret = match last {
+        "key" => is_listed(before, KEYS) || name.starts_with("private_"),
+        "pass" | "pw" if description.is_empty() => !is_listed(before, OTHER_PASSES),
+        "pass" | "pw" => has_phrase(description, &["passw", "passphrase"]),
+        _ => is_listed(last, LAST_WORDS) || ENDINGS.iter().any(|end| name.ends_with(end)),
+    };
+    is_secret && !is_denied(name, description)
+}
+
+/// Whether the value is public, masked, or only refers to a secret.
+pub fn is_denied(name: &str, description: &str) -> bool {
+    const DENIALS: &[&str] = &[
+        "not secret",
+        "not a secret",
+        "non-secret",
+        "not sensitive",
+        "last 4",
+        "last four",
+    ];
+    const REFERENCES: &str = "arn at by cel date expr expression field file fingerprint hint id identifier ids label \
+        method mode name names path policy prefix ref reference sid status time type uuid version";
+    let subject = subject(first_sentence(description));
+    let is_open = |word: &str| is_listed(word, "public publishable masked");
+    // A generated description such as "The privKey field" says nothing.
+    let is_reference = |word: &String| word != "field" && is_listed(word, REFERENCES);
+    name.split('_').any(is_open)
+        || is_listed(name.rsplit('_').next().unwrap_or_default(), REFERENCES)
+        || subject.iter().any(|word| is_open(word))
+        || subject.last().is_some_and(is_reference)
+        || has_phrase(description, DENIALS)
+}
+
+/// Whether the subject of the description, or of a sentence that begins with "this", is a secret.
+pub fn is_described(name: &str, description: &str) -> bool {
+    const HINTS: &[&str] = &["pass", "secret", "key", "token", "sensitive"];
+    const WARNINGS: &[&str] = &[
+        "be considered sensitive",
+        "keep it secret",
+        "keep this secret",
+        "kept secret",
+        "like a password",
+        "value is sensitive",
+    ];
+    const CONTENTS: &[&str] = &[
+        "contains the password",
+        "includes the password",
+        "including password",
+        "including the password",
+    ];
+    if !has_phrase(description, HINTS) {
+        return false;
+    }
+    let mut all = sentences(description);
+    let is_link = name.ends_with("url") || name.ends_with("uri");
+    let is_subject = all.next().is_some_and(is_about_secret)
+        || all.any(|one| one.starts_with("This ") && is_about_secret(one));
+    let is_secret = match is_link {
+        true => has_phrase(description, CONTENTS),
+        false => is_subject,
+    };
+    (is_secret || has_phrase(description, WARNINGS)) && !is_denied(name, description)
+}
+
+/// Whether an example is a private key, or has a URI with a password.
+pub fn is_shown_by(example: &str) -> bool {
+    let is_private_key = example.starts_with("-----BEGIN")
+        && example
+            .lines()
+            .next()
+            .is_some_and(|line| line.contains(" PRI"));
+    let has_password = |rest: &str| {
+        let authority = rest.split(['/', ' ']).next().unwrap_or_default();
+        let user = authority.rsplit_once('@').map(|(user, _)| user);
+        user.is_some_and(|user| user.contains(':'))
+    };
+    is_private_key || example.split("://").skip(1).any(has_password)
+}
+
+/// Whether a member of a JSON Web Key is private (RFC 7518, section 6).
+pub fn is_private_in_jwk(property: &str) -> bool {
+    is_listed(property, "d p q dp dq qi oth k")
+}
+
+fn is_about_secret(sentence: &str) -> bool {
+    const KEYS: &str = "api encryption pre-shared private sdk secret shared";
+    const TOKENS: &str = "access api auth authentication bearer refresh secret session";
+    const MOST_WORDS: usize = 6;
+    let words = subject(sentence);
+    // An article further on follows a verb: "Requires a bearer token".
+    let has_verb = words
+        .iter()
+        .skip(1)
+        .any(|word| is_listed(word, "a an the these this your"));
+    let is_command = words.first().is_some_and(|first| {
+        is_listed(
+            first.trim_end_matches('s'),
+            "allow change disable enable forgot require reset select show use validate",
+        )
+    });
+    let is_secret = match &words[..] {
+        [.., kind, last] if last == "key" => is_listed(kind, KEYS),
+        [.., kind, last] if last == "token" => is_listed(kind, TOKENS),
+        [.., last] => is_listed(last, "passcode passphrase password secret"),
+        [] => false,
+    };
+    is_secret && !has_verb && !is_command && words.len() <= MOST_WORDS
+}
+
+/// The lower-case words of the noun phrase with which a sentence begins.
+fn subject(sentence: &str) -> Vec<String> {
+    const AFTER: &str = "about above after as at before below by can for from generated if in is must of on or \
+        required sent shared should string that to used when whether which will with without";
+    let clause = sentence.split([',', ';', ':', '(']).next();
+    let words = clause.unwrap_or_default().split_whitespace();
+    let words = words.map(|word| word.trim_matches(|one: char| !one.is_alphanumeric()));
+    let mut words = Vec::from_iter(words.map(str::to_lowercase));
+    // In "the shared key" and "the generated password", those words are adjectives.
+    let is_adjective = |index: usize| {
+        let next = words.get(index + 1);
+        words[index].ends_with("ed")
+            && next.is_some_and(|next| is_listed(next, "key password secret"))
+    };
+    let end = (0..words.len()).find(|at| is_listed(&words[*at], AFTER) && !is_adjective(*at));
+    words.truncate(end.unwrap_or(words.len()));
+    words
+}

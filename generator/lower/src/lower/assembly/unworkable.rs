@@ -1,0 +1,26 @@
+//! Makes a candidate of a resource that the audit is certain cannot work, after every rule has had its chance to repair
+//! it.
+
+use crate::audit::Kind;
+use crate::infer::line;
+use crate::lower::context::Subject;
+use crate::model::{Confidence, Doubt, Resource};
+
+/// A low-confidence doubt for the worst certain finding that the mapping has not dismissed.
+pub fn doubt(subject: Subject<'_>, type_name: &str, resource: &Resource) -> Option<Doubt> {
+    let context = subject.context;
+    let mut found = context.audit?.certain(type_name, resource).into_iter();
+    let dismissed = &context.mapping.provider.hooks.dismissed;
+    let finding = found.find(|one| !one.is_dismissed(dismissed, &subject.proposal.name))?;
+    let create = context.operation(subject.proposal.create)?;
+    let rule = match finding.kind {
+        Kind::KeyMissing => "create.untracked",
+        _ => "create.unworkable",
+    };
+    Some(Doubt {
+        rule: rule.to_owned(),
+        because: finding.message,
+        confidence: Confidence::Low,
+        alternatives: vec![line("create", &create.call())],
+    })
+}

@@ -1,0 +1,94 @@
+//! Finds the id that the server gives an object where its name does not match the path parameter, and keeps arguments
+//! that are no keys out of that parameter.
+
+use super::path_parameters::Paths;
+use crate::lexicon::{first_sentence, has_phrase, split, writes};
+use crate::mapping::version::Rule;
+use crate::model::{Attribute, AttributeMap, Kind, Presence};
+use crate::naming;
+use crate::openapi::Shape;
+use crate::source::Tree;
+use tfsdk_conventions::{id, is_listed};
+
+/// Corrects the `candidates` for the last path parameter, which are in order of preference.
+pub fn correct(
+    paths: &Paths<'_>,
+    parameter: &str,
+    attributes: &AttributeMap,
+    candidates: &mut Vec<String>,
+) {
+    if !paths.subject.context.mapping.follows(Rule::OwnIds) {
+        return;
+    }
+    let declared = paths.item.parameter(parameter);
+    let mut words = split(first_sentence(declared.map_or("", |one| &one.description)));
+    words.extend(split(parameter));
+    let takes_name = words
+        .iter()
+        .any(|word| is_listed(word, "alias code name slug"));
+    let takes_id = words.iter().any(|word| writes::is_opaque_id(word));
+    let natural = candidates.iter().rposition(|name| name == id::NATURAL[0]);
+    if let Some(own) = named_after_object(paths, attributes) {
+        match natural {
+            Some(at) if takes_id && !takes_name => candidates.insert(at, own),
+            _ if takes_id || !takes_name => candidates.push(own),
+            _ => {}
+        }
+    }
+    let is_text_argument = |name: &String| {
+        let is_argument =
+            |one: &Attribute| one.kind == Kind::String && one.presence != Presence::Computed;
+        attributes.get(name).is_some_and(is_argument) && !writes::is_opaque_id(name)
+    };
+    if takes_id && !takes_name && is_numeric(paths, parameter) {
+        candidates.retain(|name| !is_text_argument(name));
+    } else if !takes_name && returns_bare_id(paths) {
+        let parameter = naming::fold(parameter);
+        candidates
+            .retain(|name| !is_text_argument(name) || parameter.ends_with(&naming::fold(name)));
+    }
+}
+
+/// The only attribute such as `gid`, `entity_id` or, for a `Widget`, `widget_id`.
+fn named_after_object(paths: &Paths<'_>, attributes: &AttributeMap) -> Option<String> {
+    let noun = naming::fold(&paths.subject.proposal.noun);
+    let schema = paths.shapes.read.as_ref().and_then(|read| read.name());
+    let schema = naming::fold(&schema.unwrap_or_default());
+    let is_own = |name: &str, attribute: &Attribute| {
+        let owner = naming::fold(name.rsplit_once('_').map_or("", |(owner, _)| owner));
+        let is_assigned = attribute.presence == Presence::Computed;
+        let is_shared = || {
+            let bodies = paths.declared(&attribute.wire).bodies;
+            let both = bodies.create.zip(bodies.read);
+            both.is_some_and(|(sent, read)| !sent.required && sent.schema == read.schema)
+        };
+        let is_named = owner.is_empty() || owner == "entity" || owner == noun || owner == schema;
+        is_named
+            && writes::is_opaque_id(name)
+            && attribute.is_readable()
+            && (is_assigned || is_shared())
+    };
+    let mut all = attributes.iter().filter(|(name, one)| is_own(name, one));
+    let (name, _) = all.next()?;
+    all.next().is_none().then(|| name.clone())
+}
+
+fn is_numeric(paths: &Paths<'_>, parameter: &str) -> bool {
+    let api = paths.subject.context.api;
+    let schema = paths.parameter(parameter).map(|one| api.schema(one));
+    schema.is_some_and(|one| matches!(one.shape, Shape::Integer | Shape::Number))
+}
+
+/// Whether the create returns a scalar that is no message.
+fn returns_bare_id(paths: &Paths<'_>) -> bool {
+    let Some(response) = paths.create.success() else {
+        return false;
+    };
+    let schema = paths.subject.context.api.schema(response);
+    let example = schema.example.as_ref().and_then(Tree::as_str);
+    let is_prose = |text: &str| text.contains(' ') || text.chars().all(char::is_alphabetic);
+    let is_message = !schema.values.is_empty()
+        || example.is_some_and(is_prose)
+        || has_phrase(&schema.description, &["message", "status", "task", "job"]);
+    matches!(schema.shape, Shape::String | Shape::Integer) && !is_message
+}

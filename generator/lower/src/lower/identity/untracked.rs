@@ -1,0 +1,106 @@
+//! Tracks a new object whose create does not return it: by an id under another name, or by its arguments in a list.
+
+use crate::fit::body::Body;
+use crate::infer::{self, json_pointer};
+use crate::lexicon::{split, writes};
+use crate::lower::context::Subject;
+use crate::lower::field::per_body::Shapes;
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Sent, Told};
+use crate::naming::{fold, singular};
+use crate::openapi::{Api, Method, Operation, Schema};
+use std::collections::BTreeMap;
+use tfsdk_conventions::{envelope, is_listed};
+
+/// The only place in the create's response that is named like the id of the resource's objects.
+pub fn id_in_response(subject: Subject<'_>, create: &Operation) -> Option<Told> {
+    const DEEPEST: usize = 3;
+    let api = subject.context.api;
+    let noun = fold(&subject.proposal.noun);
+    let is_noun = |name: &str| name.len() > 2 && noun.ends_with(&singular(name));
+    let is_own = |name: &str, is_nested: bool| {
+        let mut words = split(name);
+        words.pop();
+        words.retain(|word| !is_listed(word, "created new"));
+        writes::is_opaque_id(name) && (is_noun(&words.concat()) || words.is_empty() && is_nested)
+    };
+    let mut objects = vec![(String::new(), infer::flat(api, create.success()?))];
+    for depth in 0..DEEPEST {
+        let mut found = Vec::new();
+        for (outer, object) in std::mem::take(&mut objects) {
+            for property in object.properties() {
+                let place = format!("{outer}{}", json_pointer::of(&[&property.name]));
+                let value = infer::flat(api, &property.schema);
+                let name = fold(&property.name);
+                if !infer::is_single(&value.shape) {
+                    if is_noun(&name) || name.starts_with(&noun) || envelope::is_generic(&name) {
+                        objects.push((place, value));
+                    }
+                } else if is_own(&property.name, depth > 0) {
+                    found.push(place);
+                }
+            }
+        }
+        if !found.is_empty() {
+            return (found.len() == 1).then(|| Told::Answer(found.remove(0)));
+        }
+    }
+    None
+}
+
+/// The read of the parent, if the create returns that parent. Its `id` is then not that of the new object.
+pub fn returned_parent<'a>(
+    subject: Subject<'a>,
+    create: &Operation,
+    shapes: &Shapes,
+) -> Option<&'a Operation> {
+    let context = subject.context;
+    let api = context.api;
+    let parent = &create.path[..=create.path.rfind("}/")?];
+    let read = context.operation(context.calls.at(Method::Get, &infer::key(parent)))?;
+    let returned = Body::response(api, Some(create), "").names(api);
+    let object = shapes.read.as_ref()?;
+    let created = shapes.created.as_ref()?;
+    let is_object = created
+        .properties()
+        .iter()
+        .all(|one| object.property(&one.name).is_some());
+    let is_same = match returned.len() {
+        0 => false,
+        1 => api.schema(create.success()?).position == api.schema(read.success()?).position,
+        _ => returned == Body::response(api, Some(read), "").names(api),
+    };
+    (is_same && !is_object).then_some(read)
+}
+
+/// The place of the list of such objects in the response of their parent's `read`.
+pub fn children_in(api: &Api, read: &Operation, object: &Schema) -> Option<String> {
+    let parent = infer::flat(api, read.success()?);
+    let list = parent.properties().iter().find(|one| {
+        let schema = api.schema(&one.schema);
+        schema
+            .element()
+            .is_some_and(|element| api.schema(element).position == object.position)
+    })?;
+    Some(json_pointer::of(&[&list.name]))
+}
+
+/// The required arguments that a list's `element` shows, by property. Together they identify a new object, if one of
+/// them is a name or a reference.
+pub fn joint_key(attributes: &AttributeMap, element: &Schema) -> Option<BTreeMap<String, String>> {
+    const NAMES: &str =
+        "address alias domain email host hostname id label login name title url username";
+    let is_shown = |one: &Attribute| {
+        one.presence == Presence::Required
+            && matches!(one.kind, Kind::String | Kind::Integer)
+            && one.sent != Sent::Never
+            && one.is_readable()
+            && !one.sensitive
+            && element.property(&one.wire).is_some()
+    };
+    let is_name = |name: &str| is_listed(name.rsplit('_').next().unwrap_or_default(), NAMES);
+    let keys = attributes
+        .iter()
+        .filter(|(name, one)| is_name(name) && is_shown(one));
+    let keys = BTreeMap::from_iter(keys.map(|(name, one)| (one.wire.clone(), name.clone())));
+    (!keys.is_empty()).then_some(keys)
+}

@@ -1,0 +1,120 @@
+//! Reads an object's lifecycle from the documented values of its status: which end a wait, which are failures, and
+//! which mean that the object is gone.
+
+use crate::fit::body::Body;
+use crate::infer::wording;
+use crate::lexicon::split;
+use crate::lexicon::states::{State, States, can_be_revived};
+use crate::model::{Attribute, AttributeMap, Kind, Presence};
+use crate::openapi::{Api, Operation, Schema};
+use std::rc::Rc;
+use tfsdk_conventions::{id, is_listed};
+
+/// An attribute with the state of the object itself, and not of a payment or a backup.
+pub struct Status {
+    pub address: String,
+    pub states: States,
+}
+
+/// The values at which a wait ends.
+pub struct Outcomes {
+    /// One that shows a new object to be busy.
+    pub busy: String,
+    pub done: Vec<String>,
+    pub fail: Vec<String>,
+}
+
+/// The statuses of the resource `name`, at the top or one object down, the plainest first.
+pub fn find(api: &Api, name: &str, read: &Schema, attributes: &AttributeMap) -> Vec<Status> {
+    const PLAIN: &str = "attachment attributes current lifecycle metadata operation phase properties provisioning \
+        ready stage state status";
+    let is_own = |word: &str| {
+        is_listed(word, PLAIN)
+            || name.split('_').any(|own| own == word)
+            || split(&api.title).first().is_some_and(|own| own == word)
+    };
+    let mut all = Vec::new();
+    for (address, chain) in computed_strings(attributes) {
+        let mut words = address.rsplit(['.', '_']);
+        let last = words.next().unwrap_or_default();
+        if !is_listed(last, "phase stage state status") || !words.all(is_own) {
+            continue;
+        }
+        let object = Body::of([Rc::new(read.clone())]);
+        let place = chain
+            .iter()
+            .fold(object, |body, one| body.at(api, &one.wire));
+        let states = States::of(&place.schemas);
+        all.push(Status { address, states });
+    }
+    all.sort_by_key(|one| {
+        (
+            one.address.split(['.', '_']).count(),
+            one.address != "status",
+        )
+    });
+    all
+}
+
+/// Their addresses, each with the attributes that lead to it.
+fn computed_strings(attributes: &AttributeMap) -> Vec<(String, Vec<&Attribute>)> {
+    let is_wanted = |one: &Attribute| {
+        one.kind == Kind::String && one.presence == Presence::Computed && one.is_readable()
+    };
+    let mut all = Vec::new();
+    for (name, outer) in attributes {
+        if is_wanted(outer) {
+            all.push((name.clone(), vec![outer]));
+        }
+        let Kind::Object(members) = &outer.kind else {
+            continue;
+        };
+        let is_other_object = id::OPAQUE.iter().any(|key| members.contains_key(*key));
+        // An optional object stays null unless it is configured.
+        if is_other_object || outer.inline || outer.presence == Presence::Optional {
+            continue;
+        }
+        for (inner, member) in members.iter().filter(|(_, one)| is_wanted(one)) {
+            all.push((format!("{name}.{inner}"), vec![outer, member]));
+        }
+    }
+    all
+}
+
+impl Status {
+    /// `None` unless a new object is certain to be busy for a while.
+    pub fn outcomes(
+        &self,
+        api: &Api,
+        create: &Operation,
+        delete: Option<&Operation>,
+    ) -> Option<Outcomes> {
+        let states = &self.states;
+        let mut busy = vec![State::Creating];
+        let mut done = vec![State::Ready, State::Finished, State::Awaiting, State::Other];
+        let mut fail = vec![State::Failed];
+        if wording::has_status(create, "202") {
+            busy.extend([State::Working, State::Pending, State::Changing]);
+        } else if states.are_technical() && !states.has(State::Awaiting) {
+            busy.extend([State::Working, State::Pending]);
+        } else {
+            done.push(State::Pending);
+        }
+        match delete.is_some_and(|item| can_be_revived(api, item)) {
+            true => done.push(State::Ended),
+            false => fail.push(State::Ended),
+        }
+        let owned =
+            |wanted: &[State]| Vec::from_iter(states.those(wanted).into_iter().map(str::to_owned));
+        let mut outcomes = Outcomes {
+            busy: busy.iter().flat_map(|state| owned(&[*state])).next()?,
+            done: owned(&done),
+            fail: owned(&fail),
+        };
+        let gone = delete.map_or_else(Vec::new, |delete| states.after_delete(api, delete));
+        outcomes
+            .done
+            .retain(|value| !gone.contains(&value.as_str()));
+        (!outcomes.done.is_empty()).then_some(outcomes)
+    }
+}
