@@ -103,6 +103,8 @@ pub enum Rule {
     TrackedCreates,
     /// A required header with a session's token is an attribute of the provider.
     SessionHeaders,
+    /// An argument is not compared with a constant of responses that only has its name.
+    NamesakeProperties,
     /// A second path to the objects of another resource is a candidate.
     SecondPaths,
     /// A finding fails `--strict` until it is dismissed.
@@ -179,6 +181,7 @@ impl Rule {
             | Self::OwnIds
             | Self::TrackedCreates
             | Self::SessionHeaders
+            | Self::NamesakeProperties
             | Self::SecondPaths
             | Self::StrictFindings
             | Self::LifecycleStates

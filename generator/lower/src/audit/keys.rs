@@ -1,5 +1,6 @@
 //! Does each request address the object by its own key?
 
+use super::certain::key_sources::id_in_response;
 use super::subject::{Step, Subject};
 use super::{Finding, Kind, Repair, words};
 use crate::fit::Role;
@@ -16,6 +17,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     found.extend(later.filter_map(|step| unlike_parameter(subject, *step)));
     found.extend(foreign_key(subject));
     found.extend(key_of_task(subject));
+    found.extend(guessed(subject));
     found
 }
 
@@ -180,4 +182,29 @@ fn key_of_task(subject: &Subject<'_>) -> Option<Finding> {
         &create.position,
         message,
     ))
+}
+
+/// The id is an attribute that no response has, although the create returns it under another name.
+fn guessed(subject: &Subject<'_>) -> Option<Finding> {
+    let key = subject.id()?;
+    let create = subject.create;
+    if key.attribute.presence != Presence::Computed
+        || !key.attribute.wire.starts_with('{')
+        || create.call.told.is_some()
+    {
+        return None;
+    }
+    let place = id_in_response(subject, key)?;
+    let message = format!(
+        "no response has `{}`, so the provider has to guess it; `{}` seems to return the id at `{place}`",
+        key.address,
+        create.documented.call()
+    );
+    let finding = Finding::new(
+        Kind::KeyMissing,
+        &key.address,
+        &create.documented.position,
+        message,
+    );
+    Some(finding.repaired_by([Repair::entry("id", place)]))
 }

@@ -72,7 +72,11 @@ fn unsearched(subject: &Subject<'_>, read: Step<'_>) -> Option<Finding> {
     let is_first = pointer(&read.call.unwraps)
         .segments()
         .any(|step| step == "0");
-    if !is_first && !words::lists(read.documented) {
+    let is_collection = match read.call.path.ends_with('}') {
+        true => is_first && words::lists(read.documented),
+        false => is_first || words::lists(read.documented),
+    };
+    if !is_collection {
         return None;
     }
     let message = format!(

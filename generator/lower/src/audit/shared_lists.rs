@@ -1,16 +1,16 @@
-//! Does the create leave other people's objects alone?
+//! Do the create and the delete leave other people's objects alone?
 
 use super::finding::listed;
 use super::subject::Subject;
 use super::{Finding, Kind, Repair, words};
 use crate::fit::Role;
-use crate::lexicon::writes;
+use crate::lexicon::{first_sentence, split, writes};
 use crate::model::{self, Attribute, Method};
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
-    Vec::from_iter(shared_list(subject))
+    Vec::from_iter(shared_list(subject).into_iter().chain(deletes_all(subject)))
 }
 
 /// The resource is nothing but lists of named objects, which its create replaces as a whole.
@@ -70,4 +70,42 @@ fn element_key(attribute: &Attribute) -> Option<&'static str> {
         .iter()
         .copied()
         .find(|key| members.contains_key(*key))
+}
+
+/// The create adds to a collection, and the delete goes to that collection without naming anything in it.
+fn deletes_all(subject: &Subject<'_>) -> Option<Finding> {
+    let create = subject.create;
+    let delete = subject.step(Role::Delete)?;
+    let documented = delete.documented;
+    let names_object = delete.call.path != create.call.path
+        || create.call.path.ends_with('}')
+        || delete
+            .call
+            .query
+            .values()
+            .any(|one| one.attribute().is_some())
+        || !matches!(delete.call.body, model::Body::ByMethod | model::Body::None);
+    if names_object || create.call.method != Method::Post || !writes::only_adds(create.documented) {
+        return None;
+    }
+    let texts = [&documented.summary, &documented.description];
+    let says_all = texts.iter().any(|text| {
+        split(first_sentence(text))
+            .iter()
+            .take(3)
+            .any(|word| word == "all")
+    });
+    if !says_all && documented.request.is_none() {
+        return None;
+    }
+    let message = format!(
+        "`{}` is sent without saying what to remove, so a destroy fails or also removes what Terraform did not add",
+        documented.call()
+    );
+    Some(Finding::new(
+        Kind::ListShared,
+        "delete",
+        &documented.position,
+        message,
+    ))
 }

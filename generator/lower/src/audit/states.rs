@@ -38,7 +38,11 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     };
     let after_delete = statuses.iter().find_map(|status| gone(subject, status));
     let after_delete = after_delete.or_else(|| flagged(subject));
-    after_create.into_iter().chain(after_delete).collect()
+    after_create
+        .into_iter()
+        .chain(after_delete)
+        .chain(unawaited_delete(subject))
+        .collect()
 }
 
 fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a>> {
@@ -244,4 +248,25 @@ fn flagged(subject: &Subject<'_>) -> Option<Finding> {
     ]);
     let finding = Finding::new(Kind::StateGone, "", &delete.position, message);
     Some(finding.repaired_by([Repair::entry("soft_delete", sign)]))
+}
+
+fn unawaited_delete(subject: &Subject<'_>) -> Option<Finding> {
+    let delete = subject.step(Role::Delete)?.documented;
+    let waits = &subject.resource.waiting.waits;
+    if waits
+        .iter()
+        .any(|one| one.after.contains(&LifeStep::Delete))
+        || !words::says_asynchronous(delete)
+    {
+        return None;
+    }
+    let message = format!(
+        "`{}` is described as asynchronous, and nothing waits until it has finished",
+        delete.call()
+    );
+    let wait = Value::object([("after", Value::list(["delete"]))]);
+    let repair = waits.is_empty().then(|| Repair::entry("wait", wait));
+    Some(
+        Finding::new(Kind::StateUnawaited, "delete", &delete.position, message).repaired_by(repair),
+    )
 }

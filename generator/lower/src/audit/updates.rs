@@ -17,7 +17,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     };
     let updated = Vec::from_iter(subject.members.iter().filter(|one| is_updated(one)));
     let mut found = Vec::from_iter(updated.iter().filter_map(|one| immutable(subject, one)));
-    found.extend(excluded(update, &updated));
+    found.extend(excluded(subject, update, &updated));
     if update.call.body == model::Body::JsonPatch || update.call.media_type.contains("json-patch") {
         found.extend(unpatched(subject, update, &updated));
         found.extend(object_as_patch(update));
@@ -49,7 +49,7 @@ fn immutable(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
 }
 
 /// The update's own description names arguments that it cannot change, or the only ones that it can.
-fn excluded(update: Step<'_>, updated: &[&Member<'_>]) -> Option<Finding> {
+fn excluded(subject: &Subject<'_>, update: Step<'_>, updated: &[&Member<'_>]) -> Option<Finding> {
     let top = updated
         .iter()
         .filter(|one| one.outer.is_empty() && !one.attribute.inline);
@@ -60,8 +60,9 @@ fn excluded(update: Step<'_>, updated: &[&Member<'_>]) -> Option<Finding> {
             return None;
         }
         let names = top.clone().map(|one| one.name);
-        let (named, others): (Vec<_>, Vec<_>) =
-            names.partition(|name| words::mentions(sentence, name));
+        let (named, others): (Vec<_>, Vec<_>) = names.partition(|name| {
+            words::mentions(sentence, name) && !words::mentions(subject.type_name, name)
+        });
         match is_denial {
             _ if named.is_empty() => None,
             true => Some(named),

@@ -127,10 +127,9 @@ pub fn is_lifecycle(address: &str) -> bool {
 }
 
 pub fn says_optional(description: &str) -> bool {
-    const STARTS: [&str; 6] = [
+    const STARTS: [&str; 5] = [
         "optional",
         "(optional)",
-        "only for ",
         "required if ",
         "required when ",
         "required only ",
@@ -144,6 +143,7 @@ pub fn says_optional(description: &str) -> bool {
     sentences(description).any(|one| {
         let one = one.to_lowercase();
         STARTS.iter().any(|start| one.starts_with(start))
+            || one.starts_with("only for ") && one.contains("type")
             || one.starts_with("this ") && has_phrase(&one, PHRASES)
     })
 }
@@ -193,7 +193,7 @@ pub fn says_asynchronous(operation: &Operation) -> bool {
         "created asynchronously",
         "minutes to complete",
     ];
-    has_phrase(&operation.description, PHRASES)
+    has_phrase(&operation.description.replace('[', ""), PHRASES)
 }
 
 /// The flags by which a delete that is described so marks its object, each with its value afterwards.

@@ -71,12 +71,13 @@ impl Route<'_> {
             && key(&self.read.path).len() > key(&first.read.path).len()
     }
 
-    /// The paths differ in one segment, and the operations have the same text, which names only that of `first`.
+    /// The paths differ in their noun, and the operations have the same text, which names only that of `first`.
     fn has_other_noun(&self, first: &Self) -> bool {
         let text = |one: &Operation| format!("{} {}", one.summary, one.description);
         let own = fixed_segments(&self.read.path);
         let other = fixed_segments(&first.read.path);
         if own.len() != other.len()
+            || own.last() == other.last()
             || parameters(&self.read.path) != parameters(&first.read.path)
             || text(self.create) != text(first.create)
             || text(self.read) != text(first.read)

@@ -44,7 +44,7 @@ pub fn is_denied(name: &str, description: &str) -> bool {
         "last four",
     ];
     const REFERENCES: &str = "arn at by cel date expr expression field file fingerprint hint id identifier ids label \
-        method mode name names path policy prefix ref reference sid status time type uuid version";
+        method mode name names path policy prefix ref reference sid status time type username uuid version";
     let subject = subject(first_sentence(description));
     let is_open = |word: &str| is_listed(word, "public publishable masked");
     // A generated description such as "The privKey field" says nothing.

@@ -24,6 +24,8 @@ pub enum State {
     Deleting,
     /// The object is deleted, or only shut down.
     Ended,
+    /// The server cannot tell yet.
+    Unknown,
     Other,
 }
 
@@ -116,7 +118,7 @@ pub fn can_be_revived(api: &Api, item: &Operation) -> bool {
     actions(api, item).any(|word| is_listed(&word, REVIVING))
 }
 
-/// The words of the paths of the writes below an object, without those of its children.
+/// The last words of the paths of the writes below an object, without those of its children.
 fn actions<'a>(api: &'a Api, item: &'a Operation) -> impl Iterator<Item = String> {
     let writes = api
         .operations
@@ -125,6 +127,8 @@ fn actions<'a>(api: &'a Api, item: &'a Operation) -> impl Iterator<Item = String
     writes
         .filter_map(|one| one.path.strip_prefix(&item.path))
         .filter(|rest| !rest.contains('{'))
+        .filter(|rest| rest.trim_matches('/').matches('/').count() <= 1)
+        .filter_map(|rest| rest.trim_end_matches('/').rsplit('/').next())
         .flat_map(split)
 }
 
@@ -155,7 +159,7 @@ fn awaits_person(value: &str, description: &str) -> bool {
 
 fn classify(words: &[String]) -> State {
     const FAILED: &str = "failed failure error errored rejected cancelled canceled aborted";
-    const WHOLE_VALUES: [(State, &str); 9] = [
+    const WHOLE_VALUES: [(State, &str); 10] = [
         (State::Failed, "notprovisioned notdeprovisioned"),
         (
             State::Ready,
@@ -179,14 +183,15 @@ fn classify(words: &[String]) -> State {
         ),
         (
             State::Changing,
-            "canceling cancelling disconnecting pendingupdate reconciling reprovisioning shuttingdown suspending \
-             unmounting updatepending",
+            "canceling cancelling deactivating disabling disconnecting enabling goingdown pendingupdate reconciling \
+             renewing reprovisioning shuttingdown suspending unmounting updatepending",
         ),
         (
             State::Deleting,
             "deletepending detaching pendingdelete pendingdeletion tobedeleted uninstalling",
         ),
         (State::Pending, "new"),
+        (State::Unknown, "unknown unspecified"),
     ];
     let folded = words.concat();
     let has = |list: &str| words.iter().any(|word| is_listed(word, list));

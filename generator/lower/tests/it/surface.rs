@@ -28,6 +28,28 @@ pub fn surface(model: &Provider) -> Vec<String> {
         }
         lines.push(format!("{name} import: {}", resource.import.join("/")));
         lines.extend(waits(name, resource));
+        if let Some(mark) = &resource.soft_delete {
+            lines.push(format!(
+                "{name} is gone: {} is {}",
+                mark.field,
+                mark.values.join(", ")
+            ));
+        }
+        if let Some(told) = &resource.operations.create.told {
+            lines.push(format!("{name} new id: {told:?}"));
+        }
+        if let Some(find) = &resource.find {
+            let by = Vec::from_iter(find.among.values().cloned()).join(", ");
+            lines.push(format!("{name} is found by {by}: {}", spelled(find)));
+        }
+    }
+    for (name, candidate) in &model.candidates {
+        lines.extend(
+            candidate
+                .doubts
+                .iter()
+                .map(|doubt| format!("candidate {name}: {}", doubt.rule)),
+        );
     }
     for (name, source) in &model.data_sources {
         let yields = match &source.lookup {

@@ -4,8 +4,9 @@ use crate::audit::subject::{Member, Step, Subject, pointer};
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
 use crate::fit::body::{Body, is_sent};
+use crate::lexicon::has_phrase;
 use crate::model::{LifeStep, Presence, Sign};
-use crate::naming::fold;
+use crate::naming::{fold, singular};
 use crate::openapi::{Location, Method, Shape};
 use crate::source::Tree;
 use tfsdk_conventions::suggestion::Value;
@@ -186,6 +187,9 @@ fn is_response_complete(subject: &Subject<'_>) -> bool {
     let api = subject.api;
     let create = subject.create.documented;
     let response = Body::response(api, Some(create), "");
+    if has_phrase(&create.description, &["header"]) {
+        return false;
+    }
     if response.exists() && !response.is_free_form() {
         // A schema that requests share often omits the id, which the server does return.
         let is_object = subject.created.names(api) == subject.read.names(api);
@@ -207,7 +211,7 @@ fn is_response_complete(subject: &Subject<'_>) -> bool {
 }
 
 /// The only property of the create's response, at its top or one level down, that is named like the object's id.
-fn id_in_response(subject: &Subject<'_>, key: &Member<'_>) -> Option<String> {
+pub fn id_in_response(subject: &Subject<'_>, key: &Member<'_>) -> Option<String> {
     let api = subject.api;
     let response = Body::response(api, Some(subject.create.documented), "");
     let is_own = |name: &str| {
@@ -215,7 +219,9 @@ fn id_in_response(subject: &Subject<'_>, key: &Member<'_>) -> Option<String> {
         let noun = folded.strip_suffix("id").filter(|noun| !noun.is_empty());
         folded == fold(key.name)
             || folded == "id"
-            || noun.is_some_and(|noun| fold(subject.type_name).ends_with(noun))
+            || noun.is_some_and(|noun| {
+                noun == "entity" || fold(subject.type_name).ends_with(&singular(noun))
+            })
     };
     let is_envelope = |name: &str| {
         envelope::is_generic(&fold(name)) || fold(subject.type_name).ends_with(&fold(name))

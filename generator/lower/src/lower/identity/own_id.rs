@@ -62,7 +62,11 @@ fn named_after_object(paths: &Paths<'_>, attributes: &AttributeMap) -> Option<St
             let both = bodies.create.zip(bodies.read);
             both.is_some_and(|(sent, read)| !sent.required && sent.schema == read.schema)
         };
-        let is_named = owner.is_empty() || owner == "entity" || owner == noun || owner == schema;
+        let is_named = owner.is_empty()
+            || owner == "entity"
+            || naming::singular(&owner) == noun
+            || owner == schema
+            || schema.starts_with(&owner) && owner.ends_with(&noun);
         is_named
             && writes::is_opaque_id(name)
             && attribute.is_readable()

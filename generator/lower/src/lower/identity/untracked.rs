@@ -1,11 +1,11 @@
 //! Tracks a new object whose create does not return it: by an id under another name, or by its arguments in a list.
 
-use crate::fit::body::Body;
+use crate::fit::body::{Body, is_sent};
 use crate::infer::{self, json_pointer};
 use crate::lexicon::{split, writes};
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Sent, Told};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Told};
 use crate::naming::{fold, singular};
 use crate::openapi::{Api, Method, Operation, Schema};
 use std::collections::BTreeMap;
@@ -84,23 +84,31 @@ pub fn children_in(api: &Api, read: &Operation, object: &Schema) -> Option<Strin
     Some(json_pointer::of(&[&list.name]))
 }
 
-/// The required arguments that a list's `element` shows, by property. Together they identify a new object, if one of
-/// them is a name or a reference.
+/// The required arguments that identify a new object among the elements of a list, by property: its names, or else all
+/// that its create sends.
 pub fn joint_key(attributes: &AttributeMap, element: &Schema) -> Option<BTreeMap<String, String>> {
     const NAMES: &str =
-        "address alias domain email host hostname id label login name title url username";
+        "address alias display_name domain email host hostname label login title url username";
     let is_shown = |one: &Attribute| {
         one.presence == Presence::Required
             && matches!(one.kind, Kind::String | Kind::Integer)
-            && one.sent != Sent::Never
             && one.is_readable()
             && !one.sensitive
             && element.property(&one.wire).is_some()
     };
-    let is_name = |name: &str| is_listed(name.rsplit('_').next().unwrap_or_default(), NAMES);
-    let keys = attributes
+    let sent = attributes
         .iter()
-        .filter(|(name, one)| is_name(name) && is_shown(one));
-    let keys = BTreeMap::from_iter(keys.map(|(name, one)| (one.wire.clone(), name.clone())));
+        .filter(|(_, one)| is_sent(one) && one.presence != Presence::Constant);
+    let mut keys = Vec::from_iter(
+        sent.clone()
+            .filter(|(name, one)| is_listed(name, NAMES) && is_shown(one)),
+    );
+    if keys.is_empty() && sent.clone().all(|(_, one)| is_shown(one)) {
+        keys.extend(sent);
+    }
+    let keys = BTreeMap::from_iter(
+        keys.into_iter()
+            .map(|(name, one)| (one.wire.clone(), name.clone())),
+    );
     (!keys.is_empty()).then_some(keys)
 }

@@ -18,6 +18,7 @@ mod element;
 mod link;
 pub mod list_resource;
 pub mod missing_create;
+mod namesakes;
 mod open_keys;
 pub mod refresh;
 mod root;
@@ -130,6 +131,7 @@ fn from_crud<'a>(
     {
         update::keep_create_only(&resource.operations, &mut resource.attributes);
     }
+    namesakes::separate(subject, shapes, &mut resource);
     open_keys::show(subject, &mut resource);
     shown_once::add(subject, crud, shapes, &mut resource);
     secrets::mark_in_context(subject, create, &mut resource);

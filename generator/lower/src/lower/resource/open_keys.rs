@@ -1,5 +1,5 @@
-//! Shows keys that only looked like secrets: a path parameter, which every log of URLs has, and a `writeOnly` reference
-//! to another resource. A sensitive key would also cost the resource its identity.
+//! Shows keys that only looked like secrets: a `writeOnly` path parameter, title or reference to another resource.
+//! A sensitive key would also cost the resource its identity.
 
 use crate::infer;
 use crate::lexicon::secrets;
@@ -45,7 +45,11 @@ fn is_key(subject: Subject<'_>, name: &str, attribute: &Attribute) -> bool {
     if attribute.kind != Kind::String || may_be_secret {
         return false;
     }
-    if attribute.is(Fact::FillsId) || attribute.is(Fact::FillsParent) {
+    if id::DISPLAYED.contains(&name)
+        || name == "description"
+        || attribute.is(Fact::FillsId)
+        || attribute.is(Fact::FillsParent)
+    {
         return true;
     }
     let noun = match name.rsplit_once('_') {

@@ -215,3 +215,91 @@ faults:
   # A recursive schema ends the walks.
   - properties: {spare: *kiln}
     patch: {paths: {/kilns: {post: {requestBody: {content: {application/json: {example: {name: a, spare: {name: b, spare: {name: c}}}}}}}}}}
+
+  # Keys of the wrong kind
+  - id: key.missing/name
+    repair: "resources: {kiln: {id: entity_id}}"
+    properties: {id: null, entity_id: {type: string, readOnly: true}}
+  - id: key.missing/id
+    repair: "resources: {kiln: {id: /entity_id}}"
+    properties: {id: null, name: null, entity_id: {type: string, readOnly: true}}
+    patch: {components: {schemas: {Kiln: {required: null}}}}
+  - id: key.missing/id
+    patch:
+      components: {schemas: {AsyncRequest: {type: object, properties: {id: *text}}}}
+      paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: "#/components/schemas/AsyncRequest"}}}}}}}}
+  - id: secret.shown/x_session_token
+    patch: {paths: {"/kilns/{id}": {get: {parameters: [{name: X-Session-Token, in: header, required: true, schema: *text}]}}}}
+
+  # Reads
+  - id: read.differs/fuel
+    properties: {fuel: {type: string, enum: [G, W]}}
+    patch:
+      paths:
+        /kilns: {post: {requestBody: {content: {application/json: {schema: {$ref: null, type: object, properties: {name: *text, fuel: {type: string, enum: [gas, wood]}}}}}}}}
+        /kilns/{id}: {put: null}
+  - id: read.differs/hall
+    repair: "resources: {kiln: {attributes: {hall: {from: /hall/gid}}}}"
+    properties: {hall: {type: object, properties: {gid: *text, name: *text}}}
+    patch:
+      paths:
+        /kilns: {post: {requestBody: {content: {application/json: {schema: {$ref: null, type: object, properties: {name: *text, hall: {type: string, description: The gid of the hall.}}}}}}}}
+        /kilns/{id}: {put: null}
+  - id: read.unrelated
+    patch:
+      paths:
+        /kilns: {post: {requestBody: {content: {application/json: {schema: {$ref: null, type: object, properties: {plan: *text, maker: *text}}}}}}}
+        /kilns/{id}: {put: null}
+  - id: read.unsearched
+    mapping: {resources: {shelf: {create: POST /shelf, read: GET /shelf}}}
+    patch:
+      paths:
+        /shelf:
+          post: &add {summary: Add a shelf, requestBody: *body, responses: {"200": *found}}
+          get: {summary: Get all shelves, responses: {"200": *found}}
+  - id: list.shared/delete
+    mapping: {resources: {shelf: {create: POST /shelf, read: GET /shelf, delete: DELETE /shelf}}}
+    patch:
+      paths:
+        /shelf:
+          post: *add
+          get: {responses: {"200": *found}}
+          delete: {summary: Remove all shelves, responses: {"204": {description: Gone}}}
+
+  # Constraints
+  - id: argument.refused/name
+    properties: {name: {pattern: "/^[a-z]+$/"}}
+  - id: argument.refused/name
+    repair: 'rules: [{match: "kiln:name", optional: true}]'
+    properties: {name: {description: Required if the kiln is public.}}
+  - properties: {name: {description: Only for display.}}
+
+  # Replacements
+  - id: argument.option/idempotency_key
+    properties: {idempotency_key: *text}
+    patch: {paths: {"/kilns/{id}": {put: null}}}
+  - id: update.unused/shelves
+    properties: {shelves: {type: array, items: {type: object, properties: {height: {type: integer}}}}}
+    patch:
+      paths:
+        /kilns/{id}: {put: null}
+        /kilns/{id}/shelves/{shelf}:
+          parameters: [{name: id, in: path, required: true, schema: *text}, {name: shelf, in: path, required: true, schema: *text}]
+          patch: {responses: {"204": {description: Done}}}
+  - id: update.refused
+    repair: 'rules: [{match: "kiln:heat", replace: true}]'
+    patch: {paths: {"/kilns/{id}": {put: {description: Only the name can be updated.}}}}
+
+  # Lifecycles in prose
+  - id: state.gone
+    repair: "resources: {kiln: {soft_delete: {field: is_active, values: [false]}}}"
+    properties: {is_active: {type: boolean, readOnly: true}}
+    patch: {paths: {"/kilns/{id}": {delete: {summary: Deactivate a kiln}}}}
+  - id: state.unawaited
+    patch: {paths: {/kilns: {post: {description: This operation is asynchronous.}}}}
+  - id: state.unawaited/delete
+    repair: "resources: {kiln: {wait: {after: [delete]}}}"
+    patch: {paths: {"/kilns/{id}": {delete: {description: This operation is asynchronous.}}}}
+  - id: state.unawaited
+    repair: "resources: {kiln: {wait: {field: stage, done: [ready]}}}"
+    properties: {stage: {type: string, readOnly: true, enum: [creating, ready]}}

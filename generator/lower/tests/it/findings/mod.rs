@@ -1,6 +1,7 @@
-//! Findings: each fault of `faults.yaml` is found, and its lines work as they are printed.
+//! Findings: each fault of `faults.yaml` is found, and its lines work as they are printed. The drafts have mapping
+//! version 4, because version 5 repairs many of these faults by itself.
 
-use gen_lower::findings::{Entry, Findings, count};
+use gen_lower::findings::{Entry, Findings, count, warnings};
 use gen_lower::report::Analysis;
 use gen_lower::{Inputs, analyse};
 use gen_model::diagnostic::Sink;
@@ -70,7 +71,10 @@ fn with_properties(document: &Value, properties: &Value) -> Value {
 
 fn try_analyse(document: &Value, mapping: &Value) -> Result<Analysis, String> {
     let sources = Sources::default();
-    let mapping = patched(&json!({"provider": {"name": "acme"}}), mapping);
+    let mapping = patched(
+        &json!({"version": 4, "provider": {"name": "acme"}}),
+        mapping,
+    );
     let add = |name, tree: &Value| sources.add(Path::new(name), tree.to_string()).unwrap();
     let inputs = Inputs {
         document: add("openapi.json", document),
@@ -208,4 +212,46 @@ fn a_doubt_offers_its_repair_first() {
         analysis.model.resources["acme_kiln"].doubts[0].alternatives,
         ["wait: {field: status.phase, done: [READY]}", "wait: none"]
     );
+}
+
+#[test]
+fn a_finding_is_a_warning_for_strict_from_version_5_until_it_is_dismissed() {
+    let document = two_resources("{zone: {type: string, description: It cannot be changed.}}");
+    let messages = |mapping| {
+        let analysis = try_analyse(&document, &line(mapping)).unwrap();
+        let all = warnings(&analysis.api, &analysis.mapping, &analysis.model);
+        Vec::from_iter(all.into_iter().map(|one| one.message))
+    };
+    assert_eq!(messages("version: 4"), [""; 0]);
+    assert_eq!(
+        messages("version: 5"),
+        [
+            "acme_glaze, acme_kiln: `zone` is updated in place, but its description says that it cannot be changed [update.refused/zone]"
+        ]
+    );
+    assert_eq!(
+        messages("{version: 5, declined: {'*': [{update.refused/zone: it can}]}}"),
+        [""; 0]
+    );
+}
+
+#[test]
+fn a_certain_finding_holds_a_resource_back_until_the_mapping_lists_or_dismisses_it() {
+    let silent =
+        line("{paths: {/kilns: {post: {responses: {'201': null, '204': {description: Done}}}}}}");
+    let document = patched(&two_resources("{}"), &silent);
+    let is_generated = |mapping| {
+        let model = try_analyse(&document, &line(mapping)).unwrap().model;
+        assert_ne!(
+            model.resources.contains_key("acme_kiln"),
+            model.candidates.contains_key("kiln")
+        );
+        model.resources.contains_key("acme_kiln")
+    };
+    assert!(is_generated("version: 4"));
+    assert!(!is_generated("version: 5"));
+    assert!(is_generated("{version: 5, resources: {kiln: /kilns}}"));
+    assert!(is_generated(
+        "{version: 5, declined: {kiln: [{key.missing/id: it has a header}]}}"
+    ));
 }

@@ -11,6 +11,7 @@ mod settings;
 
 use crate::check;
 use crate::diagnostic::Sink;
+use crate::fit::body::Body;
 use crate::infer::{self, Form, Proposal, line, wording};
 use crate::lower::attribute::cache::Objects;
 use crate::lower::body::restated;
@@ -127,7 +128,7 @@ fn improved_proposal(
     family.updates.retain(|one| !is_taken(one.index));
     family.deletes.retain(|one| !is_taken(one.index));
     family.prefer(known.iter().flat_map(|one| one.operations()).collect());
-    let found = SearchResult {
+    let mut found = SearchResult {
         has_plain_create: family.has_plain_create(),
         takes_id: family.takes_id(),
         structure: gen_search::rehearse(context.api, &family)?,
@@ -136,6 +137,9 @@ fn improved_proposal(
             |one| one.noun.clone(),
         ),
     };
+    if context.mapping.follows(Rule::NamedEnvelopes) {
+        unwrap_no_child(context.api, &mut found.structure.read);
+    }
     let paired = proposal(context.api, &found, known);
     let is_setter = |update: &usize| {
         found
@@ -181,6 +185,30 @@ fn improved_proposal(
     let is_better =
         before.is_none_or(|before| after.surpasses(&Score::of(&before, &found.structure)));
     is_better.then_some(paired)
+}
+
+/// In a recursive schema, the search also finds the fields of the object in its children.
+fn unwrap_no_child(api: &Api, read: &mut Step) {
+    let operation = Some(&api.operations[read.call.operation.index]);
+    let Some(steps) = &mut read.unwrap else {
+        return;
+    };
+    let schema_at = |place: &str| {
+        Some(
+            Body::response(api, operation, place)
+                .schemas
+                .first()?
+                .position
+                .clone(),
+        )
+    };
+    let is_child = steps.first().is_some_and(|step| {
+        schema_at(step).is_some_and(|inner| Some(inner) == schema_at(""))
+            && step != gen_search::tree::FIRST
+    });
+    if is_child {
+        steps.clear();
+    }
 }
 
 /// Converts the search result into a proposal, on top of the `known` one.
