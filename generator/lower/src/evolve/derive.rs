@@ -5,7 +5,9 @@ use super::moves::{self, Names};
 use super::{pairs, simulate, type_name};
 use crate::compare::equivalence;
 use crate::diagnostic::nearest;
-use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned, Sent};
+use crate::model::{
+    Attribute, Attributes, Fact, Kind, Migration, Presence, Resource, Returned, Sent,
+};
 use std::collections::BTreeSet;
 
 /// Prefix of the temporary name that a value has while two attributes swap names.
@@ -242,8 +244,8 @@ impl Derived {
                 path: old_at.to_owned(),
             });
         }
-        if old.write_only || new.presence == Presence::Computed && new.returned == Returned::Always
-        {
+        let is_read_again = new.presence == Presence::Computed || is_key_of(new, old);
+        if old.write_only || is_read_again && new.returned == Returned::Always {
             // Nothing is lost: it was never stored, or the next refresh reads it again.
             return self.steps.push(Migration::Drop(new_at.to_owned()));
         }
@@ -303,6 +305,11 @@ pub(super) fn is_only_in_state(attribute: &Attribute, in_unreturned: bool) -> bo
     }
 }
 
+/// Whether a convention has reduced the objects of `old` to one of their members.
+fn is_key_of(new: &Attribute, old: &Attribute) -> bool {
+    new.is(Fact::KeyReference) && old.kind.object().is_some() && new.kind.object().is_none()
+}
+
 fn element(kind: &Kind) -> Option<&Kind> {
     match kind {
         Kind::List(element) | Kind::Set(element) => Some(element),
@@ -314,7 +321,16 @@ fn element(kind: &Kind) -> Option<&Kind> {
 fn nested(attributes: &Attributes, pointer: &str) -> Option<String> {
     let steps = pointer.strip_prefix('/')?;
     let (first, rest) = steps.split_at(steps.find('/').unwrap_or(steps.len()));
-    let (name, found) = attributes.iter().find(|(_, one)| one.wire == first)?;
+    let Some((name, found)) = attributes.iter().find(|(_, one)| one.wire == first) else {
+        // An object that is itself lifted out of a wrapper has a pointer.
+        return attributes.iter().find_map(|(name, lifted)| {
+            let Kind::Object(inner) = &lifted.kind else {
+                return None;
+            };
+            let rest = steps.strip_prefix(lifted.wire.strip_prefix('/')?)?;
+            Some(format!("{name}.{}", nested(inner, rest)?))
+        });
+    };
     match &found.kind {
         _ if rest.is_empty() => Some(name.clone()),
         Kind::Object(inner) => Some(format!("{name}.{}", nested(inner, rest)?)),

@@ -39,6 +39,7 @@ pub(crate) mod roles;
 pub(crate) mod safety;
 mod score;
 pub(crate) mod server_fields;
+pub(crate) mod server_words;
 mod settings;
 mod slashes;
 mod split_items;

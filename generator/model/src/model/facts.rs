@@ -60,6 +60,10 @@ facts! {
     /// Requests describe the id, although the server assigns it.
     ServerAssignedId = "identity.server_assigned",
     ServerOwned = "field.server_owned",
+    /// The request's schema requires the computed value, or further members of the reference, and they are not sent.
+    Waived = "field.waived",
+    /// It holds only the key of the object that the document describes there.
+    KeyReference = "field.key_reference",
     ServerDefault = "presence.server_default",
     /// Left out unless the mapping names it.
     Noise = "field.noise",

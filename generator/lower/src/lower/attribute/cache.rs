@@ -6,11 +6,12 @@
 
 use super::object;
 use super::scope::{Scope, Updatable};
+use crate::lower::field::conventions::targets::Targets;
 use crate::lower::field::nested_secrets::NestedSecrets;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::previous::Pinned;
 use crate::mapping::{Collections, ServerDefaults};
-use crate::model::{Attributes, Known};
+use crate::model::{AttributeMap, Attributes, Known};
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::Position;
 use std::cell::{Cell, OnceCell, RefCell};
@@ -32,6 +33,9 @@ pub struct Objects {
     pub collections: OnceCell<BTreeSet<String>>,
     /// The descriptions of the named object schemas.
     pub descriptions: OnceCell<BTreeSet<String>>,
+    pub targets: Targets,
+    /// By resource, the whole form of the top-level attributes that it lacks or has only in part.
+    pub only_in_data_source: RefCell<HashMap<String, AttributeMap>>,
     pub secrets: NestedSecrets,
     lowered: RefCell<HashMap<Position, Vec<Lowered>>>,
     /// For each cacheable object that is being lowered, the schemas visited inside it.

@@ -5,12 +5,14 @@ use super::corrections::retyped;
 use super::presence::{self, Decided, Facts};
 use super::scope::Scope;
 use super::{
-    construct, equality, examples, extensions, kind, schema_warnings, server_default, unordered,
+    construct, equality, examples, extensions, kind, labelled_enum, schema_warnings,
+    server_default, unordered,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
 use crate::lower::field::{Field, compatibility, conventions};
 use crate::lower::schema::{description, formats, minimal_example, validators, values};
+use crate::mapping::ServerDefaults;
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, Fact, Kind, Literal, Presence};
 use crate::openapi::{Api, Schema};
@@ -77,6 +79,11 @@ pub fn lower(
     let mut attribute = typed
         .constant(&decided)
         .unwrap_or_else(|| typed.attribute(decided));
+    if scope.follows(Rule::LabelledEnumsReset)
+        && scope.server_defaults != ServerDefaults::AllOptional
+    {
+        labelled_enum::reset(api, field, parent, name, &mut attribute);
+    }
     extensions::apply(api, documented, &mut attribute);
     attribute.sensitive |= mapped_type.is_some_and(|mapped_type| mapped_type.has_secret);
     attribute.sent_at = field.sent_at.clone().unwrap_or_default();

@@ -17,6 +17,7 @@ pub mod examples;
 pub mod extensions;
 pub mod from_field;
 pub mod kind;
+mod labelled_enum;
 pub mod likely_secrets;
 pub mod max_depth;
 pub mod noise;

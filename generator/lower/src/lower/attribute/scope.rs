@@ -128,10 +128,22 @@ impl Scope {
             .given
             .iter()
             .filter(|(one, _)| self.member(one).is_some());
+        let mentioned = overrides.mentioned.iter().chain(&overrides.named);
+        let mentioned = mentioned.filter_map(|address| self.member(address));
+        let structured = mentioned.clone().filter_map(|rest| rest.split_once('.'));
+        let is_speakeasy = super::extensions::has_speakeasy_shapes(api, self);
         Some(Site {
+            withholds_server_values: self.follows(Rule::ServerValues) && !is_speakeasy,
+            reduces_references: self.follows(Rule::KeyReferences)
+                && !is_speakeasy
+                && !overrides.states_references,
+            targets: &self.objects.targets,
+            mentioned: mentioned
+                .filter_map(|rest| rest.split('.').next())
+                .collect(),
+            structured: structured.map(|(name, _)| name).collect(),
             is_root: self.address.is_empty(),
-            flattens_wrapper: self.follows(Rule::PublishableNames)
-                && !super::extensions::has_speakeasy_shapes(api, self),
+            flattens_wrapper: self.follows(Rule::PublishableNames) && !is_speakeasy,
             may_reshape: self.follows(Rule::FieldsByEvidence),
             is_publishable: self.follows(Rule::PublishableAttributes),
             noun: &self.noun,
@@ -260,6 +272,10 @@ pub struct TreeOverrides {
     pub recursions: RefCell<BTreeSet<String>>,
     /// All attributes that have an entry.
     pub named: Vec<String>,
+    /// The addresses that entries, rules and placeholders spell out.
+    pub mentioned: Vec<String>,
+    /// Whether a rule with a wildcard has `type: reference`, which needs the objects as the document has them.
+    pub states_references: bool,
     /// Whether the document does not describe responses, so that `from` may name any property.
     pub is_open: bool,
     /// An element is written back as it was read, so its fields cannot move.
@@ -276,6 +292,11 @@ impl TreeOverrides {
             && self.observed.is_empty()
             && self.ordered.is_empty()
             && !self.is_element
+            && !self.states_references
+            && !self
+                .mentioned
+                .iter()
+                .any(|inner| inner.starts_with(address))
             && self.corrections.is_empty()
             && !self.named.iter().any(|one| one.starts_with(address))
     }

@@ -38,8 +38,27 @@ pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource
     let type_name = subject.type_name(provider);
     add_from_read(provider, &type_name, resource);
     if let Some(source) = provider.data_sources.get_mut(&type_name) {
+        add_omitted(subject, source);
         search::add(subject, resource, source, sink);
     }
+}
+
+/// Adds the counters and copies that the resource leaves to its data source.
+fn add_omitted(subject: Subject<'_>, source: &mut DataSource) {
+    let omitted = &subject.context.objects.only_in_data_source;
+    let omitted = omitted.borrow_mut().remove(&subject.proposal.name);
+    let Some(omitted) = omitted.filter(|omitted| !omitted.is_empty()) else {
+        return;
+    };
+    for (name, attribute) in omitted {
+        // The lock may have given the name or the property to another attribute.
+        let mut others = source.attributes.iter();
+        if others.all(|(other_name, other)| (*other_name == name) == (other.wire == attribute.wire))
+        {
+            source.attributes.insert(name, attribute);
+        }
+    }
+    subject.context.share(&mut source.attributes);
 }
 
 fn add_from_read(provider: &mut Provider, type_name: &str, resource: &Resource) {

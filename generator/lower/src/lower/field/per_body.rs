@@ -19,6 +19,18 @@ pub struct PerBody<T> {
 /// The schemas of one value. They are never assumed to be the same: in most APIs they differ.
 pub type Shapes = PerBody<Rc<Schema>>;
 
+impl Shapes {
+    /// Whether each request lists exactly the properties of the response, as in a document without references.
+    pub fn is_mirrored(&self) -> bool {
+        fn names(object: &Schema) -> impl Iterator<Item = &String> {
+            object.properties().iter().map(|property| &property.name)
+        }
+        let mut requests = self.create.iter().chain(&self.update);
+        let Some(read) = &self.read else { return false };
+        requests.all(|request| names(request).eq(names(read)))
+    }
+}
+
 impl<T> Default for PerBody<T> {
     fn default() -> Self {
         Self {

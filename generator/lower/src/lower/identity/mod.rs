@@ -5,6 +5,7 @@
 //! `operation::keys`), so the pass is the same for every API style.
 
 pub mod aliases;
+pub mod assigned_id;
 mod find;
 mod id_attribute;
 pub mod id_evidence;

@@ -15,9 +15,11 @@ mod binding;
 mod children;
 mod delete_arguments;
 mod element;
+mod imported_settings;
 mod link;
 pub mod list_resource;
 pub mod missing_create;
+mod quiet_plans;
 pub mod refresh;
 mod root;
 mod secrets;
@@ -35,7 +37,7 @@ use crate::lower::context::Subject;
 use crate::lower::identity::stated_keys;
 use crate::lower::overrides::attribute_paths;
 
-use crate::lower::identity::{Identity, id_source};
+use crate::lower::identity::{Identity, assigned_id, id_source};
 use crate::lower::lifecycle::{self, element_delete, soft_delete, update};
 use crate::lower::lint;
 use crate::lower::operation::bodies::Bodies;
@@ -122,6 +124,7 @@ fn from_crud<'a>(
     delete_arguments::add(subject, crud.delete, &mut resource);
     soft_delete::decide(subject, &bodies, &mut resource, sink);
     id_source::decide(subject, crud, shapes, &identity, &mut resource, sink);
+    assigned_id::withhold(subject, crud, shapes, &root.settings, &mut resource);
     if subject
         .context
         .mapping
@@ -143,10 +146,12 @@ fn from_crud<'a>(
     let subject = subject.with_entry(entry.as_ref());
     lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
     children::leave_alone(subject, crud, &mut resource);
+    imported_settings::keep(subject, crud, &mut resource);
     update::note_kept_secrets(crud.update, shapes, &mut resource);
     binder.addressing().complete(&mut resource);
     stated_keys::settle_envelopes(&mut resource);
     lint::requests::report(subject, crud, &resource, sink);
+    quiet_plans::apply(subject, crud, shapes, &root.settings, &mut resource);
     resource.description = describe(subject, crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);
     Ok(resource)

@@ -53,6 +53,7 @@ impl<'a> Root<'a> {
                 .rules
                 .of(Owner::Resource, &[name, entry], &bodies.shapes, type_entry);
         settings.is_followed = true;
+        settings.add_mentions(&mut scope);
         let mut scope = settings.reshape(&bodies.shapes, scope);
         if bodies.is_assumed {
             Rc::make_mut(&mut scope.overrides).is_open = true;

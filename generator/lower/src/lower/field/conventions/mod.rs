@@ -6,6 +6,7 @@
 
 mod expanded;
 mod json_api;
+mod key_references;
 mod keys;
 mod lone_wrapper;
 pub mod noise;
@@ -14,7 +15,9 @@ mod references;
 mod row;
 mod sections;
 pub mod server_owned;
+mod server_values;
 mod spelling;
+pub mod targets;
 mod untyped;
 
 use self::row::Row;
@@ -35,6 +38,15 @@ pub struct Site<'a> {
     pub may_reshape: bool,
     /// See [`Rule::PublishableAttributes`](crate::mapping::version::Rule).
     pub is_publishable: bool,
+    /// See [`Rule::ServerValues`](crate::mapping::version::Rule).
+    pub withholds_server_values: bool,
+    /// See [`Rule::KeyReferences`](crate::mapping::version::Rule).
+    pub reduces_references: bool,
+    pub targets: &'a targets::Targets,
+    /// Attributes that an entry, a rule or a placeholder spells out.
+    pub mentioned: Vec<&'a str>,
+    /// Those whose members the mapping depends on.
+    pub structured: Vec<&'a str>,
     /// The noun of the resource.
     pub noun: &'a str,
     pub parameters: &'a PathParameters,
@@ -93,6 +105,12 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
         untyped::assume(&mut table);
         parents::bind(&mut table);
         lone_wrapper::flatten(&mut table);
+        if site.withholds_server_values {
+            server_values::withhold(&mut table);
+        }
+        if site.reduces_references {
+            key_references::reduce(&mut table);
+        }
         noise::mark(&mut table);
     }
     let rows = table.rows.into_iter().chain(table.chosen);
@@ -119,6 +137,10 @@ impl Table<'_> {
     /// Whether the mapping has an entry for the row.
     fn is_named(&self, row: &Row) -> bool {
         self.site.named.contains(&row.name.as_str())
+    }
+
+    fn is_mentioned(&self, row: &Row) -> bool {
+        self.is_named(row) || self.site.mentioned.contains(&row.name.as_str())
     }
 
     /// Whether only responses have the row, and a rule may merge it into another.

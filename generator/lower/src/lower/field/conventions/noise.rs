@@ -29,7 +29,7 @@ const ROLES: [&str; 9] = [
 ];
 
 /// Names of objects that may be the resource itself, or a part of it.
-const OWN: [&str; 9] = [
+pub const OWN: [&str; 9] = [
     "config", "data", "details", "item", "metadata", "resource", "result", "spec", "status",
 ];
 

@@ -23,12 +23,12 @@ pub enum Style {
 
 /// How a request wraps ids.
 #[derive(PartialEq)]
-struct Reference {
-    is_list: bool,
+pub struct Reference {
+    pub is_list: bool,
     /// The property with the id.
-    key: String,
+    pub key: String,
     /// `type=people`, or empty.
-    constant: String,
+    pub constant: String,
 }
 
 /// Rewrites each such row to send and read only ids. A response-only row that already has the name `rack_id` is merged
@@ -137,7 +137,7 @@ pub fn to_ids(api: &Api, row: &mut Row, style: Style) {
     row.note("field.reference", "it refers to other objects by id");
 }
 
-fn send_ids(api: &Api, row: &mut Row, reference: &Reference) {
+pub fn send_ids(api: &Api, row: &mut Row, reference: &Reference) {
     let skipped = usize::from(!reference.is_list);
     let steps = row::steps(&[EACH, &reference.key]);
     row.change_requests(api, |whole| {

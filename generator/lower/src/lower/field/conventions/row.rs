@@ -72,6 +72,24 @@ impl Row {
         self.sent.is_none() && self.read.is_some() && !self.is_merged
     }
 
+    /// Whether requests have it only by sharing the response's schema, instead of declaring it themselves.
+    pub fn is_inherited(&self) -> bool {
+        let bodies = &self.field.bodies;
+        let mut requests = bodies.create.iter().chain(&bodies.update);
+        requests.all(|one| {
+            bodies
+                .read
+                .as_ref()
+                .is_some_and(|read| read.schema == one.schema)
+        })
+    }
+
+    pub fn is_required(&self) -> bool {
+        let bodies = &self.field.bodies;
+        let mut requests = bodies.create.iter().chain(&bodies.update);
+        requests.any(|one| one.required)
+    }
+
     /// Whether it is an object with only named properties in every body.
     pub fn is_plain_object(&self, api: &Api) -> bool {
         let schemas = self.field.schemas(api);

@@ -61,7 +61,7 @@ pub(super) fn withhold(table: &mut Table<'_>) {
         let row = &mut table.rows[at];
         let name = row.name.as_str();
         let (fact, because) = match name {
-            _ if is_required(row) => continue,
+            _ if row.is_required() => continue,
             "status" if is_kubernetes => (Fact::ServerOwned, "it is the observed state"),
             _ if is_object_meta && OBJECT_META.contains(&name) => {
                 (Fact::ServerOwned, "the server maintains this metadata")
@@ -80,7 +80,7 @@ pub(super) fn withhold(table: &mut Table<'_>) {
                 (Fact::ServerOwned, "it is the object's own URL")
             }
             _ if let Some(found) = audit_field(name)
-                .filter(|_| table.site.is_publishable && has_key && is_inherited(row)) =>
+                .filter(|_| table.site.is_publishable && has_key && row.is_inherited()) =>
             {
                 found
             }
@@ -113,24 +113,6 @@ fn audit_field(name: &str) -> Option<(Fact, &'static str)> {
         }
         _ => None,
     }
-}
-
-/// Whether requests have it only by sharing the response's schema, instead of declaring it themselves.
-fn is_inherited(row: &Row) -> bool {
-    let bodies = &row.field.bodies;
-    let mut requests = bodies.create.iter().chain(&bodies.update);
-    requests.all(|one| {
-        bodies
-            .read
-            .as_ref()
-            .is_some_and(|read| read.schema == one.schema)
-    })
-}
-
-fn is_required(row: &Row) -> bool {
-    let bodies = &row.field.bodies;
-    let mut requests = bodies.create.iter().chain(&bodies.update);
-    requests.any(|one| one.required)
 }
 
 /// Whether all its properties are read-only. An object that requires its `id` is a reference instead.

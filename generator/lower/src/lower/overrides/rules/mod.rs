@@ -7,6 +7,7 @@
 mod condition;
 mod corrections;
 mod fit;
+mod mentions;
 mod structure;
 mod unshaped;
 

@@ -1,0 +1,230 @@
+//! Takes the server's values out of requests that have them only because they share the schema of responses.
+//! `server_owned` knows the commonest names, and `identity::assigned_id` the object's own id.
+
+use super::row::{self, Row};
+use super::{Table, noise};
+use crate::infer::{keywords, server_words};
+use crate::lower::field::secrets;
+use crate::model::Fact;
+use crate::openapi::{Api, Schema, Shape};
+use std::mem::discriminant;
+use tfsdk_conventions::status::{self, State};
+use tfsdk_conventions::{id, is_listed};
+
+/// The fields of one object, which are the context of each.
+struct Object<'a> {
+    table: &'a Table<'a>,
+    rows: &'a [Row],
+    is_root: bool,
+}
+
+pub fn withhold(table: &mut Table<'_>) {
+    let object = Object {
+        table,
+        rows: &table.rows,
+        is_root: table.site.is_root,
+    };
+    let is_mirrored = table.shapes.is_mirrored();
+    let shared = table.select(|row| is_shared(row, is_mirrored) && !table.is_mentioned(row));
+    let found = shared.into_iter().filter_map(|at| {
+        let row = &table.rows[at];
+        Some((at, object.evidence(row).or_else(|| object.of_members(row))?))
+    });
+    let found = Vec::from_iter(found);
+    // An argument needs a member that can be set.
+    if found.len() == table.select(|row| row.sent.is_some()).len() {
+        return;
+    }
+    for (at, because) in found {
+        let row = &mut table.rows[at];
+        if row.is_required() {
+            row.note(Fact::Waived.rule(), "it is required only of responses");
+        }
+        let undo = format!("`{}: {{default: server}}` makes it an argument", row.name);
+        row.note(Fact::ServerOwned.rule(), format!("{because}; {undo}"));
+        if table.site.is_root
+            && row.field.bodies.update.is_some()
+            && row.read.as_deref().is_some_and(is_scalar)
+        {
+            row.note(Fact::Echoed.rule(), "a full update may erase what it omits");
+        }
+        row.change_requests(table.api, |_| None);
+    }
+}
+
+fn is_scalar(schema: &Schema) -> bool {
+    keywords::is_single(&schema.shape)
+}
+
+fn is_shared(row: &Row, is_mirrored: bool) -> bool {
+    let (Some(sent), Some(read)) = (&row.sent, &row.read) else {
+        return false;
+    };
+    let is_alike = discriminant(&sent.shape) == discriminant(&read.shape) && !read.read_only;
+    row.is_inherited() || is_mirrored && is_alike
+}
+
+impl Object<'_> {
+    /// Why the server sets the row.
+    fn evidence(&self, row: &Row) -> Option<&'static str> {
+        let schema = row.sent.as_ref()?;
+        // In a nested object, an id that the server has assigned selects another object.
+        let is_key = is_id(row) || row.name.ends_with("_id") && !self.is_root;
+        if row.is_required() && !self.requires_responses_values() {
+            None
+        } else if is_audit_value(row) && self.is_record() {
+            Some("the server records when and by whom the object is changed or used")
+        } else if self.is_link(row, schema) {
+            Some("the server adds links")
+        } else if row.is_required() {
+            None
+        } else if self.is_counter(row, schema) {
+            Some("the server counts other objects")
+        } else if self.is_record() && is_lifecycle_state(self.table.api, row, schema) {
+            Some("it has states that only the server can enter")
+        } else if self.is_root && matches!(row.name.as_str(), "etag" | "e_tag") {
+            Some("the server changes it with each write")
+        } else if !is_key && is_described(row, schema) {
+            Some("its description says that the server sets it")
+        } else {
+            None
+        }
+    }
+
+    /// The same for an object such as `change_log`, of which no argument would remain.
+    fn of_members(&self, row: &Row) -> Option<&'static str> {
+        if row.is_required() || !row.is_plain_object(self.table.api) {
+            return None;
+        }
+        let inner = Object {
+            table: self.table,
+            rows: &row.members(self.table.api),
+            is_root: false,
+        };
+        let mut sent = inner
+            .rows
+            .iter()
+            .filter(|member| member.sent.is_some())
+            .peekable();
+        let is_filled =
+            sent.peek().is_some() && sent.all(|member| inner.evidence(member).is_some());
+        (is_filled && !is_filter(&row.name)).then_some("the server sets all its properties")
+    }
+
+    fn has_id(&self) -> bool {
+        self.rows.iter().any(is_id)
+    }
+
+    /// Whether `required` describes responses: a client does not choose both the id and the time of the creation.
+    fn requires_responses_values(&self) -> bool {
+        let required = || {
+            self.rows
+                .iter()
+                .filter(|row| row.is_required() && row.is_inherited())
+        };
+        self.is_root && required().any(is_id) && required().any(is_audit_value)
+    }
+
+    /// Whether it describes a stored object. In a filter, `created_by` and `state` are conditions.
+    fn is_record(&self) -> bool {
+        let audited = self.rows.iter().filter(|row| is_audit_value(row));
+        self.is_root || self.has_id() || audited.count() >= 3
+    }
+
+    fn is_link(&self, row: &Row, schema: &Schema) -> bool {
+        // Without an id that can be set, the link is what selects the target of a reference.
+        let is_redundant = self.rows.iter().any(|row| is_id(row) && row.sent.is_some());
+        match row.name.as_str() {
+            "links" => row.read_at == ["_links"] || is_navigation(self.table.api, schema),
+            "href" | "self" | "self_link" | "self_url" | "self_uri" | "html_url"
+            | "resource_uri" => schema.shape == Shape::String && is_redundant,
+            _ => false,
+        }
+    }
+
+    fn is_counter(&self, row: &Row, schema: &Schema) -> bool {
+        const ACTIVITY: &str =
+            "child comment download follower following like login member reply view vote";
+        const CAPACITY: &str = "address agent broker container disk host instance ip license machine node \
+            partition pod port replica seat server shard task unit vm volume worker zone";
+        let Some(noun) = server_words::counted(&row.name) else {
+            return false;
+        };
+        let last = noun.rsplit('_').next().unwrap_or_default();
+        let is_other = is_listed(last, ACTIVITY)
+            || noise::names_other_object(self.table.site.collections, &noun);
+        let is_setting = is_listed(last, CAPACITY)
+            || schema.default.is_some()
+            || schema.maximum.is_some()
+            || schema.description.contains(" to ")
+            || server_words::leaves_choice(&schema.description);
+        schema.shape == Shape::Integer && self.has_id() && is_other && !is_setting
+    }
+}
+
+fn is_id(row: &Row) -> bool {
+    id::OPAQUE.contains(&row.name.as_str())
+}
+
+fn is_filter(name: &str) -> bool {
+    let mut words = name.split('_');
+    words.any(|word| is_listed(word, "filter filters condition conditions criteria query"))
+}
+
+fn is_audit_value(row: &Row) -> bool {
+    let Some(schema) = &row.read else {
+        return false;
+    };
+    let is_user = matches!(schema.shape, Shape::Object(_));
+    if is_user && row.name == "creator" {
+        return true;
+    }
+    let fits =
+        row::is_key(schema) && schema.values.is_empty() || is_user && row.name.ends_with("_by");
+    fits && server_words::audited_event(&row.name, schema.format == "date-time").is_some()
+}
+
+/// Whether it holds links by their relation, unlike the bookmarks of a dashboard.
+fn is_navigation(api: &Api, links: &Schema) -> bool {
+    if let Some(element) = links.element() {
+        return api.schema(element).property("rel").is_some();
+    }
+    let mut members = links.properties().iter();
+    members.any(|member| {
+        member.name == "self" || api.schema(&member.schema).property("href").is_some()
+    })
+}
+
+fn is_lifecycle_state(api: &Api, row: &Row, schema: &Schema) -> bool {
+    const NAMES: &str = "state status phase lifecycle_state provisioning_state provisioning_status \
+        current_state current_status effective_status operational_status";
+    let Some(read) = &row.field.bodies.read else {
+        return false;
+    };
+    if !is_listed(&row.name, NAMES)
+        || schema.default.is_some()
+        || server_words::leaves_choice(&schema.description)
+    {
+        return false;
+    }
+    let values = keywords::enum_values(api, &read.schema);
+    let has = |state| values.iter().any(|value| status::of_object(value) == state);
+    let has_word = |words| {
+        values
+            .iter()
+            .any(|value| is_listed(&value.to_lowercase(), words))
+    };
+    let is_automatic = has(State::Creating)
+        || has(State::Deleting)
+        || has(State::Failed) && has_word("active ready available")
+        || has_word("expired") && has(State::Deleted);
+    // An inventory records the states that people report.
+    is_automatic && !has_word("planned draft")
+}
+
+fn is_described(row: &Row, schema: &Schema) -> bool {
+    let is_switch = row.name.contains("only") || row.name.starts_with("auto");
+    !is_switch
+        && !secrets::is_secret_key(&row.name)
+        && server_words::is_set_by_server(&schema.description)
+}

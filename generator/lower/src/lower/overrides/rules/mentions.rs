@@ -1,0 +1,63 @@
+//! Collects the attributes that the mapping depends on, so that no convention renames or reshapes them.
+
+use super::Settings;
+use crate::lower::attribute::scope::Scope;
+use crate::mapping::AttributeMapping;
+use crate::mapping::Order;
+use crate::mapping::version::Rule;
+use crate::source::Tree;
+use std::rc::Rc;
+
+impl Settings<'_> {
+    /// Records them in `scope`. A final dot means that the mapping depends on the attribute's members.
+    pub fn add_mentions(&self, scope: &mut Scope) {
+        if !scope.follows(Rule::KeyReferences) {
+            return;
+        }
+        let overrides = Rc::make_mut(&mut scope.overrides);
+        let mut settings = Vec::from_iter(self.entry.iter().flat_map(|entry| &entry.attributes));
+        for rule in self.rules.iter().map(|tracked| tracked.rule) {
+            settings.extend(
+                rule.literal_addresses()
+                    .map(|address| (address, &rule.settings)),
+            );
+            overrides.states_references |= rule.settings.reference_key().is_some()
+                && rule.literal_addresses().next().is_none();
+        }
+        for (address, entry) in settings {
+            let dot = if needs_members(entry) { "." } else { "" };
+            overrides.mentioned.push(format!("{address}{dot}"));
+        }
+        overrides.mentioned.extend(self.placeholders());
+    }
+
+    /// The addresses in braces anywhere in the type's entry, as in paths, queries and body templates.
+    pub fn placeholders(&self) -> Vec<String> {
+        let mut found = Vec::new();
+        let sources = &self.api.sources;
+        // An entry that the generator has made up has no source.
+        if let Some(position) = self.entry.map(|entry| &entry.position)
+            && position.pointer.as_str().starts_with("/resources/")
+            && position.file < sources.count()
+            && let Some(entry) = sources.file(position.file).at(&position.pointer)
+        {
+            collect(entry, &mut found);
+        }
+        found
+    }
+}
+
+fn needs_members(entry: &AttributeMapping) -> bool {
+    entry.reference_key().is_some()
+        || entry.block.is_some()
+        || matches!(entry.order, Some(Order::Key(_)))
+}
+
+fn collect(tree: &Tree, found: &mut Vec<String>) {
+    let parts = tree.as_str().unwrap_or_default().split('{').skip(1);
+    found.extend(parts.filter_map(|part| Some(part.split_once('}')?.0.to_owned())));
+    let members = tree.members().iter().map(|(_, member)| member);
+    for part in members.chain(tree.elements()) {
+        collect(part, found);
+    }
+}

@@ -1,0 +1,270 @@
+//! Leaves counters of other objects and copies of other resources to the data source. In a resource, each update would
+//! plan them as unknown.
+
+use crate::infer::server_words::{self, Event};
+use crate::infer::{self, reason};
+use crate::lower::attribute::address;
+use crate::lower::context::Subject;
+use crate::lower::field::Field;
+use crate::lower::field::conventions::noise::{self, names_other_object};
+use crate::lower::field::conventions::targets::is_excerpt;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::operation::crud::Crud;
+use crate::lower::overrides::rules::Settings;
+use crate::lower::schema::relations;
+use crate::mapping::version::Rule;
+use crate::model::{
+    Attribute, AttributeMap, Fact, Kind, PlanRule, Presence, Reason, Resource, Sign, Topic,
+};
+use crate::naming;
+use crate::openapi::Method;
+use std::collections::BTreeSet;
+use tfsdk_conventions::{id, is_listed};
+
+/// A smaller object is a reference, and no copy.
+const FEWEST_MEMBERS: usize = 6;
+/// A nested object with an id and this many attributes is a copy, whatever its name.
+const LARGE: usize = 40;
+/// A schema with this many lists of child resources is the format of an export.
+const MANY_CHILD_LISTS: usize = 4;
+
+struct Pruning<'a> {
+    noun: &'a str,
+    collections: &'a BTreeSet<String>,
+    /// The addresses that the mapping or the lifecycle depends on.
+    needed: BTreeSet<String>,
+    reasons: Vec<Reason>,
+}
+
+/// Runs last, so that the data source gets finished attributes.
+pub fn apply(
+    subject: Subject<'_>,
+    crud: &Crud<'_>,
+    shapes: &Shapes,
+    settings: &Settings<'_>,
+    resource: &mut Resource,
+) {
+    let context = subject.context;
+    if !context.mapping.follows(Rule::QuietPlans) {
+        return;
+    }
+    keep_facts_of_creation(&subject.proposal.noun, &mut resource.attributes);
+    let mut pruning = Pruning {
+        noun: &subject.proposal.noun,
+        collections: context
+            .objects
+            .collections
+            .get_or_init(|| noise::collections(context.api)),
+        needed: needed(settings, resource),
+        reasons: Vec::new(),
+    };
+    let mut whole = AttributeMap::clone(&resource.attributes);
+    // A hook may use any attribute.
+    if resource.hooks.is_empty() {
+        let children = child_lists(subject, crud, shapes, &whole);
+        pruning.remove(&mut resource.attributes, &children);
+        pruning.reduce_copies(&mut resource.attributes, "");
+    }
+    whole.retain(|name, attribute| resource.attributes.get(name) != Some(attribute));
+    let mut all = context.objects.only_in_data_source.borrow_mut();
+    all.insert(subject.proposal.name.clone(), whole);
+    resource.reasons.extend(pruning.reasons);
+}
+
+fn needed(settings: &Settings<'_>, resource: &Resource) -> BTreeSet<String> {
+    let mut needed = settings.named(&resource.attributes);
+    needed.extend(settings.placeholders());
+    needed.extend(resource.import.iter().cloned());
+    let operations = &resource.operations;
+    let further = operations.then.iter().map(|then| &then.call);
+    for call in operations
+        .steps()
+        .into_iter()
+        .flatten()
+        .chain(further)
+        .chain(&resource.find)
+    {
+        needed.extend(call.inputs().map(str::to_owned));
+        needed.extend(call.among.values().chain(&call.always).cloned());
+        if let Some(crate::model::IfMatch::Field(version)) = &call.if_match {
+            needed.insert(version.clone());
+        }
+    }
+    for wait in &resource.waiting.waits {
+        if let Sign::Attribute(status) = &wait.sign {
+            needed.extend([status.clone(), wait.message.clone()]);
+        }
+    }
+    needed
+}
+
+/// Keeps the prior value of what records the creation. The creator's name may change, so only times and ids count.
+fn keep_facts_of_creation(noun: &str, attributes: &mut AttributeMap) {
+    for (name, attribute) in attributes.iter_mut() {
+        let is_unknown = attribute.presence == Presence::Computed
+            && attribute.plan == PlanRule::ChangesOnUpdate
+            && address::is_scalar(&attribute.kind)
+            && !attribute.is_mapped();
+        let may_change = name
+            .split('_')
+            .any(|word| is_listed(word, "last name username email url"));
+        if is_unknown
+            && !may_change
+            && (server_words::audited_event(name, false) == Some(Event::Creation)
+                || server_words::describes_creation(&attribute.description, noun))
+        {
+            attribute.plan = PlanRule::KeepsPriorValue;
+            Topic::retract(&[Topic::PLAN], &mut attribute.reasons);
+            let because = format!(
+                "it records the creation; `{name}: {{volatile: true}}` lets updates change it"
+            );
+            attribute.reasons.push(reason("plan.creation", because));
+        }
+    }
+}
+
+/// The optional lists of objects that are created below the resource, if it shares the schema of an export.
+fn child_lists(
+    subject: Subject<'_>,
+    crud: &Crud<'_>,
+    shapes: &Shapes,
+    attributes: &AttributeMap,
+) -> Vec<String> {
+    let api = subject.context.api;
+    let lists = attributes.iter().filter_map(|(name, attribute)| {
+        let bodies = Field::named(shapes, &attribute.wire).bodies;
+        let sent = bodies.create?;
+        if sent.required || sent.schema != bodies.read?.schema {
+            return None;
+        }
+        let element = api.schema(api.schema(&sent.schema).element()?);
+        (element.properties().len() >= FEWEST_MEMBERS).then_some((name, element))
+    });
+    let mut lists = Vec::from_iter(lists);
+    if lists.len() < MANY_CHILD_LISTS {
+        return Vec::new();
+    }
+    let below = format!("{}/", crud.reading.named.path.trim_end_matches('/'));
+    let creates = api
+        .operations
+        .iter()
+        .filter(|other| other.method == Method::Post && other.path.starts_with(&below));
+    let bodies = creates.filter_map(|create| create.body()?.schema.as_ref());
+    let children = Vec::from_iter(bodies.map(|body| infer::flat(api, body)));
+    lists.retain(|(_, element)| children.iter().any(|child| is_excerpt(element, child)));
+    if lists.len() < MANY_CHILD_LISTS {
+        return Vec::new();
+    }
+    lists.into_iter().map(|(name, _)| name.clone()).collect()
+}
+
+impl Pruning<'_> {
+    fn is_needed(&self, address: &str, attribute: &Attribute) -> bool {
+        !attribute.is_readable()
+            || attribute.is_mapped()
+            || attribute.kind.contains(Attribute::is_mapped)
+            || self
+                .needed
+                .iter()
+                .any(|needed| address::is_within(needed, address))
+    }
+
+    fn record(&mut self, address: &str, outcome: &str) {
+        let because = format!("`{address}` {outcome}; `{address}: {{ignore: false}}` keeps it");
+        self.reasons.push(Fact::Omitted.because(because));
+    }
+
+    fn remove(&mut self, attributes: &mut AttributeMap, child_lists: &[String]) {
+        for name in Vec::from_iter(attributes.keys().cloned()) {
+            let attribute = &attributes[name.as_str()];
+            let because = match child_lists.contains(&name) {
+                true => Some("its elements are resources of their own"),
+                false => self.noise(&name, attribute),
+            };
+            if let Some(because) = because
+                && !self.is_needed(&name, attribute)
+                && attributes.len() > 1
+            {
+                attributes.remove(&name);
+                relations::follow(attributes, &name, None);
+                self.record(&name, &format!("is left to the data source: {because}"));
+            }
+        }
+    }
+
+    /// Why a top-level attribute says nothing about the object's own configuration.
+    fn noise(&self, name: &str, attribute: &Attribute) -> Option<&'static str> {
+        if attribute.presence != Presence::Computed {
+            return None;
+        }
+        let noun = naming::singular(name);
+        let counts = server_words::counted(name).is_some()
+            || noun != name && self.collections.contains(&noun);
+        let is_link = name == "uri" || name.ends_with("_uris");
+        match &attribute.kind {
+            Kind::Integer | Kind::Number if counts => Some("it counts other objects"),
+            Kind::Integer | Kind::Number
+                if name.starts_with("used_") || name.starts_with("available_") =>
+            {
+                Some("it measures the use by other objects")
+            }
+            _ if is_link && attribute.description.contains("relative") => {
+                Some("it is a link within the API")
+            }
+            _ => None,
+        }
+    }
+
+    /// Reduces nested copies to their ids and statuses. `conventions::noise` has replaced those at the top level.
+    fn reduce_copies(&mut self, attributes: &mut AttributeMap, prefix: &str) {
+        for (name, attribute) in attributes.iter_mut() {
+            let address = format!("{prefix}{name}");
+            let is_copy = !prefix.is_empty()
+                && self.is_copy(name, attribute)
+                && !self.is_needed(&address, attribute);
+            // Checked first, because changing a shared nested object copies it.
+            if !is_copy && !attribute.kind.contains(may_be_copy) {
+                continue;
+            }
+            let Some(members) = attribute.kind.object_mut() else {
+                continue;
+            };
+            if is_copy {
+                members.retain(|name, _| {
+                    id::OPAQUE.contains(&name.as_str()) || is_listed(name, "state status phase")
+                });
+                self.record(
+                    &address,
+                    "is a copy of another object, which only the data source has in full",
+                );
+            } else {
+                self.reduce_copies(members, &format!("{address}."));
+            }
+        }
+    }
+
+    fn is_copy(&self, name: &str, attribute: &Attribute) -> bool {
+        if !may_be_copy(attribute) {
+            return false;
+        }
+        let noun = naming::singular(name);
+        let is_own = noise::OWN.contains(&name) || self.noun.ends_with(&noun);
+        let size = attribute
+            .kind
+            .object()
+            .map_or(0, |members| address::all(members).len());
+        // The state may have the only copy of a secret.
+        let has_secret = attribute.kind.contains(|member| member.sensitive);
+        !is_own && !has_secret && (size >= LARGE || names_other_object(self.collections, &noun))
+    }
+}
+
+fn may_be_copy(attribute: &Attribute) -> bool {
+    let Some(members) = attribute.kind.object() else {
+        return false;
+    };
+    attribute.presence == Presence::Computed
+        && !attribute.inline
+        && members.len() >= FEWEST_MEMBERS
+        && id::OPAQUE.iter().any(|name| members.contains_key(*name))
+}
