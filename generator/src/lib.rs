@@ -10,6 +10,7 @@ mod examples;
 pub mod lifecycle;
 pub mod mock_moves;
 mod mock_steps;
+mod mock_waivers;
 mod provider_schema;
 mod remote;
 mod vendor;

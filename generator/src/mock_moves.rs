@@ -2,8 +2,8 @@
 //!
 //! A document does not say that `admin` comes back as `is_admin`, so the mock follows the model in this.
 
-use crate::mock_steps;
 use crate::model::{Attribute, AttributeMap, Presence, Provider, Resource, Sent};
+use crate::{mock_steps, mock_waivers};
 use serde_json::{Map, Value, json};
 
 const KEY: &str = "x-mock-moves";
@@ -33,6 +33,7 @@ pub fn add_to_text(mut document: String, model: &Provider) -> String {
 fn extensions(model: &Provider) -> impl Iterator<Item = (&'static str, Map<String, Value>)> {
     let all = [
         (KEY, by_operation(model)),
+        (mock_waivers::KEY, mock_waivers::by_operation(model)),
         (mock_steps::KEY, mock_steps::by_operation(model)),
     ];
     all.into_iter()

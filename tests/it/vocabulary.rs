@@ -11,6 +11,7 @@ const UNUSED: &[(&str, &str)] = &[
     ("Operation::supplies", "see `api_quirks::several_requests`"),
     ("Attribute::accepts_similar", "see `convergence::verdicts`"),
     ("Attribute::identifies", "see `convergence::addressing`"),
+    ("Attribute::keeps_imported", "it needs mapping version 5"),
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     (
@@ -281,7 +282,7 @@ fn the_kiosk_uses_every_word_of_the_declaration() {
 }
 
 /// The number of words in the SDK of each `api-level`. A released word is never removed, so the number identifies them.
-const LEVELS: &[(usize, usize)] = &[(5, 498)];
+const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499)];
 
 #[test]
 fn a_new_word_raises_the_api_level() {

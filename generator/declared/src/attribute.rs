@@ -72,6 +72,9 @@ fn attribute(
     if attribute.is(model::Fact::SurvivesRenames) {
         built = built.survives_renames();
     }
+    if attribute.is(model::Fact::KeepsImported) {
+        built = built.keeps_imported();
+    }
     built = match attribute.sent {
         model::Sent::Always => built,
         model::Sent::OnCreate => built.sent_on_create(),

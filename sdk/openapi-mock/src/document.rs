@@ -16,6 +16,7 @@ pub struct Document(pub(crate) Arc<Index>);
 impl Document {
     /// Indexes the routes. Validators are compiled when a request first needs them.
     pub fn new(mut root: Value) -> Result<Self, Error> {
+        crate::waivers::apply(&mut root);
         let Some(Value::Object(paths)) = root.get_mut("paths").map(Value::take) else {
             return Err(Error::NoPaths);
         };

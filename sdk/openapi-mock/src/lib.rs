@@ -25,6 +25,7 @@ mod server;
 mod store;
 mod task;
 mod validate;
+mod waivers;
 mod words;
 mod write;
 

@@ -52,7 +52,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
     (
         "generator/src/",
         &[
-            &["mock_steps"],
+            &["mock_steps", "mock_waivers"],
             &["mock_moves"],
             &["provider_schema"],
             &["draft", "lifecycle"],

@@ -61,6 +61,7 @@ pub fn attributes(text: &str) -> Attributes {
                 wire: text.to_owned(),
                 reasons: vec![
                     Fact::SurvivesRenames.because(text),
+                    Fact::KeepsImported.because(text),
                     Fact::MaybeReturned.because(text),
                     Fact::AcceptsSimilar.because(text),
                     Fact::Key.because(text),

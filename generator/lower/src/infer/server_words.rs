@@ -44,7 +44,7 @@ pub fn audited_event(name: &str, is_time: bool) -> Option<Event> {
 /// `device` for `device_count`, `num_devices` and `total_devices`. Limits and sizes count nothing.
 pub fn counted(name: &str) -> Option<String> {
     const SIZES: &str = "max maximum min minimum limit desired target initial expected required allowed \
-        per retry retries cpu cpus vcpu vcpus gpu gpus core cores bytes seconds minutes hours days";
+        per retry retries cpu cpus vcpu vcpus gpu gpus core cores bytes msecs secs seconds minutes hours days";
     if name.split('_').any(|word| is_listed(word, SIZES)) {
         return None;
     }

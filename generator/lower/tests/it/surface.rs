@@ -102,6 +102,8 @@ fn attributes(prefix: &str, attributes: &Attributes, lines: &mut Vec<String>) {
         lines.push(format!("{place}: {}", described(name, attribute)));
         let checks = attribute.validators.iter();
         lines.extend(checks.map(|check| format!("check {place}: {check:?}")));
+        let reset = attribute.effective_reset();
+        lines.extend(reset.map(|reset| format!("reset {place}: {reset:?}")));
         let example = attribute.example.iter();
         lines.extend(example.map(|example| format!("example {place}: {example:?}")));
         if let Some(inner) = attribute.kind.object() {

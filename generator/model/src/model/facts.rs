@@ -85,6 +85,8 @@ facts! {
     AcceptsSimilar = "equality.similar",
     /// The mapping sets `volatile: false` for a computed string, which may be an id.
     SurvivesRenames = "plan.survives_renames",
+    /// An imported value takes the place of the documented default.
+    KeepsImported = "removal.keeps_imported",
     /// The elements of the collection are also resources of their own.
     ManagedByChildren = "presence.children",
     /// Removing it resets it, because a follow-up request can.

@@ -64,11 +64,14 @@ pub(crate) fn presume_defaults(
     let (attributes, copy) = (resource.attributes, &mut state.clone());
     let root = Peers::root(state, &Value::Null);
     visit(attributes, copy, &root, &mut |attribute, value, peers| {
-        if matches!(value, Value::Bool(_))
+        let is_flag = matches!(value, Value::Bool(_))
+            && attribute.server_default().is_none()
+            && (is_singleton || is_often_on(attribute));
+        let is_secret = peers.secret || holds_secrets(&attribute.kind);
+        let is_declared = attribute.is_kept_after_import() && !value.is_null() && !is_secret;
+        if (is_flag || is_declared)
             && attribute.is_reset()
             && attribute.presence == Presence::OptionalComputed
-            && attribute.server_default().is_none()
-            && (is_singleton || is_often_on(attribute))
             && !memory.has(&peers.key, Fact::Default)
         {
             memory.set(&peers.key, Fact::Default, value);

@@ -78,6 +78,7 @@ const MAYBE_RETURNED: u8 = 2;
 const IDENTIFIES: u8 = 4;
 /// A similar value in the response to a write needs no warning.
 const ACCEPTS_SIMILAR: u8 = 8;
+const KEEPS_IMPORTED: u8 = 16;
 
 /// An attribute of a resource, data source or nested object.
 ///
@@ -253,6 +254,12 @@ impl Attribute {
     /// unknown in the plan of a rename.
     pub const fn survives_renames(mut self) -> Self {
         self.flags |= SURVIVES_RENAMES;
+        self
+    }
+
+    /// An imported value takes the place of the default of [`Self::resets_to`], so plans do not reset it.
+    pub const fn keeps_imported(mut self) -> Self {
+        self.flags |= KEEPS_IMPORTED;
         self
     }
 
@@ -450,6 +457,10 @@ impl Attribute {
     /// Whether any value but the default is a diff while it is not configured.
     pub(crate) fn is_enforced(&self) -> bool {
         self.resets && (self.default.is_some() || matches!(self.kind, Kind::Boolean))
+    }
+
+    pub(crate) fn is_kept_after_import(&self) -> bool {
+        self.flags & KEEPS_IMPORTED != 0
     }
 
     /// Whether only the state has its value, which stays while it is not configured.

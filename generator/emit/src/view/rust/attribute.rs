@@ -137,6 +137,9 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.is(model::Fact::SurvivesRenames) {
         chain = chain.method("survives_renames", []);
     }
+    if attribute.is(model::Fact::KeepsImported) {
+        chain = chain.method("keeps_imported", []);
+    }
     if attribute.replaces {
         chain = chain.method("forces_replacement", []);
     }

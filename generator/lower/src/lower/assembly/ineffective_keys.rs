@@ -335,10 +335,11 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 8] = [
+    const FACTS: [Fact; 9] = [
         Fact::Key,
         Fact::MaybeReturned,
         Fact::SurvivesRenames,
+        Fact::KeepsImported,
         Fact::StrictlyEqual,
         Fact::AcceptsSimilar,
         Fact::ReadAs,

@@ -1,7 +1,7 @@
 //! Makes the object's own id computed, where the create has it only because it shares the schema of responses.
 
 use super::{missing_id, path_parameters};
-use crate::infer::{self, server_words};
+use crate::infer::{self, Form, server_words};
 use crate::lower::attribute::presence;
 use crate::lower::context::Subject;
 use crate::lower::field::Field;
@@ -94,7 +94,7 @@ impl Create<'_> {
         let schema = self.subject.context.api.schema(&sent.schema);
         let is_described = server_words::is_assigned(&schema.description);
         let is_shared = sent.schema == read.schema || self.shapes.is_mirrored();
-        if !is_shared || is_key && bodies.created.is_none() && !self.has_other_source() {
+        if !is_shared || is_key && bodies.created.is_none() && !self.has_other_source(attribute) {
             return false;
         }
         let is_likely = match attribute.presence {
@@ -117,7 +117,9 @@ impl Create<'_> {
         match naming::fold(name).strip_prefix(&noun) {
             Some(rest) if id::OPAQUE.contains(&rest) => is_key,
             // Beside an `id`, a `uuid` may be that of something else.
-            _ => id::OPAQUE.contains(&name) && (is_key || name == "id" || !self.has("id")),
+            _ if name != "id" && !is_key && self.has("id") => false,
+            // Settings have no id of their own.
+            _ => id::OPAQUE.contains(&name) && self.subject.proposal.form == Form::Item,
         }
     }
 
@@ -134,13 +136,18 @@ impl Create<'_> {
         });
         let is_other_key = !is_key && resource.import.iter().any(|key| key == name);
         matches!(attribute.kind, Kind::String | Kind::Integer)
+            && !attribute.wire.starts_with('$')
             && attribute.default.is_none()
             && !is_input
             && !is_other_key
     }
 
-    fn has_other_source(&self) -> bool {
-        self.resource.find.is_some()
+    fn has_other_source(&self, attribute: &Attribute) -> bool {
+        // `id_source` has required it unless the response, which the document omits, is likely to have it.
+        let is_assumed =
+            attribute.presence != Presence::Required && self.crud.create.success().is_none();
+        is_assumed
+            || self.resource.find.is_some()
             || self.resource.operations.create.told.is_some()
             || missing_id::has_location(self.crud.create)
     }

@@ -7,7 +7,8 @@ use crate::lower::operation::crud::Crud;
 use crate::mapping::ServerDefaults;
 use crate::mapping::version::Rule;
 use crate::model::{
-    Attribute, AttributeMap, Clear, Kind, PlanRule, Presence, Reset, Resource, Returned, Topic,
+    Attribute, AttributeMap, Clear, Fact, Kind, PlanRule, Presence, Reset, Resource, Returned,
+    Topic,
 };
 use tfsdk_conventions::is_listed;
 
@@ -42,11 +43,19 @@ fn keep_members(attributes: &mut AttributeMap, prefix: &str, is_partial: bool) {
         let address = format!("{prefix}{name}");
         if is_cleared(attribute) {
             make_computed(attribute, &address, is_partial);
+        } else if has_default(attribute) {
+            let because = "after an import, the value that the setting has counts as its default";
+            attribute.reasons.push(Fact::KeepsImported.because(because));
         }
         if let Kind::Object(members) = &mut attribute.kind {
             keep_members(members, &format!("{address}."), is_partial);
         }
     }
+}
+
+fn has_default(attribute: &Attribute) -> bool {
+    attribute.presence == Presence::OptionalComputed
+        && matches!(attribute.effective_reset(), Some(Reset::To(_)))
 }
 
 fn is_cleared(attribute: &Attribute) -> bool {

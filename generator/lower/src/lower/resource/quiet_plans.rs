@@ -14,7 +14,7 @@ use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::relations;
 use crate::mapping::version::Rule;
 use crate::model::{
-    Attribute, AttributeMap, Fact, Kind, PlanRule, Presence, Reason, Resource, Sign, Topic,
+    Attribute, AttributeMap, Fact, IfMatch, Kind, PlanRule, Presence, Reason, Resource, Sign, Topic,
 };
 use crate::naming;
 use crate::openapi::Method;
@@ -27,9 +27,12 @@ const FEWEST_MEMBERS: usize = 6;
 const LARGE: usize = 40;
 /// A schema with this many lists of child resources is the format of an export.
 const MANY_CHILD_LISTS: usize = 4;
+/// With more unknown values, a plan hides the change that was made.
+const MOST_UNKNOWN: usize = 10;
 
 struct Pruning<'a> {
-    noun: &'a str,
+    /// The name of the resource, and its noun.
+    names: [&'a str; 2],
     collections: &'a BTreeSet<String>,
     /// The addresses that the mapping or the lifecycle depends on.
     needed: BTreeSet<String>,
@@ -50,7 +53,7 @@ pub fn apply(
     }
     keep_facts_of_creation(&subject.proposal.noun, &mut resource.attributes);
     let mut pruning = Pruning {
-        noun: &subject.proposal.noun,
+        names: [&subject.proposal.name, &subject.proposal.noun],
         collections: context
             .objects
             .collections
@@ -64,6 +67,7 @@ pub fn apply(
         let children = child_lists(subject, crud, shapes, &whole);
         pruning.remove(&mut resource.attributes, &children);
         pruning.reduce_copies(&mut resource.attributes, "");
+        pruning.remove_details(&mut resource.attributes);
     }
     whole.retain(|name, attribute| resource.attributes.get(name) != Some(attribute));
     let mut all = context.objects.only_in_data_source.borrow_mut();
@@ -86,7 +90,7 @@ fn needed(settings: &Settings<'_>, resource: &Resource) -> BTreeSet<String> {
     {
         needed.extend(call.inputs().map(str::to_owned));
         needed.extend(call.among.values().chain(&call.always).cloned());
-        if let Some(crate::model::IfMatch::Field(version)) = &call.if_match {
+        if let Some(IfMatch::Field(version)) = &call.if_match {
             needed.insert(version.clone());
         }
     }
@@ -101,14 +105,12 @@ fn needed(settings: &Settings<'_>, resource: &Resource) -> BTreeSet<String> {
 /// Keeps the prior value of what records the creation. The creator's name may change, so only times and ids count.
 fn keep_facts_of_creation(noun: &str, attributes: &mut AttributeMap) {
     for (name, attribute) in attributes.iter_mut() {
-        let is_unknown = attribute.presence == Presence::Computed
-            && attribute.plan == PlanRule::ChangesOnUpdate
-            && address::is_scalar(&attribute.kind)
-            && !attribute.is_mapped();
+        let is_open =
+            is_unknown(attribute) && address::is_scalar(&attribute.kind) && !attribute.is_mapped();
         let may_change = name
             .split('_')
             .any(|word| is_listed(word, "last name username email url"));
-        if is_unknown
+        if is_open
             && !may_change
             && (server_words::audited_event(name, false) == Some(Event::Creation)
                 || server_words::describes_creation(&attribute.description, noun))
@@ -243,20 +245,68 @@ impl Pruning<'_> {
         }
     }
 
+    /// Whether an object of this name may be the resource itself.
+    fn is_own(&self, name: &str) -> bool {
+        let noun = naming::singular(name);
+        noise::OWN.contains(&name) || self.names.iter().any(|own| own.ends_with(&noun))
+    }
+
+    /// Removes the read-only objects that only describe the resource, if its plans would still be long.
+    fn remove_details(&mut self, attributes: &mut AttributeMap) {
+        let unknown = attributes
+            .iter()
+            .filter(|(_, attribute)| is_unknown(attribute));
+        let unknown = Vec::from_iter(unknown.map(|(name, _)| name.clone()));
+        if unknown.len() <= MOST_UNKNOWN {
+            return;
+        }
+        for name in unknown {
+            let attribute = &attributes[name.as_str()];
+            let is_detail = attribute.kind.object().is_some()
+                && !attribute.inline
+                && !is_output(attribute)
+                && !attribute.kind.contains(is_output);
+            if is_detail && !self.is_own(&name) && !self.is_needed(&name, attribute) {
+                attributes.remove(&name);
+                self.record(
+                    &name,
+                    "is left to the data source: it is one of many read-only details",
+                );
+            }
+        }
+    }
+
     fn is_copy(&self, name: &str, attribute: &Attribute) -> bool {
         if !may_be_copy(attribute) {
             return false;
         }
         let noun = naming::singular(name);
-        let is_own = noise::OWN.contains(&name) || self.noun.ends_with(&noun);
+
         let size = attribute
             .kind
             .object()
             .map_or(0, |members| address::all(members).len());
         // The state may have the only copy of a secret.
         let has_secret = attribute.kind.contains(|member| member.sensitive);
-        !is_own && !has_secret && (size >= LARGE || names_other_object(self.collections, &noun))
+        let is_large = size >= LARGE && matches!(attribute.kind, Kind::Object(_));
+        !self.is_own(name)
+            && !has_secret
+            && (is_large || names_other_object(self.collections, &noun))
     }
+}
+
+fn is_unknown(attribute: &Attribute) -> bool {
+    attribute.presence == Presence::Computed && attribute.plan == PlanRule::ChangesOnUpdate
+}
+
+/// Whether configurations are likely to use it: a status, a credential, or a way to reach the object.
+fn is_output(attribute: &Attribute) -> bool {
+    const WORDS: &str = "address arn certificate cidr dns domain endpoint error fqdn host hostname ip ipv4 ipv6 \
+        phase record state status uri url verification";
+    let name = naming::attribute(&attribute.wire).unwrap_or_default();
+    let is_key = id::OPAQUE.contains(&name.as_str());
+    let is_known = |word| is_listed(word, WORDS) || is_listed(&naming::singular(word), WORDS);
+    attribute.sensitive || is_key || name.split('_').any(is_known)
 }
 
 fn may_be_copy(attribute: &Attribute) -> bool {

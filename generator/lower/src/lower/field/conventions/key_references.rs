@@ -3,9 +3,10 @@
 
 use super::references::{self, Reference};
 use super::row::{self, Row};
+use super::targets::Target;
 use super::{Table, is_same_noun, noise};
+use crate::lower::field::Occurrence;
 use crate::lower::field::projection::{self, EACH};
-use crate::lower::field::{Occurrence, secrets};
 use crate::model::Fact;
 use crate::naming;
 use crate::openapi::{Additional, Api, Property, Schema, Shape};
@@ -57,7 +58,7 @@ impl<'a> Nested<'a> {
         let api = table.api;
         let (object, is_list) = row::element(api, row.sent.as_ref()?);
         let is_envelope = table.site.is_root && is_same_noun(&row.name, table.site.noun);
-        if !row::is_plain_object(&object) || is_envelope || secrets::is_secret_key(&row.name) {
+        if !row::is_plain_object(&object) || is_envelope {
             return None;
         }
         let mut writable = object.properties().to_vec();
@@ -137,19 +138,30 @@ impl<'a> Nested<'a> {
         !property.required && !self.is_list && self.table.rows.iter().any(is_scope)
     }
 
-    /// The response of the collection that it refers to. The object's own parts are created with it, and have none.
-    fn target(&self) -> Option<Rc<Schema>> {
+    /// The collection that it refers to. The object's own parts are created with it, and have none.
+    fn target(&self) -> Option<Target> {
         let site = self.table.site;
         let targets = site
             .targets
             .of(self.table.api, &self.row.name, &self.object);
-        let is_part = targets.iter().any(|target| match &target.parent {
-            Some(parent) => !site.is_root || site.noun.ends_with(parent.as_str()),
-            None => false,
-        });
+        let below = format!("{}/", site.parameters.path);
+        // A nested object is lowered once for all resources, so any parent may be its own.
+        let is_below = |target: &Target| match site.is_root {
+            true => target.path.starts_with(&below),
+            false => target.path.matches('{').count() > 1,
+        };
+        if targets.iter().any(is_below) {
+            return None;
+        }
         let target = targets.into_iter().next()?;
-        let is_own_kind = site.is_root && target.noun == site.noun && self.is_list;
-        (!is_part && !is_own_kind).then_some(target.response)
+        let parent_id = naming::fold(&references::id_name(site.noun, false));
+        let names_parent = self
+            .writable
+            .iter()
+            .any(|property| naming::fold(&property.name) == parent_id);
+        let are_children =
+            site.is_root && self.is_list && (names_parent || target.noun == site.noun);
+        (!are_children).then_some(target)
     }
 
     /// Requests describe the target with the schema of responses, and require none of its other values.
@@ -160,7 +172,7 @@ impl<'a> Nested<'a> {
         if ids.is_empty() || returned.position != self.object.position {
             return None;
         }
-        let target = self.target()?;
+        let target = self.target()?.response;
         ids.retain(|id| target.property(&id.name).is_some());
         let [id] = ids[..] else { return None };
         let kind = self.writable.iter().find(|property| {
@@ -199,13 +211,16 @@ impl<'a> Nested<'a> {
             .filter(|property| property.required || is_lone);
         let needed = Vec::from_iter(needed.map(|property| property.name.as_str()));
         let key = match needed[..] {
-            [key] if is_lone && id::NATURAL.contains(&key) => key,
+            [key] if is_lone && matches!(key, "name" | "slug" | "code") => key,
             ["name", "slug"] => "name",
             _ => return None,
         };
         let has_id = self.writable.iter().any(|property| self.is_id(property));
-        let is_brief = self.object.properties().len() < self.target()?.properties().len();
-        (is_brief && !has_id && self.row.read.is_some()).then(|| Key {
+        let target = self.target()?;
+        let noun = naming::singular(&self.row.name);
+        let is_namesake = noun.ends_with(&target.noun) || target.noun.ends_with(&noun);
+        let is_brief = self.object.properties().len() < target.response.properties().len();
+        (is_namesake && is_brief && !has_id && self.row.read.is_some()).then(|| Key {
             property: key.to_owned(),
             name: self.row.name.clone(),
             kind: None,
@@ -292,6 +307,8 @@ fn reduced(api: &Api, body: &Occurrence, key: &Key) -> Occurrence {
             object.properties.retain(|property| is_kept(&property.name));
             object.required.retain(is_kept);
             schema.relations.clear();
+            // Inside its own schema, it is no longer a recursion.
+            schema.position = schema.position.child("as reference");
         }
         _ => {}
     })

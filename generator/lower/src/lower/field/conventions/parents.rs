@@ -17,6 +17,8 @@ pub struct PathParameters {
     create_only: Vec<(String, Rc<Schema>)>,
     /// The segments below the object that take a `PUT`.
     pub subpaths: Vec<String>,
+    /// The path of the object, without the names of its parameters.
+    pub path: String,
 }
 
 impl PathParameters {
@@ -39,6 +41,7 @@ impl PathParameters {
             subpaths: puts
                 .filter_map(|(_, rest)| naming::attribute(rest).ok())
                 .collect(),
+            path: infer::key(&item.path),
             create_only: typed.collect(),
             item: own.iter().filter_map(snake).collect(),
         }

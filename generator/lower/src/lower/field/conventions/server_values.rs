@@ -154,6 +154,7 @@ impl Object<'_> {
         let is_other = is_listed(last, ACTIVITY)
             || noise::names_other_object(self.table.site.collections, &noun);
         let is_setting = is_listed(last, CAPACITY)
+            || self.is_root && self.table.site.noun.starts_with(&noun)
             || schema.default.is_some()
             || schema.maximum.is_some()
             || schema.description.contains(" to ")

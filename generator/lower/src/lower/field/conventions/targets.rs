@@ -14,8 +14,8 @@ pub struct Targets(OnceCell<BTreeMap<String, Vec<usize>>>);
 /// The objects of one collection.
 pub struct Target {
     pub noun: String,
-    /// The noun of the object that the collection is below.
-    pub parent: Option<String>,
+    /// The path of one object, without the names of its parameters.
+    pub path: String,
     pub response: Rc<Schema>,
 }
 
@@ -32,7 +32,7 @@ impl Targets {
                 let (_, response) = infer::unwrap(api, body, &noun.as_str().into());
                 found.push(Target {
                     noun: noun.clone(),
-                    parent: nouns(&read.path).nth(1),
+                    path: infer::key(&read.path),
                     response: infer::flat(api, &response),
                 });
             }

@@ -1,0 +1,55 @@
+//! Lists for the mock the properties that a request's schema requires only because responses or a create share it.
+
+use crate::model::{AttributeMap, Fact, Presence, Provider};
+use crate::source::Pointer;
+use serde_json::{Map, Value, json};
+
+pub const KEY: &str = "x-mock-waivers";
+
+pub fn by_operation(model: &Provider) -> Map<String, Value> {
+    let mut all = Map::new();
+    for resource in model.resources.values() {
+        let operations = &resource.operations;
+        for call in operations.update.iter().chain([&operations.create]) {
+            let waivers = of_object(&resource.attributes, &steps(&call.wraps));
+            if !waivers.is_empty() {
+                all.insert(call.call(), waivers.into());
+            }
+        }
+    }
+    all
+}
+
+fn of_object(attributes: &AttributeMap, outer: &[String]) -> Vec<Value> {
+    let mut waivers = Vec::new();
+    for attribute in attributes.values() {
+        let own = match attribute.sent_at.as_str() {
+            _ if attribute.inline => "",
+            "" => &attribute.wire,
+            other => other,
+        };
+        let path = [outer, &steps(own)].concat();
+        if let Some(members) = attribute.kind.object() {
+            waivers.extend(of_object(members, &path));
+        }
+        if attribute.is(Fact::Waived)
+            && let Some((property, object)) = path.split_last()
+        {
+            waivers.push(match attribute.presence {
+                Presence::Computed => json!({"object": object, "optional": property}),
+                _ => json!({"object": object, "sufficient": property}),
+            });
+        }
+    }
+    waivers
+}
+
+/// The property names in a name or a JSON Pointer.
+fn steps(place: &str) -> Vec<String> {
+    let mut steps = match place.starts_with('/') {
+        true => Pointer::parse(place).segments().collect(),
+        false => vec![place.to_owned()],
+    };
+    steps.retain(|step| !step.is_empty() && !step.starts_with(['*', '{']));
+    steps
+}

@@ -1,0 +1,5 @@
+resources:
+  bed:
+    at: /beds
+    attributes:
+      stone_count: {ignore: false}

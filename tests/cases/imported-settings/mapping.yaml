@@ -1,0 +1,5 @@
+resources:
+  settings:
+    at: /settings
+    attributes:
+      note: {optional: true}

@@ -1,0 +1,6 @@
+resources:
+  pond:
+    at: /ponds
+    attributes:
+      tags.name: {ignore: false}
+      project.project_id: {ignore: false}

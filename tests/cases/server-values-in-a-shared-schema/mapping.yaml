@@ -1,0 +1,6 @@
+resources:
+  pond:
+    at: /ponds
+    attributes:
+      id: {default: server}
+      last_used: {default: server}
