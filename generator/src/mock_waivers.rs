@@ -1,6 +1,6 @@
 //! Lists for the mock the properties that a request's schema requires only because responses or a create share it.
 
-use crate::model::{AttributeMap, Fact, Presence, Provider};
+use crate::model::{AttributeMap, Fact, Presence, Provider, Resource, Sign};
 use crate::source::Pointer;
 use serde_json::{Map, Value, json};
 
@@ -11,13 +11,32 @@ pub fn by_operation(model: &Provider) -> Map<String, Value> {
     for resource in model.resources.values() {
         let operations = &resource.operations;
         for call in operations.update.iter().chain([&operations.create]) {
-            let waivers = of_object(&resource.attributes, &steps(&call.wraps));
+            let envelope = steps(&call.wraps);
+            let mut waivers = of_object(&resource.attributes, &envelope);
+            waivers.extend(of_status(resource, &envelope));
             if !waivers.is_empty() {
                 all.insert(call.call(), waivers.into());
             }
         }
     }
     all
+}
+
+/// The mock fills in only read-only properties, and a wait needs its status.
+fn of_status(resource: &Resource, envelope: &[String]) -> Option<Value> {
+    let status = resource
+        .waiting
+        .waits
+        .iter()
+        .find_map(|wait| match &wait.sign {
+            Sign::Attribute(name) => resource.attributes.get(name),
+            _ => None,
+        })?;
+    let path = [envelope, &steps(&status.wire)].concat();
+    let (property, object) = path.split_last()?;
+    status
+        .is(Fact::ServerOwned)
+        .then(|| json!({"object": object, "readOnly": property}))
 }
 
 fn of_object(attributes: &AttributeMap, outer: &[String]) -> Vec<Value> {

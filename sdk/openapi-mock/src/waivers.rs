@@ -1,9 +1,10 @@
 //! Applies the document's `x-mock-waivers`, which take properties out of `required` in the request of an operation.
 //!
-//! A waiver has the property names that lead to an `object`, and one property there that is `optional` or `sufficient`.
+//! A waiver has the property names that lead to an `object`, and one property there that is `optional`, `sufficient`
+//! or `readOnly`.
 
 use crate::schema::{elements, members};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use tfsdk_conventions::pointer::escape;
 
@@ -20,6 +21,12 @@ pub fn apply(root: &mut Value) {
         );
         for waiver in elements(waivers) {
             for schema in schemas_at(root, &body, elements(&waiver["object"])) {
+                if let Some(name) = waiver["readOnly"].as_str()
+                    && let Some(property) =
+                        root.pointer_mut(&format!("{schema}/properties/{}", escape(name)))
+                {
+                    *property = json!({"allOf": [property.take()], "readOnly": true});
+                }
                 if let Some(Value::Array(required)) =
                     root.pointer_mut(&format!("{schema}/required"))
                 {

@@ -304,7 +304,7 @@ fn is_output(attribute: &Attribute) -> bool {
     const WORDS: &str = "address arn certificate cidr dns domain endpoint error fqdn host hostname ip ipv4 ipv6 \
         phase record state status uri url verification";
     let name = naming::attribute(&attribute.wire).unwrap_or_default();
-    let is_key = id::OPAQUE.contains(&name.as_str());
+    let is_key = id::OPAQUE.contains(&name.as_str()) || is_listed(&name, "gid sid slug");
     let is_known = |word| is_listed(word, WORDS) || is_listed(&naming::singular(word), WORDS);
     attribute.sensitive || is_key || name.split('_').any(is_known)
 }

@@ -42,10 +42,9 @@ pub fn withhold(table: &mut Table<'_>) {
         }
         let undo = format!("`{}: {{default: server}}` makes it an argument", row.name);
         row.note(Fact::ServerOwned.rule(), format!("{because}; {undo}"));
-        if table.site.is_root
-            && row.field.bodies.update.is_some()
-            && row.read.as_deref().is_some_and(is_scalar)
-        {
+        let is_stored = row.read.as_deref().is_some_and(is_scalar)
+            && server_words::counted(&row.name).is_none();
+        if table.site.is_root && row.field.bodies.update.is_some() && is_stored {
             row.note(Fact::Echoed.rule(), "a full update may erase what it omits");
         }
         row.change_requests(table.api, |_| None);
