@@ -69,7 +69,7 @@ components:
         timeCreated: {type: string, format: date-time}
         plantCount: {type: integer}
         nodeCount: {type: integer}
-        updateTime: {type: string}
+        changeTime: {type: string}
         state: {type: string, enum: [ready, creating, failed]}
         status: {type: string, enum: [enabled, disabled]}
         area: {type: integer, description: "The area. Read-only; derived from the edges."}

@@ -181,7 +181,11 @@ impl<'a> Nested<'a> {
         });
         let mut required = self.writable.iter().filter(|property| property.required);
         let needs_more = required.any(|other| other.name != id.name && other.name != "type");
-        let has_more = self.writable.len() > 1 + usize::from(kind.is_some());
+        // Beside an optional id, a name may select the target.
+        let is_key =
+            |other: &Property| other.name == id.name || id::NATURAL.contains(&other.name.as_str());
+        let others = self.writable.iter().filter(|other| !is_key(other));
+        let has_more = others.count() > usize::from(kind.is_some());
         (has_more && !needs_more && !self.is_shown_without(id)).then(|| Key {
             kind: kind.map(|kind| kind.name.clone()),
             ..self.id_key(
