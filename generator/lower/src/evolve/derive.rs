@@ -123,8 +123,13 @@ impl Derived {
     /// Leaves it to the author to drop a value that has moved to where no refresh restores it, or where setting it may
     /// replace the object.
     fn keep_moved(&mut self, both: [&Attributes; 2]) {
-        let is_at_risk =
-            |(_, to): &moves::Move| !moves::is_read(both[1], to) || moves::replaces(both[1], to);
+        let derived = self.steps.clone();
+        let is_at_risk = |(from, to): &moves::Move| {
+            let is_kept = derived
+                .iter()
+                .any(|step| step.source() == from && step.target() == Some(to));
+            !is_kept && (!moves::is_read(both[1], to) || moves::replaces(both[1], to))
+        };
         let is_moved = |step: &mut Migration| matches!(step, Migration::Drop(path) if moves::of(both, path, Names::Same).iter().any(is_at_risk));
         let moved = self.steps.extract_if(.., is_moved);
         self.losses.extend(moved.map(|step| Loss {

@@ -94,7 +94,7 @@ impl Create<'_> {
         let schema = self.subject.context.api.schema(&sent.schema);
         let is_described = server_words::is_assigned(&schema.description);
         let is_shared = sent.schema == read.schema || self.shapes.is_mirrored();
-        if !is_shared || is_key && bodies.created.is_none() && !self.has_other_source(attribute) {
+        if !is_shared || is_key && bodies.created.is_none() && !self.has_other_source() {
             return false;
         }
         let is_likely = match attribute.presence {
@@ -142,12 +142,15 @@ impl Create<'_> {
             && !is_other_key
     }
 
-    fn has_other_source(&self, attribute: &Attribute) -> bool {
-        // `id_source` has required it unless the response, which the document omits, is likely to have it.
-        let is_assumed =
-            attribute.presence != Presence::Required && self.crud.create.success().is_none();
-        is_assumed
-            || self.resource.find.is_some()
+    fn has_other_source(&self) -> bool {
+        let is_required = |name: &String| {
+            self.resource
+                .attributes
+                .find(name)
+                .is_some_and(|key| key.presence == Presence::Required)
+        };
+        let mut lookups = self.resource.find.iter();
+        lookups.any(|find| find.among.values().all(is_required))
             || self.resource.operations.create.told.is_some()
             || missing_id::has_location(self.crud.create)
     }
