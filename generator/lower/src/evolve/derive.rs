@@ -5,7 +5,9 @@ use super::moves::{self, Names};
 use super::{pairs, simulate, type_name};
 use crate::compare::equivalence;
 use crate::diagnostic::nearest;
-use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned, Sent};
+use crate::model::{
+    Attribute, Attributes, Fact, Kind, Migration, Presence, Resource, Returned, Sent,
+};
 use std::collections::BTreeSet;
 
 /// Prefix of the temporary name that a value has while two attributes swap names.
@@ -121,8 +123,13 @@ impl Derived {
     /// Leaves it to the author to drop a value that has moved to where no refresh restores it, or where setting it may
     /// replace the object.
     fn keep_moved(&mut self, both: [&Attributes; 2]) {
-        let is_at_risk =
-            |(_, to): &moves::Move| !moves::is_read(both[1], to) || moves::replaces(both[1], to);
+        let derived = self.steps.clone();
+        let is_at_risk = |(from, to): &moves::Move| {
+            let is_kept = derived
+                .iter()
+                .any(|step| step.source() == from && step.target() == Some(to));
+            !is_kept && (!moves::is_read(both[1], to) || moves::replaces(both[1], to))
+        };
         let is_moved = |step: &mut Migration| matches!(step, Migration::Drop(path) if moves::of(both, path, Names::Same).iter().any(is_at_risk));
         let moved = self.steps.extract_if(.., is_moved);
         self.losses.extend(moved.map(|step| Loss {
@@ -242,8 +249,8 @@ impl Derived {
                 path: old_at.to_owned(),
             });
         }
-        if old.write_only || new.presence == Presence::Computed && new.returned == Returned::Always
-        {
+        let is_read_again = new.presence == Presence::Computed || is_key_of(new, old);
+        if old.write_only || is_read_again && new.returned == Returned::Always {
             // Nothing is lost: it was never stored, or the next refresh reads it again.
             return self.steps.push(Migration::Drop(new_at.to_owned()));
         }
@@ -303,6 +310,11 @@ pub(super) fn is_only_in_state(attribute: &Attribute, in_unreturned: bool) -> bo
     }
 }
 
+/// Whether a convention has reduced the objects of `old` to one of their members.
+fn is_key_of(new: &Attribute, old: &Attribute) -> bool {
+    new.is(Fact::KeyReference) && old.kind.object().is_some() && new.kind.object().is_none()
+}
+
 fn element(kind: &Kind) -> Option<&Kind> {
     match kind {
         Kind::List(element) | Kind::Set(element) => Some(element),
@@ -314,7 +326,16 @@ fn element(kind: &Kind) -> Option<&Kind> {
 fn nested(attributes: &Attributes, pointer: &str) -> Option<String> {
     let steps = pointer.strip_prefix('/')?;
     let (first, rest) = steps.split_at(steps.find('/').unwrap_or(steps.len()));
-    let (name, found) = attributes.iter().find(|(_, one)| one.wire == first)?;
+    let Some((name, found)) = attributes.iter().find(|(_, one)| one.wire == first) else {
+        // An object that is itself lifted out of a wrapper has a pointer.
+        return attributes.iter().find_map(|(name, lifted)| {
+            let Kind::Object(inner) = &lifted.kind else {
+                return None;
+            };
+            let rest = steps.strip_prefix(lifted.wire.strip_prefix('/')?)?;
+            Some(format!("{name}.{}", nested(inner, rest)?))
+        });
+    };
     match &found.kind {
         _ if rest.is_empty() => Some(name.clone()),
         Kind::Object(inner) => Some(format!("{name}.{}", nested(inner, rest)?)),

@@ -41,6 +41,7 @@ pub(crate) mod safety;
 mod score;
 pub(crate) mod second_paths;
 pub(crate) mod server_fields;
+pub(crate) mod server_words;
 mod settings;
 mod slashes;
 mod split_items;
