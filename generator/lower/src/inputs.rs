@@ -80,6 +80,12 @@ pub fn load(
     if mapping.follows(mapping::version::Rule::CredentialParameters) {
         infer::credentials::make_schemes(&mut api);
     }
+    if mapping.follows(mapping::version::Rule::OptionalScopes) {
+        let version = mapping.version.unwrap_or_default().recorded();
+        let updates_all = inputs.lock.updates.iter().any(String::is_empty);
+        let locked = previous.filter(|model| model.mapping_version == version && !updates_all);
+        lower::optional_scopes::infer(&api, &mut mapping, locked);
+    }
     api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
     lower::restate(&mut api, &mut mapping, &name, sink);
     match sink.has_errors() {

@@ -121,7 +121,9 @@ fn report_reused_names(previous: &Provider, model: &Provider, sink: &mut Sink) {
 /// Copies the mapping's import formats, identity, former names and upgrades into `resource`.
 fn state(resource: &mut Resource, entry: &StateMapping, prefix: &str) {
     let state = &mut resource.state;
-    state.import_formats.clone_from(&entry.import);
+    if !entry.import.is_empty() {
+        state.import_formats.clone_from(&entry.import);
+    }
     state.identity.clone_from(&entry.identity);
     let formers: BTreeSet<_> = entry
         .moved_from

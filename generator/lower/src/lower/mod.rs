@@ -79,6 +79,7 @@ pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
+pub(crate) use self::provider::optional_scopes;
 pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
 pub use self::schema::pattern::is_safe_pattern;
@@ -172,6 +173,7 @@ pub(crate) fn lower_part(
     access.add_oidc(&mapping.provider, &mut provider);
     block::report(&provider, &mapping.provider, sink);
     without_delete.report(&provider, sink);
+    optional_scopes::add_import_formats(&mut provider);
     pages::add(api, &mut provider);
     provider.skipped.sort();
     provider.skipped.dedup();

@@ -55,6 +55,10 @@ facts! {
     MappedParameter = "parameter.mapping",
     /// It defaults to an argument of the provider, and may stay unset without one.
     OptionalDefault = "provider.optional_parameter",
+    /// It fills an optional parameter that says whose objects most operations mean.
+    OptionalScope = "provider.optional_scope",
+    /// It is a property, and also fills a required query parameter or header.
+    SharedWithParameter = "parameter.shared",
     /// The query of the update locates the object by it, so no update can change it.
     QueryScope = "replace.query_scope",
     /// Requests describe the id, although the server assigns it.

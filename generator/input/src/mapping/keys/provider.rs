@@ -81,7 +81,7 @@ blocks! {
     }
     PARAMETER: "A parameter or property that the provider block can set." {
         "default_env": Text => "Its environment variable. Default: `PROVIDER_PARAMETER`.";
-        "in": List(&Words(&["path", "query", "body"])) => "Where requests have it. Default: `[path]`.";
+        "in": List(&Words(&["path", "query", "body", "header"])) => "Where requests have it. `[]` turns an inferred scope off. Default: `[path]`.";
     }
     AUTH: "One authentication method." {
         "scheme": Text => "The security scheme that this entry replaces. Without it or `to`, the entry is one more way to get a bearer token.";

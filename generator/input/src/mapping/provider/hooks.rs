@@ -29,6 +29,8 @@ pub struct HooksMapping {
     pub(crate) oidc_flows: BTreeMap<String, crate::model::OidcFlow>,
     /// The `in` key of each entry of `provider.parameters`.
     pub(crate) parameter_places: BTreeMap<String, Vec<super::parameters::ParameterPlace>>,
+    /// The entries of `provider.parameters` that inference has added.
+    pub(crate) inferred_scopes: Vec<String>,
     /// `defaults.data_sources.one.by`
     pub(crate) default_lookups: Vec<crate::mapping::Placed<String>>,
     /// `defaults.refresh`

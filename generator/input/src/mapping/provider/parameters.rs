@@ -11,6 +11,7 @@ pub enum ParameterPlace {
     Path,
     Query,
     Body,
+    Header,
 }
 
 #[doc(hidden)]
@@ -21,6 +22,32 @@ impl ProviderMapping {
             .parameter_places
             .get(key)
             .map_or(&[ParameterPlace::Path], Vec::as_slice)
+    }
+
+    /// Whether `parameters` has an entry for the parameter `name`, also one with `in: []`.
+    pub fn mentions_parameter(&self, name: &str) -> bool {
+        let name = crate::naming::attribute(name).ok();
+        let mut keys = self
+            .parameters
+            .keys()
+            .chain(self.hooks.parameter_places.keys());
+        keys.any(|key| crate::naming::attribute(key).ok() == name)
+    }
+
+    /// Adds an entry to `parameters` for a scope that the document shows.
+    pub fn add_inferred_scope(&mut self, name: &str, place: ParameterPlace, position: Position) {
+        let value = ParameterMapping::default();
+        self.parameters
+            .insert(name.to_owned(), Placed { value, position });
+        self.hooks
+            .parameter_places
+            .insert(name.to_owned(), vec![place]);
+        self.hooks.inferred_scopes.push(name.to_owned());
+    }
+
+    /// The keys of `parameters` that the user has not written.
+    pub fn inferred_scopes(&self) -> &[String] {
+        &self.hooks.inferred_scopes
     }
 
     /// The provider's attribute with the default for the parameter or property `name` at `place`.
@@ -60,24 +87,23 @@ impl Reader<'_> {
                     }
                 }
             }
-            provider
-                .parameters
-                .insert(name.to_string(), Placed { value, position });
+            if !provider.places(name).is_empty() {
+                provider
+                    .parameters
+                    .insert(name.to_string(), Placed { value, position });
+            }
         }
     }
 
     fn parameter_places(&mut self, tree: &Tree, at: &Position) -> Vec<ParameterPlace> {
-        use ParameterPlace::{Body, Path, Query};
-        if matches!(tree, Tree::Array(all) if all.is_empty()) {
-            self.reject(at, tree, "a list with `path`, `query` or `body`");
-        }
-        let words = self.strings(tree, at, "`path`, `query` or `body`");
+        use ParameterPlace::{Body, Header, Path, Query};
+        let words = self.strings(tree, at, "`path`, `query`, `body` or `header`");
         let place = |word: Placed<String>| {
             self.keyword(
                 &Tree::String(word.value.as_str().into()),
                 &word.position,
-                ["path", "query", "body"],
-                [Path, Query, Body],
+                ["path", "query", "body", "header"],
+                [Path, Query, Body, Header],
             )
         };
         words.into_iter().filter_map(place).collect()

@@ -24,6 +24,7 @@ pub mod object;
 pub mod presence;
 pub mod relocated;
 pub mod required_in_tests;
+mod required_tags;
 mod schema_warnings;
 pub mod scope;
 mod server_default;

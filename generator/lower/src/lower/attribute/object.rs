@@ -27,7 +27,8 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
         .flatten()
         .unwrap_or_else(|| layout::split(api, &bodies, scope.layout(), &scope.variant_naming()));
     let unsplit = shapes.create.as_deref();
-    let shapes = parts.shapes;
+    let tags = super::required_tags::Corrected::of(api, &parts.shapes, scope);
+    let shapes = tags.shapes.clone();
     if let Some(create) = &shapes.create {
         let is_named = |wire: &str| {
             let stated = || extensions::name(api, &Field::named(&shapes, wire));
@@ -42,6 +43,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let (added, left) = undocumented::take(api, &shapes, scope);
     let (moved, left) = relocated::take(api, &left, scope);
     let mut attributes = field_attributes(api, &left, scope);
+    tags.explain(&mut attributes);
     relocated::add(moved, scope, &mut attributes);
     relocated::add(added, scope, &mut attributes);
     additional_properties::add(

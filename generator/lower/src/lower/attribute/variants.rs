@@ -62,7 +62,7 @@ pub fn add(
             is_variant: true,
             ..Facts::of(api, &shapes, &variant.schema, &kind, scope)
         });
-        let attribute = Attribute {
+        let mut attribute = Attribute {
             equality: match kind {
                 Kind::Json => Equality::Json,
                 _ => Equality::Exact,
@@ -76,6 +76,12 @@ pub fn add(
             description: description::clean(&variant.schema.description),
             ..decided.attribute(&name, kind, reasons(variant, why_json))
         };
+        if let Some(former) = variants.former_names.get(&variant.name) {
+            let because = format!(
+                "it is named after its constant; `rename: {former}` gives it the name of its schema or members"
+            );
+            attribute.reasons.push(reason("name.constant", because));
+        }
         attributes.insert(name, attribute);
     }
 }

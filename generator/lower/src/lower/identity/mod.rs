@@ -17,6 +17,7 @@ mod parent_in_response;
 pub mod parent_name;
 pub mod path_example;
 pub mod path_parameters;
+mod same_value;
 pub mod stated_keys;
 mod unbound;
 

@@ -3,6 +3,7 @@
 
 use super::{
     Identity, aliases, id_attribute, id_evidence, parent_in_response, parent_name, path_example,
+    same_value,
 };
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, roles};
@@ -237,6 +238,7 @@ impl Paths<'_> {
         let full = naming::attribute(parameter).ok()?;
         parent_name::of(self.subject, &call.path, parameter)
             .filter(|name| !attributes.contains_key(name) && !attributes.contains_key(&full))
+            .or_else(|| same_value::unnamed_parent(self, &call.path, parameter, attributes))
     }
 
     /// The attribute that the mapping writes in place of a parameter of the item's path.
@@ -275,6 +277,7 @@ impl Paths<'_> {
         let (matched, extension) = extensions::binding(api, &all, position, attributes, sink)
             .or_else(marked)
             .unzip();
+        let is_own = slot.is_id && !same_value::is_parent(self, parameter);
         let spelled = matched
             .clone()
             .or_else(|| extensions::in_path(api, item, parameter))
@@ -282,7 +285,7 @@ impl Paths<'_> {
                 self.parent_name(item, parameter, attributes)
                     .filter(|_| self.is_reference(slot))
             })
-            .unwrap_or_else(|| spelled(item, position, parameter, slot.is_id));
+            .unwrap_or_else(|| spelled(item, position, parameter, is_own));
         let plain_name = naming::root_attribute(&spelled, &self.subject.proposal.noun)
             .ok()
             .map(|root| root.name);
@@ -296,7 +299,8 @@ impl Paths<'_> {
                     in_body(attributes, &spelled, item, position).filter(|_| !slot.in_create)
                 }),
         };
-        let name = found.unwrap_or_else(|| {
+        let shared = || same_value::argument(self, plain_name.as_ref()?, by_server, attributes);
+        let name = found.or_else(shared).unwrap_or_else(|| {
             let mut name = plain_name.unwrap_or_else(|| format!("parameter_{position}"));
             if attributes.contains_key(&name) && position == 0 && self.shares_owner() {
                 let of_create = infer::parameters(&self.create.path).concat();

@@ -160,12 +160,15 @@ impl Digests {
         };
         digests.add_all(
             "shared parameters",
-            shared.chain(provided(ParameterPlace::Query)),
+            shared
+                .chain(provided(ParameterPlace::Query))
+                .chain(provided(ParameterPlace::Header)),
         );
         let places = [
             ParameterPlace::Path,
             ParameterPlace::Query,
             ParameterPlace::Body,
+            ParameterPlace::Header,
         ];
         digests.add_all("provider.parameters", places.into_iter().flat_map(provided));
         digests.add_all("extensions", mapping.extensions.iter());

@@ -2,12 +2,12 @@
 //! that the mapping lists under `parameters`.
 
 use super::parameter_names::{Names, Owner};
-use super::{conditional_headers, import_id, parameter};
+use super::{conditional_headers, import_id, parameter, shared_parameters};
 use crate::diagnostic::Sink;
 use crate::lower::attribute::{extensions, undescribed};
 use crate::lower::context::Subject;
+use crate::lower::provider::optional_scopes;
 use crate::lower::reference::lookup::unmatched;
-use crate::mapping::ParameterPlace;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
     Argument, Attribute, AttributeMap, Fact, Operation, Operations, PlanRule, Presence, Reason,
@@ -59,6 +59,10 @@ impl<'a> Parameters<'a> {
                 arguments.insert(parameter.name.clone(), Argument::Constant(text));
                 continue;
             }
+            if let Some(address) = shared_parameters::share(self, parameter, attributes) {
+                arguments.insert(parameter.name.clone(), Argument::Attribute(address));
+                continue;
+            }
             let Some(name) = names.get(parameter, |wire| in_path.get(wire).cloned()) else {
                 continue;
             };
@@ -84,6 +88,9 @@ impl<'a> Parameters<'a> {
                     let reason = Some(reason.clone());
                     parameter::attribute(self.api, parameter, &name, presence, reason)
                 });
+            if let Some(source) = optional_scopes::source(&self.mapping.provider, parameter) {
+                optional_scopes::make_argument(attribute, &source);
+            }
             let argument = parameter::argument(parameter, &name, &attribute.kind);
             arguments.insert(parameter.name.clone(), argument);
         }
@@ -132,6 +139,8 @@ impl<'a> Parameters<'a> {
             parameter.location != Location::Path
                 && self.is_needed(parameter)
                 && (self.wants(parameter) || !constant())
+                && !self.is_needless_scope(parameter, used, attributes)
+                && shared_parameters::find(self, parameter, attributes).is_none()
         });
         let named = needed.filter_map(|parameter| {
             let stated = extensions::parameter(self.api, &parameter.position);
@@ -150,13 +159,38 @@ impl<'a> Parameters<'a> {
     pub fn wants(&self, parameter: &Parameter) -> bool {
         let of_entry = self.entry.map(|entry| &entry.parameters);
         let lists = of_entry.into_iter().chain([&self.mapping.parameters]);
-        lists.flatten().any(|entry| is_named(entry, parameter))
-            || parameter.location == Location::Query
-                && self
-                    .mapping
-                    .provider
-                    .default_for(&parameter.name, ParameterPlace::Query)
-                    .is_some()
+        lists.flatten().any(|entry| is_named(entry, parameter)) || self.has_default(parameter)
+    }
+
+    /// Whether the provider block has a default for it.
+    pub fn has_default(&self, parameter: &Parameter) -> bool {
+        let place = optional_scopes::place(parameter);
+        place.is_some_and(|place| {
+            self.mapping
+                .provider
+                .default_for(&parameter.name, place)
+                .is_some()
+        })
+    }
+
+    /// Whether it is an inferred scope that the resource already has in a path or as its key, as a team has `teamId`.
+    fn is_needless_scope(
+        &self,
+        parameter: &Parameter,
+        used: &[&openapi::Operation],
+        attributes: &AttributeMap,
+    ) -> bool {
+        let Some(name) = optional_scopes::source(&self.mapping.provider, parameter) else {
+            return false;
+        };
+        let mut in_paths = used
+            .iter()
+            .flat_map(|one| one.parameters_in(Location::Path));
+        let is_in_path = in_paths.any(|one| naming::fold(&one.name) == naming::fold(&name));
+        let is_key = attributes
+            .get(&name)
+            .is_some_and(|one| one.is(Fact::FillsId) || one.is(Fact::FillsParent));
+        !parameter.required && (is_in_path || is_key)
     }
 
     /// Whether the provider sends it with every call.
@@ -213,7 +247,12 @@ fn is_named(entry: &Placed<String>, parameter: &Parameter) -> bool {
 
 fn is_parameter(attribute: &Attribute) -> bool {
     let first = attribute.reasons.first();
-    first.is_some_and(|one| one.is(Fact::RequiredParameter) || one.is(Fact::MappedParameter))
+    let facts = [
+        Fact::RequiredParameter,
+        Fact::MappedParameter,
+        Fact::OptionalScope,
+    ];
+    first.is_some_and(|one| facts.iter().any(|fact| one.is(*fact)))
 }
 
 /// Makes an existing attribute required if the parameter that it fills is.
@@ -245,6 +284,7 @@ pub fn settle(operations: &Operations, attributes: &mut AttributeMap) {
         let mut supplied = call.arguments().filter_map(Argument::attribute);
         supplied.any(|supplied| supplied == name)
     };
+    shared_parameters::settle(operations, attributes);
     for (name, attribute) in attributes {
         if !is_parameter(attribute) {
             continue;

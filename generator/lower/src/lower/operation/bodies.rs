@@ -2,7 +2,8 @@
 
 use super::crud::Crud;
 use super::further_reads::{self, Part};
-use super::placed_values;
+use super::named_envelopes::{self, Envelopes};
+use super::{list_bodies, placed_values, query_values};
 use crate::diagnostic::Sink;
 use crate::infer::evidence::values::Values;
 use crate::infer::{self, json_pointer, responses, whole_set};
@@ -52,6 +53,7 @@ pub struct Bodies<'a> {
     is_located: bool,
     /// Whether the document leaves the read response open, so that `object` is assumed.
     pub is_assumed: bool,
+    pub envelopes: Envelopes,
 }
 
 /// The object in a request.
@@ -59,7 +61,7 @@ pub struct Bodies<'a> {
 pub struct RequestBody {
     /// The envelope's property or JSON Pointer; empty without one.
     pub wrap: String,
-    schema: Option<Position>,
+    pub(super) schema: Option<Position>,
 }
 
 impl RequestBody {
@@ -135,8 +137,13 @@ impl<'a> Bodies<'a> {
             values,
             reasons,
             bare_list: None,
+            envelopes: Envelopes::default(),
         };
+        named_envelopes::enter(subject, crud, &mut bodies);
+        list_bodies::enter(subject, crud, &mut bodies);
+        query_values::follow(subject, crud, &mut bodies);
         bodies.shapes = bodies.schemas(subject, crud);
+        bodies.envelopes.add_options(&mut bodies.shapes);
         placed_values::reshape(subject, crud, bodies.values.as_ref(), &mut bodies.shapes);
         bodies.follow_templates(subject, crud);
         if proposal.is(Fact::WholeSet) {
@@ -296,7 +303,11 @@ impl<'a> Bodies<'a> {
     fn created(&self, subject: Subject<'_>, crud: &Crud<'_>) -> Option<Rc<Schema>> {
         let (api, entry) = (subject.context.api, subject.step(|entry| &entry.create));
         let response = crud.create.success()?;
-        let (pointer, created) = match self.as_located(api, response) {
+        let named = self
+            .envelopes
+            .of_response(response)
+            .map(|one| one.schema.clone());
+        let (pointer, created) = match named.or_else(|| self.as_located(api, response)) {
             Some(object) if entry.is_none_or(|entry| entry.unwrap.is_none()) => {
                 (self.read_pointer.clone(), object)
             }
@@ -315,6 +326,9 @@ impl<'a> Bodies<'a> {
 
     /// JSON Pointer to the object in the `response` of a create or update.
     pub fn write_pointer(&self, api: &Api, read: &Operation, response: &Position) -> String {
+        if let Some(envelope) = self.envelopes.of_response(response) {
+            return json_pointer::of(&[&envelope.name]);
+        }
         let (outer, payload) =
             infer::payload(api, response).unwrap_or_else(|| (String::new(), response.clone()));
         match &api.schema(&payload).shape {

@@ -44,7 +44,11 @@ pub fn add(
         let is_query = parameter.location == Location::Query;
         let pages = is_pagination(api, operation, call, parameter);
         let needed = is_query || parameter.required || parameters.wants(parameter);
-        let constant = || !is_query && parameter::constant(api, parameter).is_some();
+        let constant = || {
+            !is_query
+                && !parameters.has_default(parameter)
+                && parameter::constant(api, parameter).is_some()
+        };
         let is_ours = parameter::is_ours(api, parameter) || parameter.location == Location::Path;
         (needed && !pages && !is_ours).then(|| (parameter, root, constant()))
     });

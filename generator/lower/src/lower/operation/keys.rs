@@ -58,7 +58,8 @@ pub fn item(subject: Subject<'_>, create: &Operation) -> Option<Operation> {
     let mut addressed = item.clone();
     // A placeholder segment, so that no key is named after the verb before it, such as `getPet`.
     addressed.path = format!("{}/-", item.path.trim_end_matches('/'));
-    for key in &address.parameters[address.parameters.len() - address.keys..] {
+    let keys = &address.parameters[address.parameters.len() - address.keys..];
+    for key in &super::repeated_object::identifying(subject, create, item, keys) {
         let input = find(subject, item, key)?;
         if is_mapped(subject, step, &input) || key.contains(['{', '}', '/', '#']) {
             return None;

@@ -39,7 +39,7 @@ fn key(parameter: &Parameter) -> Key {
     (parameter.location, name)
 }
 
-fn location_name(location: Location) -> &'static str {
+pub(super) fn location_name(location: Location) -> &'static str {
     match location {
         Location::Path => "path",
         Location::Query => "query",

@@ -32,7 +32,9 @@ pub fn of_update(subject: Subject<'_>, crud: &Crud<'_>) -> Option<Values> {
 /// Whether the create has no body, and takes its values in the query.
 pub fn creates_by_query(subject: Subject<'_>, crud: &Crud<'_>, update: Option<&Values>) -> bool {
     crud.create.request.is_none()
-        && (subject.proposal.is(Fact::Assembled) || update == Some(&Values::Query))
+        && (subject.proposal.is(Fact::Assembled)
+            || update == Some(&Values::Query)
+            || super::query_values::applies(subject, crud))
 }
 
 /// Builds the request schemas in `shapes` from query parameters where the values are sent there. Removes the keys from

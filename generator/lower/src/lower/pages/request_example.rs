@@ -4,7 +4,8 @@
 use crate::infer::json_pointer;
 use crate::lower::locked::{Body, Index, is_sent, request_location};
 use crate::lower::schema::values;
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Provider, Resource};
+use crate::mapping::version::{Rule, Version};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Provider, Resource};
 use crate::openapi::Api;
 use crate::source::Tree;
 use serde_json::{Map, Value as Json};
@@ -14,11 +15,38 @@ const LONGEST: usize = 400;
 const MOST_ELEMENTS: usize = 4;
 
 pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
+    let version = Version::of_recorded(provider.mapping_version);
     for resource in provider.resources.values_mut() {
         let example = of_create(api, index, resource).filter(|one| !has_filler("", one));
-        let arguments = example.and_then(|example| object(&resource.attributes, &example));
+        let mut arguments = example.and_then(|example| object(&resource.attributes, &example));
+        if let Some(arguments) = &mut arguments
+            && version.follows(Rule::TaggedVariants)
+        {
+            drop_other_variants(&resource.attributes, arguments);
+        }
         if let Some(arguments) = arguments.filter(|all| !all.is_empty()) {
             resource.set_request_example(&arguments.into());
+        }
+    }
+}
+
+/// Where variants are merged into one object, a page sets what the first requires. The example of another would add its
+/// own members to those.
+fn drop_other_variants(attributes: &AttributeMap, arguments: &mut Map<String, Json>) {
+    let mut all = attributes.iter();
+    if all.any(|(name, one)| one.is(Fact::NeededByVariant) && !arguments.contains_key(name)) {
+        arguments.clear();
+    }
+    for (name, value) in arguments {
+        let Some(members) = attributes.get(name).and_then(|one| one.kind.object()) else {
+            continue;
+        };
+        let elements = match value {
+            Json::Array(all) => all.as_mut_slice(),
+            single => std::slice::from_mut(single),
+        };
+        for element in elements.iter_mut().filter_map(Json::as_object_mut) {
+            drop_other_variants(members, element);
         }
     }
 }

@@ -6,6 +6,7 @@ pub mod connection;
 pub mod default_values;
 pub mod extensions;
 pub mod name;
+pub mod optional_scopes;
 pub mod path_defaults;
 pub mod server;
 

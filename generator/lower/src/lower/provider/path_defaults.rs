@@ -41,6 +41,10 @@ pub fn lower(
             let known = known.find(|known| known.name == parent);
             Some(known.map_or(String::new(), |known| known.description.clone()))
         });
+        let described = match mapping.inferred_scopes().contains(key) {
+            true => Some(super::optional_scopes::description(api, mapping, key)),
+            false => described,
+        };
         let is_elsewhere = mapping.places(key) != [ParameterPlace::Path];
         let Some(description) = described.or(is_elsewhere.then(String::new)) else {
             let known: BTreeSet<String> = api
@@ -100,6 +104,10 @@ fn defaulted(
         .query
         .iter()
         .filter_map(|(parameter, one)| Some((parameter, one.attribute()?, ParameterPlace::Query)));
+    let in_headers = call
+        .headers
+        .iter()
+        .filter_map(|(header, one)| Some((header, one.attribute()?, ParameterPlace::Header)));
     let sent = attributes.iter().filter(|(_, one)| {
         matches!(one.sent, Sent::Always | Sent::OnCreate)
             && call.method != crate::model::Method::Get
@@ -107,7 +115,7 @@ fn defaulted(
     let in_body = sent.flat_map(|(name, one)| {
         [&one.wire, name].map(|called| (called, name, ParameterPlace::Body))
     });
-    let all = in_path.chain(in_query).chain(in_body);
+    let all = in_path.chain(in_query).chain(in_headers).chain(in_body);
     all.filter_map(|(called, name, place)| {
         Some((name.clone(), mapping.default_for(called, place)?, place))
     })
@@ -192,8 +200,8 @@ pub fn resource(mapping: &ProviderMapping, resource: &mut Resource) {
             .chain(&resource.operations.delete)
         {
             for (name, source, place) in defaulted(mapping, call, attributes) {
-                let is_new =
-                    place == ParameterPlace::Query && !resource.from_provider.contains_key(&name);
+                let is_new = matches!(place, ParameterPlace::Query | ParameterPlace::Header)
+                    && !resource.from_provider.contains_key(&name);
                 if let Some(attribute) = attributes
                     .get_mut(&name)
                     .filter(|one| is_new && takes_default(one, place))
@@ -203,8 +211,22 @@ pub fn resource(mapping: &ProviderMapping, resource: &mut Resource) {
                 }
             }
         }
+        // An inferred scope may also be in the update or a follow-up request alone.
+        for source in mapping.inferred_scopes() {
+            if let Some(attribute) = attributes.get_mut(source)
+                && attribute.is(Fact::OptionalScope)
+                && takes_default(attribute, ParameterPlace::Query)
+                && !resource.from_provider.contains_key(source)
+            {
+                open(attribute, source, presence);
+                resource
+                    .from_provider
+                    .insert(source.clone(), source.clone());
+            }
+        }
     }
     replace_by_query_scope(resource);
+    super::optional_scopes::bind_find(resource);
 }
 
 /// Applies the defaults to data sources, actions and ephemeral resources.
@@ -245,8 +267,15 @@ pub fn others(provider: &mut Provider, mapping: &ProviderMapping) {
 fn replace_by_query_scope(resource: &mut Resource) {
     let operations = &resource.operations;
     let is_in_query = |call: &Option<Operation>, name: &String| {
-        let mut arguments = call.iter().flat_map(|call| call.query.values());
-        arguments.any(|one| one.attribute() == Some(name))
+        let mut arguments = Vec::from_iter(call.iter().flat_map(|call| call.query.values()));
+        if resource
+            .attributes
+            .get(name)
+            .is_some_and(|one| one.is(Fact::OptionalDefault) && one.sent == Sent::Never)
+        {
+            arguments.extend(call.iter().flat_map(|call| call.headers.values()));
+        }
+        arguments.iter().any(|one| one.attribute() == Some(name))
     };
     let cannot_move = |(name, attribute): &(&String, &Attribute)| {
         let has_default = resource.from_provider.contains_key(*name);
@@ -302,6 +331,7 @@ pub fn report_unused(provider: &Provider, mapping: &ProviderMapping, sink: &mut 
     let used = BTreeSet::from_iter(used.flat_map(BTreeMap::values));
     for (key, stated) in &mapping.parameters {
         if mapping.places(key) != [ParameterPlace::Path]
+            && !mapping.inferred_scopes().contains(key)
             && !used.iter().any(|name| is_called(key, name))
         {
             let all = provider

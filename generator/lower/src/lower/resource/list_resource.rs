@@ -116,7 +116,10 @@ pub fn bind(
         let name = renaming::renamed(entry, &name);
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
-        let is_scope = wanted.location == Location::Query
+        let is_read_with = |read: &model::Operation| read.headers.contains_key(&wanted.name);
+        let is_header_scope = attribute.is_some_and(|one| one.is(Fact::OptionalDefault))
+            && resource.operations.read.as_ref().is_some_and(is_read_with);
+        let is_scope = (wanted.location == Location::Query || is_header_scope)
             && path_defaults::scope(resource).any(|(own, _)| own == name);
         let constant = parameter::constant(api, wanted).filter(|_| wanted.required && !is_scope);
         let argument = match constant {

@@ -15,10 +15,12 @@ mod binding;
 mod children;
 mod delete_arguments;
 mod element;
+mod json_api_copies;
 mod link;
 pub mod list_resource;
 pub mod missing_create;
 pub mod refresh;
+mod required_inputs;
 mod root;
 mod secrets;
 mod shown_once;
@@ -40,7 +42,7 @@ use crate::lower::lifecycle::{self, element_delete, soft_delete, update};
 use crate::lower::lint;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
-use crate::lower::operation::keys;
+use crate::lower::operation::{keys, repeated_object};
 use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::description;
@@ -120,6 +122,7 @@ fn from_crud<'a>(
         whole_set::settle(subject, crud, ids, &mut resource, sink);
     }
     delete_arguments::add(subject, crud.delete, &mut resource);
+    required_inputs::add(subject, crud, &bodies, &mut resource);
     soft_delete::decide(subject, &bodies, &mut resource, sink);
     id_source::decide(subject, crud, shapes, &identity, &mut resource, sink);
     if subject
@@ -145,6 +148,9 @@ fn from_crud<'a>(
     children::leave_alone(subject, crud, &mut resource);
     update::note_kept_secrets(crud.update, shapes, &mut resource);
     binder.addressing().complete(&mut resource);
+    bodies.envelopes.send_options(&mut resource);
+    repeated_object::settle(subject, crud, &mut resource);
+    required_inputs::send(subject, crud, &mut resource);
     stated_keys::settle_envelopes(&mut resource);
     lint::requests::report(subject, crud, &resource, sink);
     resource.description = describe(subject, crud, &bodies);

@@ -87,6 +87,7 @@ impl<'a> Root<'a> {
             leave_defaults_to_server(&mut attributes);
         }
         bodies.adjust(&mut attributes);
+        super::json_api_copies::merge(subject, &bodies.shapes, &mut attributes);
         settings.settle_secrets(&attributes, &scope);
         likely_secrets::report(&scope, (name, entry), type_entry, sink);
         if attributes.is_empty() {

@@ -7,7 +7,7 @@ use super::variant::{Tag, Variant, pair, variants, without};
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
 use crate::openapi::{Api, Choice, Object, Schema, Shape};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// A union with more variants becomes a JSON string.
@@ -103,6 +103,7 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
         create: of(&shapes.create),
         update: of(&shapes.update),
         read: of(&shapes.read),
+        ..PairedVariants::default()
     };
     all.pair();
     all.rename(api, naming);
@@ -111,6 +112,9 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
     }
     let (flat, nested) = (layout == Layout::Flat, layout == Layout::Nested);
     let all_have = present.iter().all(|side| choice(side).is_some());
+    if nested && all_have {
+        super::by_constant::apply(api, &mut all, naming);
+    }
     if let Some(first) = all.first().filter(|_| nested && all_have) {
         let tags = first.iter().filter_map(|variant| variant.tag.as_ref());
         let properties: BTreeSet<String> = tags.map(|tag| tag.property.clone()).collect();
@@ -171,6 +175,8 @@ pub struct PairedVariants {
     pub create: Option<Vec<Variant>>,
     pub update: Option<Vec<Variant>>,
     pub read: Option<Vec<Variant>>,
+    /// For each variant that `by_constant` has named, the name that it would have had.
+    pub former_names: BTreeMap<String, String>,
 }
 
 impl PairedVariants {

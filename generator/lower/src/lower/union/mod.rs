@@ -2,6 +2,7 @@
 //!
 //! If only some bodies have variants, the properties of all variants are merged and optional.
 
+mod by_constant;
 mod by_content;
 mod by_presence;
 mod flattened;

@@ -52,7 +52,8 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     }
     // The result must not depend on the user's entries, which go on top of it.
     let mapping = Mapping {
-        version: context.mapping.version,
+        // Later rules reshape a resource, and must not change which operations it has.
+        version: Some(crate::mapping::version::Version::Four),
         ..Mapping::default()
     };
     let context = Context {

@@ -1,0 +1,1 @@
+provider: {parameters: {team_id: {in: []}}}
