@@ -265,8 +265,9 @@ paths:
       responses: {'204': {description: Done}}
   /labels:
     post:
+      summary: Create a label
       parameters:
-        - {name: name, in: query, schema: {type: string}}
+        - {name: name, in: query, required: true, schema: {type: string}}
         - {name: colour, in: query, schema: {type: string}}
         - {name: pretty, in: query, schema: {type: string}}
       responses:
@@ -277,7 +278,7 @@ paths:
       responses:
         '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Thing'}}}}
     put:
-      parameters: [{name: name, in: query, schema: {type: string}}, {name: colour, in: query, schema: {type: string}}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Thing'}}}}
       responses:
         '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Thing'}}}}
     delete: {responses: {'204': {description: Done}}}

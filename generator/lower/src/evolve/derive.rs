@@ -2,7 +2,7 @@
 //! its new schema, and lists the changes that need the author's decision.
 
 use super::moves::{self, Names};
-use super::{pairs, simulate, type_name};
+use super::{merged, pairs, simulate, type_name};
 use crate::compare::equivalence;
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned, Sent};
@@ -64,6 +64,7 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
             }
         }
     }
+    derived.steps.extend(merged::steps(old, &mut stored, new));
     let done = derived.steps.len();
     derived.object(&stored, &new.attributes, "", "");
     derived.keep_moved([&stored, &new.attributes]);

@@ -11,6 +11,7 @@ mod diff;
 mod entries;
 mod history;
 mod lock;
+mod merged;
 mod moves;
 pub(crate) mod offers;
 mod pairs;

@@ -59,6 +59,8 @@ facts! {
     OptionalScope = "provider.optional_scope",
     /// It is a property, and also fills a required query parameter or header.
     SharedWithParameter = "parameter.shared",
+    /// A body has the object in a property that is named like the resource.
+    NamedEnvelope = "envelope.named",
     /// The query of the update locates the object by it, so no update can change it.
     QueryScope = "replace.query_scope",
     /// Requests describe the id, although the server assigns it.

@@ -36,7 +36,7 @@ impl Corrected {
     fn correct(&mut self, api: &Api, request: &Schema, property: &Property, scope: &Scope) {
         let name = &property.name;
         if inherits_read_only(api, property) {
-            self.change(name, |position| Some(writable(api, position)));
+            self.change(name, |position| writable(api, position));
             let because = "the request requires it, and only a base schema calls it read-only; `computed: true` turns this off";
             self.reasons
                 .push((name.clone(), infer::reason("request.tag", because)));
@@ -44,20 +44,17 @@ impl Corrected {
             self.change(name, |position| {
                 let mut schema = Schema::clone(&api.schema(position));
                 schema.default = Some(Tree::String(value.as_str().into()));
-                Some(api.derive(position, &format!("default {value}"), schema))
+                api.derive(position, &format!("default {value}"), schema)
             });
             let because =
                 format!("{source} gives it the value `{value}`; `required: true` turns this off");
             self.reasons
                 .push((name.clone(), infer::reason("default.tag", because)));
-        } else {
-            // A reference is collapsed before its own members are lowered.
-            self.change(name, |position| with_writable_tags(api, position));
         }
     }
 
     /// Replaces the schema of the property `name` in each body.
-    fn change(&mut self, name: &str, changed: impl Fn(&Position) -> Option<Position>) {
+    fn change(&mut self, name: &str, changed: impl Fn(&Position) -> Position) {
         let Shapes {
             create,
             update,
@@ -65,7 +62,7 @@ impl Corrected {
             ..
         } = &mut self.shapes;
         for body in [create, update, read].into_iter().flatten() {
-            if let Some(position) = body.property(name).and_then(|one| changed(&one.schema)) {
+            if let Some(position) = body.property(name).map(|one| changed(&one.schema)) {
                 replace(Rc::make_mut(body), name, position);
             }
         }
@@ -161,29 +158,6 @@ fn writable(api: &Api, position: &Position) -> Position {
     let mut schema = Schema::clone(&api.schema(position));
     schema.read_only = false;
     api.derive(position, "writable", schema)
-}
-
-/// The object, or list of objects, without the inherited `readOnly` of its tag. `None` if it has none.
-fn with_writable_tags(api: &Api, position: &Position) -> Option<Position> {
-    let of_object = |position: &Position| {
-        let object = api.schema(position);
-        let tag = object
-            .properties()
-            .iter()
-            .find(|one| inherits_read_only(api, one))?;
-        let mut changed = Schema::clone(&object);
-        replace(&mut changed, &tag.name, writable(api, &tag.schema));
-        Some(api.derive(position, "tagged", changed))
-    };
-    let schema = api.schema(position);
-    let Shape::Array(Some(element)) = &schema.shape else {
-        return of_object(position);
-    };
-    let list = Schema {
-        shape: Shape::Array(Some(of_object(element)?)),
-        ..Schema::clone(&schema)
-    };
-    Some(api.derive(position, "tagged", list))
 }
 
 fn replace(schema: &mut Schema, name: &str, position: Position) {

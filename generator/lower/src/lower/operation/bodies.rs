@@ -143,7 +143,7 @@ impl<'a> Bodies<'a> {
         list_bodies::enter(subject, crud, &mut bodies);
         query_values::follow(subject, crud, &mut bodies);
         bodies.shapes = bodies.schemas(subject, crud);
-        bodies.envelopes.add_options(&mut bodies.shapes);
+        bodies.envelopes.add_options(api, &mut bodies.shapes);
         placed_values::reshape(subject, crud, bodies.values.as_ref(), &mut bodies.shapes);
         bodies.follow_templates(subject, crud);
         if proposal.is(Fact::WholeSet) {

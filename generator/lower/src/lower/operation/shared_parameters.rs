@@ -129,7 +129,10 @@ fn own_name(
 /// Whether the entry refers to the attribute `name`.
 pub fn mentions(entry: &ResourceMapping, name: &str) -> bool {
     let placeholder = format!("{{{name}}}");
-    entry.attributes.contains_key(name)
+    entry
+        .attributes
+        .get(name)
+        .is_some_and(|one| !one.written.is_empty())
         || entry.state.identity.iter().any(|one| one == name)
         || entry
             .state

@@ -148,7 +148,7 @@ fn from_crud<'a>(
     children::leave_alone(subject, crud, &mut resource);
     update::note_kept_secrets(crud.update, shapes, &mut resource);
     binder.addressing().complete(&mut resource);
-    bodies.envelopes.send_options(&mut resource);
+    bodies.envelopes.send_options(subject, &mut resource);
     repeated_object::settle(subject, crud, &mut resource);
     required_inputs::send(subject, crud, &mut resource);
     stated_keys::settle_envelopes(&mut resource);

@@ -6,6 +6,7 @@
 
 pub mod entry;
 mod gaps;
+mod keys;
 mod score;
 mod settings;
 
@@ -52,8 +53,7 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     }
     // The result must not depend on the user's entries, which go on top of it.
     let mapping = Mapping {
-        // Later rules reshape a resource, and must not change which operations it has.
-        version: Some(crate::mapping::version::Version::Four),
+        version: context.mapping.version,
         ..Mapping::default()
     };
     let context = Context {
@@ -175,7 +175,7 @@ fn improved_proposal(
         .any(|one| Topic::IDENTITY.has_rule(&one.rule));
     let mut inner = found.structure.read.unwrap.iter().flatten().skip(1);
     let is_element = paired.read.is_some() && inner.any(|step| step == gen_search::tree::FIRST);
-    if is_guessed && is_element {
+    if is_guessed && is_element || keys::are_worse(context.mapping, &resource, before.as_ref()) {
         return None;
     }
     let after = Score::of(&resource, &found.structure);

@@ -6,7 +6,7 @@ use crate::infer;
 use crate::lower::context::Subject;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
-use crate::lower::operation::shared_parameters::require;
+use crate::lower::operation::shared_parameters::{mentions, require};
 use crate::mapping::version::Rule;
 use crate::model::{Body, Method, Presence, Resource, Sent, Validator};
 use crate::openapi::Shape;
@@ -63,9 +63,7 @@ fn require_for_update(subject: Subject<'_>, bodies: &Bodies<'_>, resource: &mut 
             && attribute.presence == Presence::Optional
             && attribute.sent == Sent::Always
             && !attribute.is_readable()
-            && subject
-                .entry
-                .is_none_or(|entry| !entry.attributes.contains_key(name))
+            && subject.entry.is_none_or(|entry| !mentions(entry, name))
         {
             require(attribute);
             let because =

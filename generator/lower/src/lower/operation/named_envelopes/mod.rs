@@ -1,23 +1,22 @@
 //! Finds the envelopes that are named like the resource, also around a union or beside options, as in
-//! `{"route": {…}, "notify": true}`. An option becomes an argument, which a body template sends beside the envelope.
+//! `{"route": {…}, "notify": true}`.
+
+mod options;
+
+pub use self::options::Envelopes;
 
 use super::bodies::{Bodies, RequestBody};
 use super::crud::Crud;
-use super::shared_parameters::request_steps;
-use crate::infer::evidence::fields::{Names, own_key};
+use crate::infer::evidence::fields::{self, Names, own_key};
 use crate::infer::{self, json_pointer};
-use crate::lower::body::template;
 use crate::lower::context::Subject;
-use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::mapping::version::Rule;
 use crate::mapping::{Id, OperationMapping, ResourceMapping};
-use crate::model::{self, AttributeMap, Body, Fact, Presence, Resource};
+use crate::model::{self, Body, Fact};
 use crate::naming::{self, fold};
 use crate::openapi::{Api, Operation, Property, Shape};
 use crate::source::Position;
-use serde_json::Value;
-use std::rc::Rc;
 use tfsdk_conventions::envelope::{is_generic, is_metadata, is_report};
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Suggestion;
@@ -28,15 +27,6 @@ struct Envelope {
     siblings: Vec<Property>,
 }
 
-/// What later passes need to know of the envelopes.
-#[derive(Default)]
-pub struct Envelopes {
-    create_options: Vec<Property>,
-    update_options: Vec<Property>,
-    /// The envelopes in the responses of writes, by the whole response.
-    responses: Vec<(Position, Property)>,
-}
-
 /// Moves `bodies` into their envelopes. If one of them must keep its envelope as an attribute, all do.
 pub fn enter(subject: Subject<'_>, crud: &Crud<'_>, bodies: &mut Bodies<'_>) {
     let api = subject.context.api;
@@ -45,6 +35,9 @@ pub fn enter(subject: Subject<'_>, crud: &Crud<'_>, bodies: &mut Bodies<'_>) {
         return;
     }
     let search = Search { api, subject, crud };
+    bodies.envelopes.create_options =
+        search.beside_paired(Some(crud.create), |entry| &entry.create);
+    bodies.envelopes.update_options = search.beside_paired(crud.update, |entry| &entry.update);
     let create = search.in_request(&bodies.create);
     let update = search.in_request(&bodies.update);
     let read = search.in_read(bodies, create.as_ref());
@@ -111,10 +104,9 @@ impl Envelope {
             false => format!(" ({fate} beside it: `{}`)", names.join("`, `")),
         };
         let name = &self.property.name;
-        infer::reason(
-            "envelope.named",
-            format!("{body} has the object in `{name}`{beside}; {undo} turns this off"),
-        )
+        Fact::NamedEnvelope.because(format!(
+            "{body} has the object in `{name}`{beside}; {undo} turns this off"
+        ))
     }
 }
 
@@ -170,9 +162,7 @@ impl Search<'_> {
             return None;
         }
         let mut envelope = self.in_body(request.schema.as_ref()?)?;
-        envelope
-            .siblings
-            .retain(|one| !infer::is_mask(&one.name) && !self.api.schema(&one.schema).read_only);
+        envelope.siblings.retain(|one| self.is_settable(one));
         Some(envelope)
     }
 
@@ -233,21 +223,60 @@ impl Search<'_> {
                 || matches!(entry.body, Some(Body::Fixed(_) | Body::Only(_)))
                 || entry.body.is_some() && !envelope.siblings.is_empty()
         });
-        let is_option = |one: &Property| {
-            // References get conversions, which a template does not apply.
-            let schema = self.api.schema(&one.schema);
-            let has_objects = schema
-                .element()
-                .is_some_and(|element| !Names::of(self.api, element).is_empty());
-            fields.get(&one.name).is_none() && !has_objects && schema.property("id").is_none()
-        };
         let name = &envelope.property.name;
         !is_mapped
             && (returned.get(name).is_none()
                 || fields.get(name).is_some() && envelope.siblings.is_empty())
             && 2 * fields.shared(returned) >= fields.len()
             && envelope.siblings.len() <= fields.len()
-            && envelope.siblings.iter().all(is_option)
+            && envelope
+                .siblings
+                .iter()
+                .all(|one| self.is_option(one, &fields))
+    }
+
+    /// A reference is none, because it gets conversions that a template does not apply.
+    fn is_option(&self, sibling: &Property, fields: &Names) -> bool {
+        let schema = self.api.schema(&sibling.schema);
+        let has_objects = schema
+            .element()
+            .is_some_and(|element| !Names::of(self.api, element).is_empty());
+        fields.get(&sibling.name).is_none() && !has_objects && schema.property("id").is_none()
+    }
+
+    /// The options beside an envelope that `assembly::pairing` has found, and sends alone.
+    fn beside_paired(
+        &self,
+        write: Option<&Operation>,
+        step: fn(&ResourceMapping) -> &Option<OperationMapping>,
+    ) -> Vec<Property> {
+        let stated = self
+            .subject
+            .user_entry()
+            .and_then(|entry| step(entry).as_ref());
+        if let Some(OperationMapping {
+            wrap: Some(wrap),
+            body: None,
+            ..
+        }) = self.subject.step(step)
+            && stated.is_none_or(|entry| entry.wrap.is_none())
+            && let Some(mut envelope) =
+                write.and_then(|write| self.in_body(fields::request(write)?))
+            && wrap.trim_start_matches('/') == envelope.property.name
+        {
+            let fields = Names::of(self.api, &envelope.property.schema);
+            envelope.siblings.retain(|one| {
+                self.is_settable(one)
+                    && self.is_option(one, &fields)
+                    && !fold(&one.name).ends_with("id")
+            });
+            return envelope.siblings;
+        }
+        Vec::new()
+    }
+
+    fn is_settable(&self, sibling: &Property) -> bool {
+        !infer::is_mask(&sibling.name) && !self.api.schema(&sibling.schema).read_only
     }
 
     fn in_write_response(
@@ -294,81 +323,4 @@ fn mentions(entry: &ResourceMapping, property: &str) -> bool {
             .map(fold)
             == Some(fold(property))
     })
-}
-
-impl Envelopes {
-    /// The property that holds the object in the `response` of a write.
-    pub fn of_response(&self, response: &Position) -> Option<&Property> {
-        let found = self.responses.iter().find(|(whole, _)| whole == response);
-        found.map(|(_, property)| property)
-    }
-
-    /// Adds the options to the requests' objects, so that they become arguments.
-    pub fn add_options(&self, shapes: &mut Shapes) {
-        for (request, options) in [
-            (&mut shapes.create, &self.create_options),
-            (&mut shapes.update, &self.update_options),
-        ] {
-            if let Some(request) = request
-                && !options.is_empty()
-                && let Shape::Object(object) = &mut Rc::make_mut(request).shape
-            {
-                object.properties.extend_from_slice(options);
-                object.properties.sort_by(|a, b| a.name.cmp(&b.name));
-            }
-        }
-    }
-
-    /// Sends those arguments beside the envelopes. They must have their final names.
-    pub fn send_options(&self, resource: &mut Resource) {
-        let operations = &mut resource.operations;
-        send_beside(
-            &self.create_options,
-            &resource.attributes,
-            &mut operations.create,
-        );
-        if let Some(update) = &mut operations.update {
-            send_beside(&self.update_options, &resource.attributes, update);
-        }
-    }
-}
-
-fn send_beside(options: &[Property], attributes: &AttributeMap, call: &mut model::Operation) {
-    let pointer = json_pointer::normalize(&call.wraps);
-    for (name, attribute) in attributes {
-        let Some(option) = options
-            .iter()
-            .find(|one| one.name == attribute.request_property())
-        else {
-            continue;
-        };
-        if attribute.presence == Presence::Computed && !option.required {
-            continue;
-        }
-        let known = call
-            .template()
-            .and_then(|text| serde_json::from_str(text).ok());
-        let mut body =
-            known.unwrap_or_else(|| template::wrapped(&pointer, template::others_with([])));
-        insert(&mut body, &request_steps(attribute), name);
-        call.body = Body::Fixed(body.to_string());
-        call.wraps.clone_from(&pointer);
-    }
-}
-
-/// Puts the placeholder of the attribute `name` at a path of the template.
-fn insert(template: &mut Value, steps: &[String], name: &str) {
-    match (steps.split_first(), template) {
-        (None, place) => *place = format!("{{{name}}}").into(),
-        (Some((first, rest)), Value::Object(members)) => {
-            insert(
-                members
-                    .entry(first)
-                    .or_insert_with(|| serde_json::json!({})),
-                rest,
-                name,
-            );
-        }
-        _ => {}
-    }
 }
