@@ -277,11 +277,11 @@ paths:
     get:
       responses:
         '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Thing'}}}}
-    put:
+    delete: {responses: {'204': {description: Done}}}
+    patch:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Thing'}}}}
       responses:
         '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Thing'}}}}
-    delete: {responses: {'204': {description: Done}}}
   /seeds:
     post:
       requestBody:

@@ -3,7 +3,7 @@
 
 use super::RESERVED;
 use crate::mapping::{Mapping, ParameterPlace, ProviderMapping};
-use crate::model::{Attribute, Fact, Presence, Provider, Resource, Sent, Topic};
+use crate::model::{Attribute, Fact, Presence, Provider, Resource, Returned, Sent, Topic};
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Parameter, SecurityScheme, Shape};
 use std::collections::BTreeMap;
@@ -161,6 +161,8 @@ pub fn make_argument(attribute: &mut Attribute, source: &str) {
         attribute.presence = Presence::OptionalComputed;
         attribute.sent = Sent::Never;
         attribute.replaces = true;
+        // Responses may have the id for a configured slug, which would then replace the object.
+        attribute.returned = Returned::Never;
         Topic::retract(&[Topic::PRESENCE, Topic::PLAN], &mut attribute.reasons);
     }
     let undo =

@@ -1,12 +1,12 @@
-//! Rejects a result of the search that addresses its object worse than conventions do.
+//! Rejects a result of the search that addresses or reads its object worse than conventions do.
 
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
 use crate::model::{Presence, Resource};
 use std::collections::BTreeSet;
 
-/// Whether `paired` has one attribute for its parent's id and its own, or searches a list for an optional key where
-/// `known` has a required one.
+/// Whether `paired` has one attribute for its parent's id and its own, searches a list for an optional key where
+/// `known` has a required one, or reads a child.
 pub fn are_worse(mapping: &Mapping, paired: &Resource, known: Option<&Resource>) -> bool {
     let key =
         |resource: &Resource| Some(resource.attributes.find(resource.import.last()?)?.presence);
@@ -15,4 +15,20 @@ pub fn are_worse(mapping: &Mapping, paired: &Resource, known: Option<&Resource>)
         && key(paired) == Some(Presence::OptionalComputed)
         && known.and_then(key) == Some(Presence::Required);
     mapping.follows(Rule::SingleAttributes) && (is_confused || is_weaker)
+        || mapping.follows(Rule::NamedEnvelopes)
+            && known.is_some_and(|known| reads_child(paired, known))
+}
+
+/// Whether `paired` reads the object from an element of one of its own lists, as a recursive schema allows.
+fn reads_child(paired: &Resource, known: &Resource) -> bool {
+    let (Some(read), Some(known_read)) = (
+        paired.operations.direct_read(),
+        known.operations.direct_read(),
+    ) else {
+        return false;
+    };
+    let mut attributes = paired.attributes.values();
+    known_read.unwraps.is_empty()
+        && attributes
+            .any(|one| one.is_readable() && read.unwraps.starts_with(&format!("/{}/0", one.wire)))
 }
