@@ -13,7 +13,8 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 const OWNERS: &str = "account business company customer environment namespace org organisation organization \
     project realm space store subaccount team tenant workspace";
 
-/// Adds the scopes to the mapping. A `locked` provider keeps those that it has, and gets no others.
+/// Adds the scopes to the mapping. A `locked` provider keeps those that it has, and gets another only if that changes
+/// none of its attributes.
 pub fn infer(api: &Api, mapping: &mut Mapping, locked: Option<&Provider>) {
     for (name, uses) in optional_parameters(api) {
         let Some(&(_, parameter)) = uses.first() else {
@@ -21,8 +22,12 @@ pub fn infer(api: &Api, mapping: &mut Mapping, locked: Option<&Provider>) {
         };
         let is_scope = is_common(api, &uses) && uses.iter().any(|(_, one)| names_owner(api, one));
         let applies = match locked {
+            Some(model) if model.parameters.contains_key(&name) => {
+                is_scope || has_scope(model, &name)
+            }
             Some(model) => {
-                model.parameters.contains_key(&name) && (is_scope || has_scope(model, &name))
+                let mut resources = model.resources.values();
+                is_scope && !resources.any(|one| one.attributes.contains_key(&name))
             }
             None => is_scope,
         };
