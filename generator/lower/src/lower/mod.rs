@@ -173,7 +173,7 @@ pub(crate) fn lower_part(
     access.add_oidc(&mapping.provider, &mut provider);
     block::report(&provider, &mapping.provider, sink);
     without_delete.report(&provider, sink);
-    optional_scopes::add_import_formats(&mut provider);
+    optional_scopes::add_import_formats(&mut provider, locked_model);
     pages::add(api, &mut provider);
     provider.skipped.sort();
     provider.skipped.dedup();

@@ -211,9 +211,9 @@ pub fn bind_find(resource: &mut Resource) {
 }
 
 /// Lets an import ID start with the scope, for an object outside the provider's. Only an id that the server assigns
-/// gets this format, because a name may contain a slash.
-pub fn add_import_formats(provider: &mut Provider) {
-    for resource in provider.resources.values_mut() {
+/// gets this format, because a name may contain a slash. Of several scopes, only one that had it `before` gets it.
+pub fn add_import_formats(provider: &mut Provider, before: Option<&Provider>) {
+    for (type_name, resource) in &mut provider.resources {
         let attributes = &resource.attributes;
         let Some(read) = &resource.operations.read else {
             continue;
@@ -225,8 +225,18 @@ pub fn add_import_formats(provider: &mut Provider) {
                 && resource.from_provider.contains_key(*name)
                 && resource.import.iter().all(|key| key != name)
         });
+        let mut scopes = Vec::from_iter(scopes);
+        if scopes.len() > 1 {
+            let former = before.and_then(|model| model.resources.get(type_name));
+            let formats = former.map(Resource::import_formats).unwrap_or_default();
+            scopes.retain(|scope| {
+                formats
+                    .iter()
+                    .any(|one| one.starts_with(&format!("{{{scope}}}/")))
+            });
+        }
         let id = resource.import.last().and_then(|id| attributes.find(id));
-        if let [scope] = Vec::from_iter(scopes)[..]
+        if let [scope] = scopes[..]
             && let [plain] = &resource.import_formats()[..]
             && id.is_some_and(|id| id.presence == Presence::Computed)
             && !read.path.contains("+}")
