@@ -6,6 +6,7 @@
 
 pub mod entry;
 mod gaps;
+mod keys;
 mod score;
 mod settings;
 
@@ -178,7 +179,7 @@ fn improved_proposal(
         .any(|one| Topic::IDENTITY.has_rule(&one.rule));
     let mut inner = found.structure.read.unwrap.iter().flatten().skip(1);
     let is_element = paired.read.is_some() && inner.any(|step| step == gen_search::tree::FIRST);
-    if is_guessed && is_element {
+    if is_guessed && is_element || keys::are_worse(context.mapping, &resource, before.as_ref()) {
         return None;
     }
     let after = Score::of(&resource, &found.structure);
