@@ -2,7 +2,10 @@
 //!
 //! A document does not say that `admin` comes back as `is_admin`, so the mock follows the model in this.
 
-use crate::model::{Attribute, AttributeMap, Presence, Provider, Resource, Sent};
+use crate::mapping::version::{Rule, Version};
+use crate::model::{
+    Attribute, AttributeMap, LifeStep, Presence, Provider, Resource, Sent, Sign, Topic,
+};
 use crate::{mock_steps, mock_waivers};
 use serde_json::{Map, Value, json};
 
@@ -43,7 +46,10 @@ fn extensions(model: &Provider) -> impl Iterator<Item = (&'static str, Map<Strin
 fn by_operation(model: &Provider) -> Map<String, Value> {
     let mut all = Map::new();
     for resource in model.resources.values() {
-        let moves = [of_parameters(resource), of_object(&resource.attributes)].concat();
+        let mut moves = [of_parameters(resource), of_object(&resource.attributes)].concat();
+        if Version::of_recorded(model.mapping_version).follows(Rule::LifecycleStates) {
+            moves.extend(of_waits(resource));
+        }
         let create = &resource.operations.create;
         if !moves.is_empty() {
             all.insert(create.call(), moves.into());
@@ -60,6 +66,36 @@ fn of_parameters(resource: &Resource) -> Vec<Value> {
             .then(|| json!({"parameter": parameter, "read": pointer(&attribute.wire)}))
     });
     moves.collect()
+}
+
+/// Which of the documented states mean that the object is ready. Those of the mapping need a live test.
+fn of_waits(resource: &Resource) -> Vec<Value> {
+    let mut reasons = resource.reasons.iter();
+    if reasons.any(|one| one.is_about(Topic::WAIT) && one.is_mapped()) {
+        return Vec::new();
+    }
+    let waits = resource.waiting.waits.iter();
+    let moves = waits.filter_map(|wait| match &wait.sign {
+        Sign::Attribute(address) if !wait.after.contains(&LifeStep::Delete) => {
+            Some(json!({"read": read_at(&resource.attributes, address)?, "done": wait.done}))
+        }
+        _ => None,
+    });
+    moves.collect()
+}
+
+/// The pointer into a response for an address such as `status.phase`.
+fn read_at(attributes: &AttributeMap, address: &str) -> Option<String> {
+    let Some((name, rest)) = address.split_once('.') else {
+        return Some(pointer(&attributes.get(address)?.wire));
+    };
+    let outer = attributes.get(name)?;
+    let inner = read_at(outer.kind.object()?, rest)?;
+    Some(if outer.inline {
+        inner
+    } else {
+        pointer(&outer.wire) + &inner
+    })
 }
 
 fn of_object(attributes: &AttributeMap) -> Vec<Value> {

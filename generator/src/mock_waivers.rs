@@ -48,7 +48,9 @@ fn of_object(attributes: &AttributeMap, outer: &[String]) -> Vec<Value> {
             other => other,
         };
         let path = [outer, &steps(own)].concat();
-        if let Some(members) = attribute.kind.object() {
+        if let Some(members) = attribute.kind.object()
+            && attribute.presence != Presence::Computed
+        {
             waivers.extend(of_object(members, &path));
         }
         if attribute.is(Fact::Waived)

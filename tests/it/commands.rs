@@ -24,6 +24,7 @@ mod speakeasy_shapes;
 mod stainless;
 mod stainless_security;
 mod test;
+mod verdicts;
 mod watch;
 
 use serde_json::Value;

@@ -1,10 +1,13 @@
 //! `gen test`: runs each resource's lifecycle against a mock of the API, without compiling, and prints the results.
 //! `live` handles `--live`, which uses a real server.
 
+mod causes;
 mod contradictions;
 mod examples;
 mod guesses;
 mod live;
+mod schemas;
+mod stricter;
 mod text;
 
 use super::arguments::{Format, InputArguments};
@@ -116,6 +119,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     };
     never_read.retain(|name, paths| reports.contains_key(name) && !paths.is_empty());
     let found = findings.by_resource();
+    let causes = causes::of(&reports, &found, &analysis);
     let failed = reports
         .values()
         .filter(|one| one.failure().is_some())
@@ -127,12 +131,12 @@ pub fn run(arguments: &Arguments) -> u8 {
     let passed = reports.len() - failed - skipped;
     if input.format == Format::Json {
         report::json(
-            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json(), "findings": found}),
+            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json(), "findings": found, "causes": causes}),
         );
     } else {
         report::out(&text::table(&reports, &found));
         report::out(&text::unverified(&never_read));
-        report::out(&text::details(&reports, &found, input.verbose));
+        report::out(&text::details(&reports, &causes, input.verbose));
         report::out(&findings::section(&findings.entries(), input.verbose));
         report::out(&examples.text());
         report::out(&format!(
@@ -196,6 +200,7 @@ fn test(
     let findings = Findings::of_some(analysis, &|name| reports.contains_key(name));
     if !arguments.record {
         contradictions::skip_explained(&mut reports, &contradictions);
+        stricter::repeat_refused(&mut reports, arguments, analysis, tests)?;
         guesses::skip_disputed(&mut reports, &findings.by_resource(), analysis, tests)?;
     }
     bar.finish_and_clear();

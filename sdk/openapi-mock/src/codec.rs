@@ -69,13 +69,28 @@ pub fn nest(fields: &[(String, String)]) -> Value {
             let next = slot.as_object().map_or(0, serde_json::Map::len).to_string();
             slot = &mut slot[if key.is_empty() { &next } else { key }];
         }
-        match slot {
-            Value::Null => *slot = json!(text),
-            Value::Array(all) => all.push(json!(text)),
-            _ => *slot = json!([slot.take(), text]),
-        }
+        append(slot, text);
     }
     root
+}
+
+/// Like [`nest`], but a field stays whole if the schema has its name with the brackets.
+pub(crate) fn form(schema: &Schema, fields: Vec<(String, String)>) -> Value {
+    let (whole, others): (Vec<_>, Vec<_>) =
+        (fields.into_iter()).partition(|(name, _)| name.contains('[') && schema.has(name));
+    let mut body = nest(&others);
+    for (name, text) in whole {
+        append(&mut body[name], &text);
+    }
+    body
+}
+
+fn append(slot: &mut Value, text: &str) {
+    match slot {
+        Value::Null => *slot = json!(text),
+        Value::Array(all) => all.push(json!(text)),
+        _ => *slot = json!([slot.take(), text]),
+    }
 }
 
 /// A scalar as it is written in a URL.

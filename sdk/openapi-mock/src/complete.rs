@@ -1,12 +1,12 @@
 //! Adds the server's fields to an object created on the mock: ids, timestamps, statuses, defaults and parameters.
 
 use crate::request::Request;
-use crate::route::Verb;
+use crate::route::{Route, Verb, split};
 use crate::sample::{self, Sampler};
 use crate::schema::{Schema, elements};
 use crate::store::Entry;
 use crate::words::{self, among, fold};
-use crate::{codec, envelope, write};
+use crate::{codec, envelope, unsent, write};
 use serde_json::{Map, Value, json};
 
 type Fields = Map<String, Value>;
@@ -29,6 +29,10 @@ pub fn new_object(request: &Request, entry: &mut Entry, object: &Schema) {
             && (words::is_status(name)
                 || among(name, words::IDS)
                 || among(name, "done created createdat updatedat"));
+        if unsent::is_reference(&object, &writable, name) {
+            entry.references.push(name.to_owned());
+            fields.entry(name).or_insert(Value::Null);
+        }
         if fields.contains_key(name) {
             continue;
         }
@@ -44,6 +48,18 @@ pub fn new_object(request: &Request, entry: &mut Entry, object: &Schema) {
             fields.insert(name.to_owned(), value);
         } else if is_generated || sample::is_section(&property, name) && !accepted.has(name) {
             fields.insert(name.to_owned(), sampler.value(&property, name));
+        } else if is_writable
+            && object.requires(name)
+            && !property.admits(&Value::Null)
+            && !property.flag("writeOnly")
+            && property.default_value().is_null()
+        {
+            let mut value = match unsent::is_free_text(&object, &writable, name) {
+                true => json!(""),
+                false => sampler.value(&property, name),
+            };
+            unsent::conform(&mut value, &writable.property(name), name, &mut sampler);
+            fields.insert(name.to_owned(), value);
         }
     }
     entry.pending = (!pending.is_empty()).then(|| (pending.into(), request.faults.pending_reads));
@@ -93,7 +109,7 @@ fn add_parameters(request: &Request, object: &Schema, fields: &mut Fields) {
     for parameter in route.parameters.iter().rev() {
         let field = match route.is_item() && route.parameters.last() == Some(parameter) {
             true => words::field_for(parameter, &names),
-            false => (names.iter().copied()).find(|name| fold(name) == fold(parameter)),
+            false => parent_field(route, parameter, &names),
         };
         if let Some(field) = field {
             add(object, field, json!(request.argument(parameter)));
@@ -103,13 +119,30 @@ fn add_parameters(request: &Request, object: &Schema, fields: &mut Fields) {
         return;
     }
     let returned = request.document.payload(route);
-    let in_path = route.parameters.iter();
+    // A new element of a collection does not have its parent's id.
+    let is_element = !route.is_item() && request.document.child(route).is_some();
+    let in_path = route
+        .parameters
+        .iter()
+        .filter(|name| !(is_element && *name == "id"));
     let in_path = in_path.filter_map(|name| Some((name.clone(), request.argument(name)?)));
     for (name, text) in in_path.chain(request.query.iter().cloned()) {
         if let Some(owner) = [object, &returned].into_iter().find(|one| one.has(&name)) {
             add(owner, &name, json!(text));
         }
     }
+}
+
+/// The field for a parent's parameter: `rack_id` for `/racks/{id}`, or the one of the same name.
+fn parent_field<'a>(route: &Route, parameter: &str, names: &[&'a str]) -> Option<&'a str> {
+    let above = route.template.split(&format!("{{{parameter}}}")).next()?;
+    let parent = words::stem(split(above).1);
+    let is_qualified = |name: &&str| {
+        let noun = fold(name).strip_suffix(&fold(parameter)).map(words::stem);
+        noun.as_ref() == Some(&parent)
+    };
+    let mut names = names.iter().copied();
+    (names.clone().find(is_qualified)).or_else(|| names.find(|name| fold(name) == fold(parameter)))
 }
 
 /// The values that clients may send for an object's fields: the bodies of its writes, and the filters of its list.

@@ -1,9 +1,10 @@
 //! Indexes the OpenAPI document by route for the mock, and finds related routes, such as the item of a collection. A
 //! route's *shape* is its path without parameter names: `/pets/{}`.
 
+use crate::locate::Wanted;
 use crate::route::{Route, Verb, split};
 use crate::routes::Routes;
-use crate::schema::{Schema, members};
+use crate::schema::{ELEMENT, Schema, members};
 use crate::validate::Validators;
 use crate::{Error, envelope, words};
 use serde_json::Value;
@@ -99,10 +100,81 @@ impl Index {
     /// The schema of a route's response, without the envelope.
     pub fn payload<'a>(&'a self, route: &'a Route) -> Schema<'a> {
         let schema = self.body(route.success(false).1);
-        match envelope::named(&schema, route.noun()) {
-            Some(name) => schema.property(name),
-            None => schema.at(&envelope::object(&schema)),
+        let noun = route.noun();
+        let guess = envelope::named(&schema, noun)
+            .map_or_else(|| envelope::object(&schema), |name| vec![name]);
+        let fields = &self.written_fields(route);
+        if fields.is_empty() {
+            return schema.at(&guess);
         }
+        let takes_object =
+            |write: &Route| self.body(&write.operation["requestBody"]).names().len() > 1;
+        // Only for an item that is written alone is a list an envelope.
+        let is_single = match route.is_item() {
+            true => {
+                self.create(split(&route.shape).0).is_some()
+                    || self.route(Verb::Delete, &route.shape).is_some()
+                        && self.create(&route.shape).is_some_and(takes_object)
+            }
+            false => route.verb != Verb::Get && self.child(route).is_some(),
+        };
+        match (Wanted { fields, noun }).object(&schema, &guess) {
+            Some(path) if is_single || !path.contains(&ELEMENT) => schema.at(&path),
+            _ => schema.at(&guess),
+        }
+    }
+
+    /// Whether the read of an item returns it as a list of one.
+    pub fn has_listed_item(&self, read: &Route) -> bool {
+        let body = self.body(read.success(false).1);
+        read.is_item()
+            && self.child(read).is_none()
+            && envelope::list(&body, read.noun()).is_some_and(|path| {
+                let fields = body.at(&path).items().names();
+                !fields.is_empty() && fields == self.payload(read).names()
+            })
+    }
+
+    fn create(&self, collection: &str) -> Option<&Route> {
+        let shapes = [collection.to_owned(), format!("{collection}.json")];
+        let with_verb = |verb| shapes.iter().find_map(|shape| self.route(verb, shape));
+        with_verb(Verb::Post).or_else(|| with_verb(Verb::Put))
+    }
+
+    /// The fields that the create of a route's object takes, without their envelope.
+    fn written_fields(&self, route: &Route) -> Vec<&str> {
+        let collection = route.is_item().then(|| split(&route.shape).0);
+        let write = (collection.and_then(|shape| self.create(shape)))
+            .or_else(|| self.create(&route.shape))
+            .or_else(|| self.route(Verb::Patch, &route.shape));
+        let Some(write) = write else {
+            return Vec::new();
+        };
+        let mut body = self.body(&write.operation["requestBody"]);
+        if let [name] = body.names()[..]
+            && (name == "data" || words::stem(name) == words::stem(route.noun()))
+        {
+            body = body.property(name);
+        }
+        match body.kind() {
+            "array" => body.items().names(),
+            _ => body.names(),
+        }
+    }
+
+    /// The property names that lead to the array, if `read` returns a list.
+    pub fn list<'a>(&'a self, read: &'a Route) -> Option<Vec<&'a str>> {
+        let schema = self.body(read.success(false).1);
+        let noun = read.noun();
+        let guess = envelope::list(&schema, noun);
+        if guess.is_some() || read.is_item() {
+            return guess;
+        }
+        let item = self.child(read)?;
+        let mut fields = self.written_fields(item);
+        fields.extend(self.payload(item).names());
+        let fields = &fields;
+        Wanted { fields, noun }.list(&schema)
     }
 
     /// The schema of the elements, if reading `shape` returns a list.
@@ -113,7 +185,7 @@ impl Index {
             .filter(|route| route.verb == Verb::Get);
         reads.find_map(|route| {
             let schema = self.body(route.success(false).1);
-            Some(schema.at(&envelope::list(&schema, route.noun())?).items())
+            Some(schema.at(&self.list(route)?).items())
         })
     }
 
@@ -131,6 +203,17 @@ impl Index {
             .unwrap_or_else(|| self.payload(route))
     }
 
+    /// A path parameter of `item`; as a number, if any operation on that path wants one.
+    pub fn strictest_parameter<'a>(&'a self, item: &'a Route, name: &str) -> &'a Value {
+        let mut all = self
+            .routes
+            .with_shape(&item.shape)
+            .map(|route| route.parameter(name));
+        let numeric =
+            all.find(|one| matches!(self.schema(&one["schema"]).kind(), "integer" | "number"));
+        numeric.unwrap_or(item.parameter(name))
+    }
+
     /// A route to the items directly below a collection.
     pub fn child(&self, collection: &Route) -> Option<&Route> {
         let shape = collection.shape.trim_end_matches(".json");
@@ -142,12 +225,11 @@ impl Index {
     pub fn composite_item(&self, create: &Route) -> Option<&Route> {
         let item = self.route(Verb::Delete, &format!("{}/{{}}/{{}}", create.shape))?;
         let body = self.body(&create.operation["requestBody"]);
-        let is_sent = item
-            .parameters
-            .iter()
-            .rev()
-            .take(2)
-            .all(|name| body.has(name));
+        let [.., first, second] = item.parameters.as_slice() else {
+            return None;
+        };
+        let is_sent = (body.has(first) || body.has(words::without_id(first)))
+            && words::field_for(second, &body.names()).is_some();
         (is_sent && self.route(Verb::Delete, split(&item.shape).0).is_none()).then_some(item)
     }
 
@@ -199,6 +281,12 @@ impl Index {
     /// A route elsewhere that reads what `create` returns: `/repos/{owner}/{repo}` for `/orgs/{org}/repos`.
     pub fn distant_item(&self, create: &Route) -> Option<&Route> {
         let (noun, returned) = (create.noun(), self.payload(create));
+        let sibling = format!("{}/{{}}", split(&create.shape).0);
+        if words::among(noun, "upload import register")
+            && let Some(item) = self.route(Verb::Get, &sibling)
+        {
+            return Some(item);
+        }
         // `/servers/{id}/create_image` returns the image beside other things.
         let (noun, fields) = match noun.strip_prefix("create_").filter(|own| returned.has(own)) {
             Some(own) => (words::stem(own), returned.property(own).names()),
@@ -208,10 +296,20 @@ impl Index {
         let reads = self.routes.with_stems(&[&own, &noun]).filter(|route| {
             route.verb == Verb::Get && route.is_item() && !create.shape.starts_with(&route.shape)
         });
+        let sent = self.written_fields(create);
+        let shows_request = |read: &Route| {
+            let object = self.payload(read);
+            sent.len() > 1
+                && sent.iter().all(|name| object.has(name))
+                && self.create(split(&read.shape).0).is_none()
+        };
         let related = reads.filter(|route| {
             route.shape.starts_with(&format!("{}/", create.shape)) && route.noun() == create.noun()
                 || words::stem(route.noun()) == noun
-                    && (fields.len() < 3 || self.payload(route).names() == fields)
+                    && (fields.len() < 3
+                        || shows_request(route)
+                        || !self.payload(route).exists()
+                        || self.payload(route).names() == fields)
         });
         related.min_by_key(|route| {
             let shared = route

@@ -4,13 +4,13 @@ use crate::schema::Schema;
 use crate::words::{self, among};
 use serde_json::{Value, json};
 
-const WRAPPERS: &str = "result results data items item value values records entries response";
-const METADATA: &str = "success ok errors error errorcode messages message warnings links meta resultinfo status statuscode code requestid included jsonapi time usage pagination";
+pub const WRAPPERS: &str = "result results data items item value values records entries response";
+pub const METADATA: &str = "success ok errors error errorcode messages message warnings links meta resultinfo status statuscode code requestid included jsonapi time usage pagination";
 const LIST_METADATA: &str = "object url kind apiversion metadata type results autocomplete version size limit offset from start end self uri href";
 
 /// The property names that lead to the payload.
 pub fn object<'a>(schema: &Schema<'a>) -> Vec<&'a str> {
-    if schema.has("status_code") && schema.has("metadata") {
+    if schema.has("status_code") && schema.has("metadata") && !schema.has("id") {
         return vec!["metadata"];
     }
     let mut names = schema.names();

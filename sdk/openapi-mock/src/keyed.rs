@@ -10,8 +10,9 @@ use crate::respond::{self, Reply};
 use crate::schema::{Schema, elements};
 use crate::store::{Entry, Store};
 use crate::task::{self, Written};
-use crate::{codec, complete, moves, page, patch, write};
+use crate::{codec, complete, moves, page, patch, receipt, write};
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 
 /// `None` if the operation is not in `x-mock-steps`.
 pub fn reply(request: &Request, store: &mut Store) -> Option<Reply> {
@@ -94,7 +95,8 @@ impl<'a> Step<'a> {
 
     /// Finds the object with the request's keys. A create finds one only as an upsert: with keys, or of a singleton.
     fn find(&self, store: &Store) -> Option<String> {
-        let keys = self.keys();
+        // A parent's `{id}` has the same pointer as the object's own, which comes last.
+        let keys = BTreeMap::from_iter(self.keys());
         self.all(store).into_iter().find(|key| {
             let object = store.objects[key].visible();
             keys.iter().all(|(pointer, wanted)| {
@@ -129,9 +131,10 @@ impl<'a> Step<'a> {
         if let Some(name) = id.and_then(|(pointer, _)| pointer.strip_prefix('/')) {
             write::identify(request, &mut entry, &object, name, &Value::Null);
         }
+        let key = format!("{}/{}", request.path.trim_end_matches('/'), entry.serial);
+        receipt::add(request, &mut entry, &object, &key);
         complete::new_object(request, &mut entry, &object);
         moves::attach(request, &mut entry);
-        let key = format!("{}/{}", request.path.trim_end_matches('/'), entry.serial);
         store.write(&key, entry.clone(), request.faults.stale_reads);
         self.finish(store, &key, &entry, true)
     }

@@ -2,7 +2,8 @@
 //! `x-mock-moves` lists these *moves* by operation.
 //!
 //! A move has the JSON Pointers `sent` and `read`, in which `*` is each element of an array, or a path `parameter`
-//! instead of `sent`. Its `inside` has the moves of the objects at `sent`.
+//! instead of `sent`. Its `inside` has the moves of the objects at `sent`. With `done`, it lists the states at `read`
+//! in which the object is ready.
 
 use crate::request::Request;
 use crate::schema::elements;
@@ -18,7 +19,7 @@ pub fn attach(request: &Request, entry: &mut Entry) {
     }
     let moves = elements(&request.document.root["x-mock-moves"][operation]);
     if !entry.moves.is_empty() {
-        return;
+        return settle(entry);
     }
     for one in moves {
         let value = one["parameter"]
@@ -29,6 +30,18 @@ pub fn attach(request: &Request, entry: &mut Entry) {
         }
     }
     entry.moves = moves.to_vec();
+    settle(entry);
+}
+
+fn settle(entry: &mut Entry) {
+    for one in &entry.moves {
+        let done = elements(&one["done"]);
+        let steps = steps(&one["read"]);
+        let is_done = select(&entry.value, &steps).is_some_and(|state| done.contains(&state));
+        if !is_done && let Some(state) = done.first() {
+            place(&mut entry.value, &steps, state.clone());
+        }
+    }
 }
 
 /// Copies the values of a stored object to their locations in responses.

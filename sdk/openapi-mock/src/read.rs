@@ -4,7 +4,7 @@ use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Verb, split};
 use crate::store::{Entry, Store};
-use crate::{codec, complete, envelope, etag, page, write};
+use crate::{codec, complete, etag, page, write};
 use serde_json::json;
 
 pub fn read(request: &Request, store: &mut Store) -> Reply {
@@ -18,8 +18,11 @@ pub fn read(request: &Request, store: &mut Store) -> Reply {
     let supports = |verb| document.route(verb, &route.shape).is_some();
     let is_posted =
         document.route(Verb::Post, split(&route.shape).0).is_some() && !supports(Verb::Post);
-    let list = envelope::list(&schema, route.noun())
-        .filter(|_| !(route.is_item() && (is_posted || supports(Verb::Delete))))
+    let is_posted = is_posted || document.has_listed_item(route);
+    let has_elements = document.child(route).is_some() && !store.children(path).is_empty();
+    let list = document
+        .list(route)
+        .filter(|_| has_elements || !(route.is_item() && (is_posted || supports(Verb::Delete))))
         .filter(|_| {
             !(supports(Verb::Delete)
                 && (store.deleted.contains(path) || document.is_posted_whole(&route.shape))

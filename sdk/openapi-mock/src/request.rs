@@ -200,10 +200,8 @@ impl<'a> Request<'a> {
             });
         self.body_schema = media.map_or(&Value::Null, |(_, media)| &media["schema"]);
         let form = |fields: Vec<_>| {
-            codec::typed(
-                &self.document.schema(self.body_schema),
-                codec::nest(&fields),
-            )
+            let schema = self.document.schema(self.body_schema);
+            codec::typed(&schema, codec::form(&schema, fields))
         };
         self.body = if is_form {
             form(codec::pairs(&String::from_utf8_lossy(bytes)))

@@ -2,9 +2,10 @@
 
 use crate::document::media;
 use crate::faults::{self, Faults};
+use crate::locate::Wanted;
 use crate::request::Request;
 use crate::sample::{self, Sampler};
-use crate::schema::{Schema, members};
+use crate::schema::{ELEMENT, Schema, members};
 use crate::store::Entry;
 use crate::{codec, envelope, etag, words};
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
@@ -84,7 +85,7 @@ pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) 
             let path = list
                 .or_else(|| Some(vec![envelope::batch(&schema, object)?]))
                 .or_else(|| envelope::page_of(&schema, object, request.route.noun()))
-                .unwrap_or_else(|| envelope::around(&schema, object));
+                .unwrap_or_else(|| place(request, &schema, entry, object));
             let inner = schema.at(&path);
             let mut payload = view(&inner, entry, &request.faults);
             let tag = inner
@@ -97,13 +98,40 @@ pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) 
             {
                 fields.insert(name.to_owned(), json!(etag::of(request, entry)));
             }
-            success(request, status, wrap(&schema, &path, payload))
+            let mut body = wrap(&schema, &path, payload);
+            if !path.is_empty()
+                && body.is_object()
+                && schema.has("id")
+                && let Some(id) = &entry.id
+            {
+                body["id"] = codec::typed(&schema.property("id"), json!(id));
+            }
+            success(request, status, body)
         }
     };
     match request.may_send_header("etag", created) || request.document.has_preconditions() {
         true => reply.with("etag", etag::of(request, entry)),
         false => reply,
     }
+}
+
+/// The steps to the object in a response.
+fn place<'a>(request: &Request, body: &Schema<'a>, entry: &Entry, object: &Schema) -> Vec<&'a str> {
+    let guess = envelope::around(body, object);
+    let mut fields = object.names();
+    if !entry.value.is_object() || !fields.is_empty() && body.at(&guess).names() == fields {
+        return guess;
+    }
+    // A list that is the whole body may also be one field of the object.
+    if body.kind() == "array" && members(&entry.value).all(|(_, value)| value.is_array()) {
+        return guess;
+    }
+    fields.extend(members(&entry.value).map(|(name, _)| name.as_str()));
+    let wanted = Wanted {
+        fields: &fields,
+        noun: request.route.noun(),
+    };
+    wanted.object(body, &guess).unwrap_or(guess)
 }
 
 /// Adds the envelope that the API has although its schemas do not show it.
@@ -123,6 +151,9 @@ pub fn wrap(schema: &Schema, path: &[&str], payload: Value) -> Value {
     let [name, rest @ ..] = path else {
         return payload;
     };
+    if *name == ELEMENT {
+        return json!([wrap(&schema.items(), rest, payload)]);
+    }
     let mut body = json!({*name: null});
     let mut sampler = Sampler::new(1);
     for other in schema.names().into_iter().filter(|other| other != name) {
@@ -139,9 +170,20 @@ pub fn wrap(schema: &Schema, path: &[&str], payload: Value) -> Value {
 /// A stored object as `schema` shows it.
 pub fn view(schema: &Schema, entry: &Entry, faults: &Faults) -> Value {
     let mut sampler = Sampler::new(entry.serial);
-    let mut value =
-        project(schema, &entry.visible(), faults).unwrap_or_else(|| sampler.value(schema, "value"));
+    let visible = entry.visible();
+    let mut value = project(schema, &visible, faults)
+        .or_else(|| project(schema, &json!(entry.id.as_ref()?), faults))
+        .unwrap_or_else(|| sampler.value(schema, "value"));
     sampler.fill(schema, &mut value);
+    for name in entry
+        .references
+        .iter()
+        .filter(|name| visible[name].is_null())
+    {
+        if let Some(invented) = value.get_mut(name) {
+            *invented = Value::Null;
+        }
+    }
     if faults.extra_fields && value.is_object() {
         value["x_mock_extra"] = json!({"undocumented": true});
     }

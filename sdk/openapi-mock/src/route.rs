@@ -157,11 +157,24 @@ impl Route {
             .trim_end_matches(".json")
     }
 
+    pub fn may_create(&self) -> bool {
+        self.operation["responses"]["201"].is_object()
+    }
+
     /// The status and description of the successful response.
     pub fn success(&self, created: bool) -> (u16, &Value) {
         let responses = &self.operation["responses"];
+        // Some frameworks add an empty 201 to every operation.
+        let is_boilerplate = responses["200"]["content"].is_object()
+            && ["content", "headers"]
+                .iter()
+                .all(|key| responses["201"][key].is_null());
         let codes = [
-            if created { "201" } else { "200" },
+            if created && !is_boilerplate {
+                "201"
+            } else {
+                "200"
+            },
             "200",
             "201",
             "202",

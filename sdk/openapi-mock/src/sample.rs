@@ -20,6 +20,22 @@ pub fn word(schema: &Schema, words: &str) -> Option<Value> {
     words.split(' ').find_map(spelled).cloned()
 }
 
+/// The first state that is neither busy nor failed, unless there is a default.
+fn steady_state(schema: &Schema) -> Option<Value> {
+    if !schema.default_value().is_null() {
+        return None;
+    }
+    let is_steady = |state: &str| {
+        !among(state, words::TRANSITIONAL)
+            && !fold(state).ends_with("ing")
+            && !signals_failure(state)
+    };
+    let mut states = schema.values().iter();
+    states
+        .find(|state| state.as_str().is_some_and(is_steady))
+        .cloned()
+}
+
 pub struct Sampler {
     serial: u64,
     /// Levels of existing objects above the current value.
@@ -95,7 +111,7 @@ impl Sampler {
             && default
                 .and_then(Value::as_str)
                 .is_none_or(|default| among(default, words::TRANSITIONAL))
-            && let Some(status) = word(schema, words::FINAL)
+            && let Some(status) = word(schema, words::FINAL).or_else(|| steady_state(schema))
         {
             return status;
         }
@@ -117,7 +133,7 @@ impl Sampler {
                 if fold(name).ends_with("id") {
                     self.serial
                 } else {
-                    0
+                    u64::from(fold(name).ends_with("version"))
                 },
             ),
             "array" => {

@@ -6,6 +6,9 @@ use std::collections::BTreeSet;
 /// How many schemas one view may combine, which bounds the work on hostile documents.
 const MOST_PARTS: usize = 400;
 
+/// The step of a path into the elements of an array.
+pub const ELEMENT: &str = "[]";
+
 pub fn elements(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
@@ -161,9 +164,27 @@ impl<'a> Schema<'a> {
 
     pub fn values(&self) -> &'a [Value] {
         match self.get("const") {
+            Value::Null if self.has_mistyped_enum() => &[],
             Value::Null => elements(self.get("enum")),
             constant => std::slice::from_ref(constant),
         }
+    }
+
+    /// Whether no value of the `enum` has the schema's type, as with the labels of an integer.
+    pub fn has_mistyped_enum(&self) -> bool {
+        !elements(self.get("enum"))
+            .iter()
+            .any(|one| self.admits(one))
+    }
+
+    /// The names that an object may have beside those of `part`, which is one of this schema's.
+    pub fn names_beside(&self, part: &'a Value) -> Vec<&'a str> {
+        let mut parts = flatten(self.root, &self.nodes, |_| Vec::new());
+        parts.extend(Self::new(self.root, vec![part]).possible);
+        let all = parts
+            .into_iter()
+            .flat_map(|one| members(&one["properties"]));
+        all.map(|(name, _)| name.as_str()).collect()
     }
 
     /// The JSON type; empty when any is allowed.
@@ -238,8 +259,10 @@ impl<'a> Schema<'a> {
     }
 
     pub fn at(&self, path: &[&str]) -> Self {
-        path.iter()
-            .fold(self.clone(), |schema, name| schema.property(name))
+        path.iter().fold(self.clone(), |schema, name| match *name {
+            ELEMENT => schema.items(),
+            _ => schema.property(name),
+        })
     }
 
     pub fn names(&self) -> Vec<&'a str> {

@@ -2,8 +2,8 @@
 
 use crate::codec::{decode, text};
 use crate::request::Request;
-use crate::route::split;
-use crate::schema::members;
+use crate::route::{Verb, split};
+use crate::schema::{elements, members};
 use crate::words::{self, among};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,6 +19,10 @@ pub struct Entry {
     pub creator: String,
     /// Transitional status fields as a merge patch, and how many reads still see them.
     pub pending: Option<(Value, u64)>,
+    /// The value of its last path parameter.
+    pub id: Option<String>,
+    /// The references that no response has until a client sets them.
+    pub references: Vec<String>,
     /// See [`crate::moves`].
     pub moves: Vec<Value>,
 }
@@ -61,6 +65,15 @@ fn is_key_open(request: &Request) -> bool {
     let is_named = |field: &&str| parameter.ends_with(&words::fold(field));
     let wants_id = parameter.ends_with("id") && fields.iter().any(|field| among(field, words::IDS));
     !fields.is_empty() && !wants_id && !fields.iter().any(is_named)
+}
+
+/// The ids of a bulk delete.
+fn deleted_ids(request: &Request) -> Vec<String> {
+    if request.route.verb != Verb::Delete {
+        return Vec::new();
+    }
+    let ids = request.body.get("ids").unwrap_or(&request.body);
+    elements(ids).iter().filter_map(text).collect()
 }
 
 impl Store {
@@ -118,6 +131,7 @@ impl Store {
                 given
                     .filter(|(name, _)| identifies(name) || own_id(name))
                     .map(|(_, id)| id)
+                    .chain(deleted_ids(request))
                     .collect(),
             )
         };

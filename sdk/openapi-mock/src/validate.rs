@@ -105,8 +105,11 @@ fn compile(root: &Value, schema: &Value, partial: bool) -> Result<Validator, Str
     };
     let schema = translator.standalone(schema);
     let mut definitions = Map::new();
-    while let Some(&next) = translator.targets.get(definitions.len()) {
-        definitions.insert(definitions.len().to_string(), translator.standalone(next));
+    while let Some(&(next, owner)) = translator.targets.get(definitions.len()) {
+        definitions.insert(
+            definitions.len().to_string(),
+            translator.translate(next, owner),
+        );
     }
     Validator::new(json!({"allOf": [schema], "$defs": definitions}))
 }
@@ -114,8 +117,8 @@ fn compile(root: &Value, schema: &Value, partial: bool) -> Result<Validator, Str
 struct Translator<'a> {
     root: &'a Value,
     partial: bool,
-    /// Referenced schemas; the index is the name in `$defs`.
-    targets: Vec<&'a Value>,
+    /// Referenced schemas with their owners; the index is the name in `$defs`.
+    targets: Vec<(&'a Value, &'a Value)>,
 }
 
 impl<'a> Translator<'a> {
@@ -131,11 +134,20 @@ impl<'a> Translator<'a> {
         let mut result: Map<_, _> = members(node)
             .filter_map(|(key, _)| Some((key.clone(), self.keyword(key, node, owner)?)))
             .collect();
+        // Taken literally, this would forbid the properties of the other members of an `allOf`.
+        if limits_others(&node["additionalProperties"]) {
+            let properties = result.entry("properties").or_insert(json!({}));
+            for name in Schema::new(self.root, vec![owner]).names_beside(node) {
+                if properties[name].is_null() {
+                    properties[name] = json!(true);
+                }
+            }
+        }
         // Branches overlap in most real documents, and servers accept a value that matches several.
         if let Some(branches) = result.remove("oneOf") {
             let mut all = elements(&result.remove("allOf").unwrap_or_default()).to_vec();
             all.push(json!({"anyOf": branches}));
-            all.extend(self.discriminated(node));
+            all.extend(self.discriminated(node, owner));
             result.insert("allOf".into(), all.into());
         }
         match self.partial || node["nullable"] == true || node["x-nullable"] == true {
@@ -144,25 +156,33 @@ impl<'a> Translator<'a> {
         }
     }
 
-    fn discriminated(&mut self, node: &'a Value) -> Vec<Value> {
+    fn discriminated(&mut self, node: &'a Value, owner: &'a Value) -> Vec<Value> {
         let discriminator = &node["discriminator"];
         let rules = members(&discriminator["mapping"]).filter_map(|(tag, reference)| {
             let name = discriminator["propertyName"].as_str()?;
             let tagged =
                 json!({"type": "object", "required": [name], "properties": {name: {"const": tag}}});
-            Some(json!({"if": tagged, "then": {"$ref": self.reference(reference)?}}))
+            Some(json!({"if": tagged, "then": {"$ref": self.reference(reference, owner)?}}))
         });
         rules.collect()
     }
 
-    fn reference(&mut self, reference: &Value) -> Option<Value> {
+    fn reference(&mut self, reference: &Value, owner: &'a Value) -> Option<Value> {
         let node = target(self.root, reference)?;
+        let is_extended = owner["allOf"].is_array() || owner["properties"].is_object();
+        let is_closed =
+            || limits_others(Schema::new(self.root, vec![node]).get("additionalProperties"));
+        let owner = if is_extended && is_closed() {
+            owner
+        } else {
+            node
+        };
         let index = self
             .targets
             .iter()
-            .position(|known| std::ptr::eq(*known, node))
+            .position(|known| std::ptr::eq(known.0, node) && std::ptr::eq(known.1, owner))
             .unwrap_or_else(|| {
-                self.targets.push(node);
+                self.targets.push((node, owner));
                 self.targets.len() - 1
             });
         Some(json!(format!("#/$defs/{index}")))
@@ -180,7 +200,7 @@ impl<'a> Translator<'a> {
             )
         };
         match key {
-            "$ref" => self.reference(value),
+            "$ref" => self.reference(value, owner),
             "type" => keep(is_type(value) || value.as_array()?.iter().all(is_type)),
             "properties" | "patternProperties" | "dependentSchemas" => Some(
                 members(value)
@@ -207,6 +227,10 @@ impl<'a> Translator<'a> {
                     names
                         .into_iter()
                         .filter(|name| !schema.property(name).flag("readOnly"))
+                        // In a JSON Patch, `remove` has no value.
+                        .filter(|name| {
+                            !(*name == "value" && schema.has("op") && schema.has("path"))
+                        })
                         .collect(),
                 )
             }
@@ -219,7 +243,7 @@ impl<'a> Translator<'a> {
             "minLength" | "maxLength" | "minItems" | "maxItems" | "minProperties"
             | "maxProperties" => keep(value.is_u64()),
             "pattern" => keep(is_readable(value.as_str()?)),
-            "enum" => keep(!elements(value).is_empty()),
+            "enum" => keep(!Schema::new(root, vec![node]).has_mistyped_enum()),
             "uniqueItems" => keep(value.is_boolean()),
             "dependentRequired" => keep(!self.partial),
             "const" => keep(true),
@@ -242,6 +266,11 @@ fn is_misstated_in_patch(root: &Value, name: &str, properties: &Value) -> bool {
     }
 }
 
+fn limits_others(additional_properties: &Value) -> bool {
+    additional_properties == false || additional_properties.is_object()
+}
+
 fn is_readable(pattern: &str) -> bool {
-    Validator::new(json!({"pattern": pattern})).is_ok()
+    // Nothing would match a JavaScript literal with its slashes.
+    !pattern.starts_with("/^") && Validator::new(json!({"pattern": pattern})).is_ok()
 }

@@ -45,5 +45,15 @@ pub fn field_for<'a>(parameter: &str, fields: &[&'a str]) -> Option<&'a str> {
     named(&parameter)
         .or_else(|| suffixes.max_by_key(|field| field.len()))
         .or_else(|| named(&format!("{parameter}id")))
-        .or_else(|| IDS.split(' ').chain(NAMES.split(' ')).find_map(named))
+        .or_else(|| IDS.split(' ').find_map(named))
+        .or_else(|| named(without_id(&parameter)))
+        .or_else(|| NAMES.split(' ').find_map(named))
+}
+
+/// `cluster` for `clusterId`.
+pub fn without_id(name: &str) -> &str {
+    let stem = ["_id", "Id", "id"]
+        .iter()
+        .find_map(|id| name.strip_suffix(id));
+    stem.unwrap_or(name)
 }

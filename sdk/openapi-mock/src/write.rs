@@ -9,7 +9,7 @@ use crate::schema::{Schema, elements, members};
 use crate::store::{Entry, Store};
 use crate::task::{self, Written};
 use crate::words::{self, among, fold};
-use crate::{codec, complete, envelope, etag, moves, patch};
+use crate::{codec, complete, envelope, etag, moves, patch, receipt, unsent};
 use serde_json::{Value, json};
 
 pub fn write(request: &Request, store: &mut Store) -> Reply {
@@ -110,10 +110,20 @@ fn adds_to_collection(request: &Request, element: Option<&Schema>) -> bool {
     } = request;
     let sends_element =
         element.is_some_and(|element| members(&request.body).any(|(name, _)| element.has(name)));
+    let accepted = document.schema(request.body_schema).names();
+    let is_empty_element = request.body == json!({})
+        && !route.is_item()
+        && element.is_some_and(|element| accepted.iter().any(|name| element.has(name)));
+    let sends_element = sends_element || is_empty_element;
     let sends_whole = || {
         document.route(Verb::Get, &route.shape).is_some_and(|read| {
-            members(&request.body)
-                .any(|(name, value)| value.is_array() && document.payload(read).has(name))
+            let has_same_fields = accepted.len() > 1
+                && route.suffix.is_empty()
+                && element.is_some()
+                && document.payload(read).names() == accepted;
+            has_same_fields
+                || members(&request.body)
+                    .any(|(name, value)| value.is_array() && document.payload(read).has(name))
         })
     };
     match route.verb {
@@ -122,8 +132,7 @@ fn adds_to_collection(request: &Request, element: Option<&Schema>) -> bool {
                 .iter()
                 .any(|verb| document.route(*verb, &route.shape).is_some());
             let is_free_form = document.object(route).names().is_empty();
-            let creates_element =
-                (element.is_some() || is_free_form) && route.success(true).0 == 201;
+            let creates_element = (element.is_some() || is_free_form) && route.may_create();
             (sends_element || creates_element || !is_object) && document.child(route).is_some()
         }
         Verb::Post => {
@@ -167,10 +176,7 @@ fn may_upsert(request: &Request) -> bool {
         Verb::Patch => !route.is_item() && route.suffix.is_empty() || is_setting(request),
         Verb::Post if document.route(Verb::Get, split(&route.shape).0).is_none() => true,
         _ => {
-            !is_posted
-                || request.body.is_null()
-                || request.body == json!({})
-                || route.success(true).0 == 201
+            !is_posted || request.body.is_null() || request.body == json!({}) || route.may_create()
         }
     }
 }
@@ -227,7 +233,13 @@ fn create(request: &Request, store: &mut Store, item: Option<&Route>, object: &S
                     entry.value[name] = json!(codec::decode(parent));
                 }
                 inherited.unwrap_or_else(|| {
-                    identify(request, &mut entry, object, name, item.parameter(name))
+                    identify(
+                        request,
+                        &mut entry,
+                        object,
+                        name,
+                        request.document.strictest_parameter(item, name),
+                    )
                 })
             });
             item.expand(&values.collect::<Vec<_>>())
@@ -238,9 +250,13 @@ fn create(request: &Request, store: &mut Store, item: Option<&Route>, object: &S
             identify(request, &mut entry, object, "id", &Value::Null)
         ),
     };
-    if store.key(&key).is_some() {
-        return respond::error(request, 409, "already exists");
+    if let Some(key) = store.key(&key) {
+        return match item.is_some_and(|item| is_upsert(request, item, &schema, &entry)) {
+            true => update(request, store, Some(key), object, false),
+            false => respond::error(request, 409, "already exists"),
+        };
     }
+    receipt::add(request, &mut entry, object, &key);
     complete::defaults(&schema, &mut entry.value);
     complete::new_object(request, &mut entry, object);
     moves::attach(request, &mut entry);
@@ -257,6 +273,18 @@ fn create(request: &Request, store: &mut Store, item: Option<&Route>, object: &S
     )
 }
 
+/// Whether the create takes an optional id, and nothing else updates the item.
+fn is_upsert(request: &Request, item: &Route, body: &Schema, entry: &Entry) -> bool {
+    let is_optional_id = |name: &&str| {
+        fold(name) == "id" && !body.requires(name) && codec::text(&entry.value[name]) == entry.id
+    };
+    let updates =
+        [Verb::Put, Verb::Patch, Verb::Post].map(|verb| request.document.route(verb, &item.shape));
+    updates.iter().all(Option::is_none)
+        && request.route.operation["responses"]["409"].is_null()
+        && body.names().iter().any(is_optional_id)
+}
+
 /// The encoded value of a new object's path parameter: the client's choice, or a generated one.
 pub fn identify(
     request: &Request,
@@ -269,13 +297,13 @@ pub fn identify(
         object.has(name),
         codec::text(&entry.value["metadata"][name]),
     ) {
-        return codec::encode(&id);
+        return codec::encode(entry.id.insert(id));
     }
     let returned = request.document.payload(request.route);
     let mut fields = [object.names(), returned.names()].concat();
     fields.extend(members(&entry.value).map(|(name, _)| name.as_str()));
     let field = words::field_for(name, &fields).unwrap_or("id").to_owned();
-    let schema = if object.has(&field) {
+    let schema = if object.has(&field) && returned.property(&field).kind() != "integer" {
         object.property(&field)
     } else {
         returned.property(&field)
@@ -301,7 +329,13 @@ pub fn identify(
     // The `{id}` of `/companies/{id}` is the `CompanyID` of a company.
     let is_own_id = |field: &str| {
         let noun = fold(field).strip_suffix("id").map(words::stem);
-        noun.is_some_and(|noun| noun == words::stem(request.route.noun()))
+        noun.is_some_and(|noun| {
+            let own = words::stem(request.route.noun());
+            noun == own
+                || noun.len() > 3
+                    && own.ends_with(&noun)
+                    && !request.document.schema(request.body_schema).has(field)
+        })
     };
     for schema in [object, &returned] {
         for own in schema.names().into_iter().filter(|own| is_own_id(own)) {
@@ -310,7 +344,7 @@ pub fn identify(
             }
         }
     }
-    codec::encode(&id)
+    codec::encode(entry.id.insert(id))
 }
 
 /// An id that suits its field if possible, and in any case the schema of its path parameter.
@@ -339,31 +373,42 @@ fn update(
     });
     let (body, schema) = sent(request, object);
     let operations = elements(request.body.get("patch").unwrap_or(&request.body));
-    if operations
-        .first()
-        .is_some_and(|first| first["op"].is_string())
-    {
+    let is_patch = match operations.first() {
+        Some(first) => first["op"].is_string(),
+        None => request.body.is_array() && schema.items().has("op"),
+    };
+    if is_patch {
         match patch::apply(entry.value, operations) {
             Some(patched) => entry.value = patched,
             None => return respond::error(request, 422, "the patch does not apply"),
         }
-    } else if let (Verb::Put, Value::Object(stored), Value::Object(new)) =
-        (request.route.verb, &mut entry.value, &body)
-    {
-        stored.retain(|name, _| {
-            !schema.has(name) || schema.property(name).flag("readOnly") || among(name, words::IDS)
-        });
-        stored.extend(new.clone());
+    } else if request.route.verb == Verb::Put && entry.value.is_object() && body.is_object() {
+        replace(&mut entry.value, &body, &schema);
     } else if body.is_object() || created || !is_action {
         patch::merge(&mut entry.value, &body);
     }
     entry.pending = None;
+    if let Some(fields) = entry.value.as_object_mut() {
+        let takes_query = request.body.is_null() && !is_action;
+        for (name, text) in &request.query {
+            if takes_query && object.has(name) {
+                fields.insert(
+                    name.clone(),
+                    codec::typed(&object.property(name), json!(text)),
+                );
+            }
+        }
+        for name in &entry.references {
+            fields.entry(name).or_insert(Value::Null);
+        }
+    }
     if created || request.route.verb == Verb::Put {
         complete::defaults(&schema, &mut entry.value);
     }
     if created {
         complete::new_object(request, &mut entry, object);
     } else if !is_action {
+        unsent::clear_text(object, &schema, &mut entry.value);
         Sampler::new(entry.serial).fill(object, &mut entry.value);
     }
     moves::attach(request, &mut entry);
@@ -380,4 +425,29 @@ fn update(
             is_new: created,
         },
     )
+}
+
+/// Applies a `PUT`. Fields that it cannot have stay, also in the section that holds an object's fields.
+fn replace(stored: &mut Value, new: &Value, schema: &Schema) {
+    let is_section = |name: &str| {
+        among(name, "attributes properties spec")
+            && new[name].is_object()
+            && !schema.property(name).is_open()
+    };
+    let Some(fields) = stored.as_object_mut() else {
+        return stored.clone_from(new);
+    };
+    fields.retain(|name, _| {
+        !schema.has(name)
+            || schema.property(name).flag("readOnly")
+            || among(name, words::IDS)
+            || is_section(name)
+    });
+    for (name, value) in members(new) {
+        let field = fields.entry(name).or_insert(Value::Null);
+        match is_section(name) {
+            true => replace(field, value, &schema.property(name)),
+            false => field.clone_from(value),
+        }
+    }
 }

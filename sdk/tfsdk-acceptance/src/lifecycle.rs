@@ -6,7 +6,7 @@ mod remove;
 
 use crate::driver::{Driver, Plan};
 use crate::{Case, Cause, Check, Failure, Report, Step, Verdict};
-use openapi_mock::Mock;
+use openapi_mock::{Exchange, Mock};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -123,12 +123,11 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
     fn check_requests(&mut self) -> Result<(), Failure> {
         let requests = self.mock.map(Mock::requests).unwrap_or_default();
         let first = std::mem::replace(&mut self.checked, requests.len());
-        match requests
-            .iter()
-            .skip(first)
-            .find(|one| !one.violations.is_empty())
-        {
-            Some(one) => Err(Cause::InvalidRequest.with(format!(
+        let mut unchecked = requests.iter().enumerate().skip(first);
+        match unchecked.find(|(index, one)| {
+            !one.violations.is_empty() && !is_corrected(one, requests.get(index + 1))
+        }) {
+            Some((_, one)) => Err(Cause::InvalidRequest.with(format!(
                 "{} {}: {}",
                 one.method,
                 one.path,
@@ -298,6 +297,16 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             _ => Err(Cause::NotDestroyed.with("a read still finds the object")),
         }
     }
+}
+
+/// A full update first repeats the server's other properties, and leaves them out if it is refused.
+fn is_corrected(refused: &Exchange, next: Option<&Exchange>) -> bool {
+    next.is_some_and(|next| {
+        refused.method != "GET"
+            && next.method == refused.method
+            && next.path == refused.path
+            && next.violations.is_empty()
+    })
 }
 
 /// An import cannot tell an empty object from an unset one.

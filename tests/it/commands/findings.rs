@@ -222,7 +222,7 @@ fn a_failure_that_only_the_mocks_guess_causes_is_a_skip() {
     let mut document = kilns(json!({"heat": {"type": "integer"}}));
     let list = json!({"type": "array", "items": object_of(&document)});
     let text = json!({"type": "string"});
-    let page = json!({"title": text, "note": text, "legend": text, "name": text, "result": list});
+    let page = json!({"title": text, "note": text, "legend": text, "id": text, "fired": list});
     let content = body(json!({"type": "object", "properties": page}));
     document["paths"]["/kilns"]["get"] =
         json!({"responses": {"200": {"description": "All", "content": content}}});

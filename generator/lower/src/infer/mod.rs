@@ -60,7 +60,7 @@ pub use envelope::{
 pub use json_patch::commands;
 pub use keywords::is_single;
 pub use names::noun;
-pub(crate) use names::{drop_modules, polish};
+pub(crate) use names::{drop_modules, make_standalone, polish};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};

@@ -175,6 +175,13 @@ impl Evidence {
         self.schema.join("_") == noun
     }
 
+    /// Whether the schema's name is `noun` and at most a suffix such as `Dto`.
+    pub fn is_schema_of(&self, noun: &str) -> bool {
+        let mut words = self.schema.clone();
+        words.pop_if(|last| is_listed(last, "dto representation response"));
+        words.join("_") == noun
+    }
+
     pub fn is_tag(&self, word: &str) -> bool {
         self.tag.join("_") == word
     }

@@ -1,7 +1,7 @@
 //! Turns failures of `gen test` into skips where only two guesses disagree. The mock guesses from paths and names which
 //! operations belong together, and so does inference. The document cannot say which of them is right.
 
-use super::{Found, Reports};
+use super::{Found, Reports, causes};
 use crate::files::Problem;
 use crate::lifecycle::Tests;
 use crate::mapping::ResourceMapping;
@@ -28,9 +28,10 @@ pub fn skip_disputed(
             .mapping
             .resources
             .get(analysis.model.entry_of(name));
-        reports.get(name).is_some_and(may_be_the_mocks)
-            && !findings.any(|one| one.may_fail_on_mock)
-            && !entry.is_some_and(states_operations)
+        let is_unexplained = |report| {
+            may_be_the_mocks(report) && !findings.any(|one| causes::may_cause(one, report))
+        };
+        reports.get(name).is_some_and(is_unexplained) && !entry.is_some_and(states_operations)
     });
     if cases.resources.is_empty() {
         return Ok(());

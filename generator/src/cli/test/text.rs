@@ -1,9 +1,9 @@
 //! Prints the results of `gen test` on the mock: the table, and the reason for each failure and skip.
 
+use super::causes::{Causes, Explanation};
 use super::{Found, NeverRead, Reports};
 use crate::cli::report;
 use crate::report::one_line;
-use gen_lower::findings::Entry;
 use std::collections::BTreeMap;
 use tfsdk_acceptance::{Cause, Check, Report, Step, Verdict};
 
@@ -62,7 +62,7 @@ pub fn unverified(never_read: &NeverRead) -> String {
 }
 
 /// Why steps do not apply, counted by reason, and then each failure and skip.
-pub fn details(reports: &Reports, found: &Found, verbose: bool) -> String {
+pub fn details(reports: &Reports, causes: &Causes, verbose: bool) -> String {
     let mut reasons = BTreeMap::<_, usize>::new();
     for (step, verdict) in reports.values().flat_map(Report::verdicts) {
         if let Verdict::NotApplicable(reason) = verdict {
@@ -93,46 +93,34 @@ pub fn details(reports: &Reports, found: &Found, verbose: bool) -> String {
             {
                 text += &format!("  {}\n", one_line(line));
             }
-            if let Some((_, failure)) = test.failure() {
-                let own = found.get(name).map_or(&[][..], Vec::as_slice);
-                text += &help(failure.cause, &test.outcome.requests, own);
-            }
+            text += &help(test, causes.get(name));
         }
     }
     text
 }
 
-/// Only a wrong request, response or plan can follow from a finding.
-fn help(cause: Cause, requests: &[String], findings: &[Entry]) -> String {
-    if cause == Cause::Timeout && !was_polling(requests) {
-        return format!("  help: {OUT_OF_TIME}\n");
-    }
-    let is_explained = !matches!(cause, Cause::Setup | Cause::ProtocolViolation);
-    let Some(finding) = findings
-        .iter()
-        .find(|one| is_explained && one.may_fail_on_mock)
-    else {
-        return format!("  help: {}\n", advice(cause));
-    };
-    let mut text = format!(
-        "  likely cause: {} ({})\n",
-        finding.message,
-        one_line(&finding.document)
-    );
-    match finding.repair.first() {
-        Some(line) => text += &format!("  help: add `{line}` to the mapping\n"),
-        None => {
-            text += "  help: no mapping line is known to repair that; correct the document with an overlay, or leave the resource out with `ignore`\n"
+fn help(test: &Report, explanation: Option<&Explanation>) -> String {
+    let cause = test.failure().map(|(_, failure)| failure.cause);
+    match (cause, explanation) {
+        (Some(Cause::Timeout), _) if !was_polling(&test.outcome.requests) => {
+            format!("  help: {OUT_OF_TIME}\n")
         }
+        (_, Some(one)) => format!(
+            "  likely cause: {} ({})\n  help: {}\n",
+            one_line(&one.message),
+            one_line(&one.document),
+            one_line(&one.help)
+        ),
+        (Some(cause), None) => format!("  help: {}\n", advice(cause)),
+        (None, None) => String::new(),
     }
-    text
 }
 
 const OUT_OF_TIME: &str = "the provider was not waiting for the API, so the machine was too busy; raise `--timeout`, \
     or test this resource alone";
 
 /// Whether the test ended in more equal requests than its steps send without a wait.
-fn was_polling(requests: &[String]) -> bool {
+pub fn was_polling(requests: &[String]) -> bool {
     const REPEATS: usize = 10;
     let last = requests.rchunks_exact(REPEATS).next().unwrap_or_default();
     let mut distinct = Vec::from_iter(last);

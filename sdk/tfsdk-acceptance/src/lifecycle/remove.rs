@@ -3,6 +3,7 @@
 use super::{Lifecycle, Objects, not_applicable};
 use crate::driver::Driver;
 use crate::{Cause, Failure, Step, Values, Verdict};
+use openapi_mock::Mock;
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
@@ -38,7 +39,12 @@ impl<D: Driver> Lifecycle<'_, D> {
             .await?;
         self.apply().await?;
         // The provider tries several ways to clear a value, of which the document may forbid some.
-        let was_refused = self.check_requests().is_err();
+        let requests = self.mock.map(Mock::requests).unwrap_or_default();
+        let first = std::mem::replace(&mut self.checked, requests.len());
+        let was_refused = requests
+            .iter()
+            .skip(first)
+            .any(|one| !one.violations.is_empty());
         if self.is_still_stored(arguments, &before).await? {
             return match was_refused {
                 true => not_applicable("the document allows no request that removes the value"),

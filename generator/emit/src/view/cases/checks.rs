@@ -31,6 +31,12 @@ pub fn checks(provider: &Provider, cases: &Cases) -> Checks {
         let mut own = ResourceChecks::default();
         own.remove = removal(resource, is_unused);
         own.data_sources = data_sources(resource, &readers);
+        // Each variant of a split resource has a data source that finds only that variant.
+        own.data_sources.retain(|source, _| {
+            source == name
+                || !provider.resources.contains_key(source)
+                || provider.entry_of(source) != provider.entry_of(name)
+        });
         own.live = live(name, resource, case, &parents);
         checks.resources.insert(name.clone(), own);
     }

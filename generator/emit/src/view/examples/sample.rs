@@ -12,6 +12,7 @@ pub use members::{Member, members, with as members_with};
 
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Scalar, Validator};
 use serde_json::Value as Json;
+use std::ops::Range;
 
 /// An example list or map with more entries is not used.
 const MAX_EXAMPLE_ELEMENTS: usize = 4;
@@ -171,7 +172,15 @@ fn generate(kind: &Kind, attribute: &Attribute, which: usize, level: Level) -> O
         };
         let all =
             (0..count).map(|one| generate(element, attribute, which * count + one, Level::Inner));
-        all.collect::<Option<Vec<_>>>()
+        let all = all.collect::<Option<Vec<_>>>()?;
+        let is_unique =
+            matches!(kind, Kind::Set(_)) || attribute.validators.contains(&Validator::Unique);
+        match element {
+            Kind::Object(attributes) if is_unique && !are_different(&all) => {
+                different_objects(attributes, which * count..(which + 1) * count).or(Some(all))
+            }
+            _ => Some(all),
+        }
     };
     Some(match kind {
         Kind::Scalar(Scalar::NumberOrBoolean) => {
@@ -209,6 +218,18 @@ fn generate(kind: &Kind, attribute: &Attribute, which: usize, level: Level) -> O
         }
         Kind::Object(attributes) => Sample::Object(members(attributes, which)),
     })
+}
+
+/// Objects that differ in an optional member, for a set whose smallest elements are equal.
+fn different_objects(attributes: &AttributeMap, numbers: Range<usize>) -> Option<Vec<Sample>> {
+    let with_member = |name: &String| {
+        let object = |which| Sample::Object(members_with(attributes, &[name], which));
+        Vec::from_iter(numbers.clone().map(object))
+    };
+    attributes
+        .keys()
+        .map(with_member)
+        .find(|all| are_different(all))
 }
 
 /// The number of elements to generate. `None` if the validators require too many.

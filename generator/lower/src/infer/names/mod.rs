@@ -1,14 +1,17 @@
 //! Names the proposed types. A name is the singular of the path's last fixed segment (`/pets/{id}` gives `pet`), with
 //! earlier segments added where that noun is too generic or two names collide.
 //!
-//! From mapping version 2, `conventional` refines the choice. `publishable` and `modules` correct finished names.
+//! From mapping version 2, `conventional` refines the choice. `publishable`, `modules` and `standalone` correct
+//! finished names.
 
 mod conventional;
 mod modules;
 mod publishable;
+mod standalone;
 
 pub(crate) use modules::drop_modules;
 pub(crate) use publishable::polish;
+pub(crate) use standalone::make_standalone;
 
 use super::evidence::rest_path;
 use super::version::is_version_segment;

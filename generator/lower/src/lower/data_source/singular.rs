@@ -9,7 +9,7 @@ use crate::lower::attribute::{kind, likely_secrets, noise};
 use crate::lower::body::{envelope, unsupported};
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
-use crate::lower::identity::{parent_name, path_example};
+use crate::lower::identity::{parent_name, path_example, standalone_name};
 use crate::lower::operation::{filters, request};
 use crate::lower::overrides::rules::Owner;
 use crate::lower::schema::description;
@@ -116,6 +116,7 @@ fn read_request(
         let short = parent_name::of(subject, &read.path, &parameter);
         let name = short
             .filter(|short| is_parent && !attributes.contains_key(short))
+            .or_else(|| standalone_name::of_own_key(subject, &read.path, &parameter))
             .unwrap_or(name);
         path_example::fit_example(api, read, &parameter, &mut value);
         // A response property of the same name holds the same value.

@@ -20,6 +20,7 @@ pub mod parent_name;
 pub mod path_example;
 pub mod path_parameters;
 mod same_value;
+pub mod standalone_name;
 pub mod stated_keys;
 mod unbound;
 mod untracked;

@@ -1,5 +1,6 @@
 //! Shortens the name of a parent parameter that takes either key: `{organization_id_or_slug}` is `organization`.
 
+use super::standalone_name;
 use crate::lower::context::Subject;
 use crate::mapping::version::Rule;
 use crate::{infer, naming};
@@ -9,18 +10,24 @@ use tfsdk_conventions::id;
 pub fn of(subject: Subject<'_>, path: &str, parameter: &str) -> Option<String> {
     let mapping = subject.context.mapping;
     let full = naming::attribute(parameter).ok()?;
-    let is_mentioned = subject
-        .entry
-        .is_some_and(|entry| entry.attributes.contains_key(&full))
-        || mapping.provider.parameters.contains_key(parameter);
-    if is_mentioned || !mapping.follows(Rule::PublishableNames) {
+    if is_mentioned(subject, parameter) || !mapping.follows(Rule::PublishableNames) {
         return None;
+    }
+    if let Some(name) = standalone_name::of_parent(subject, path, parameter) {
+        return Some(name);
     }
     let noun = match stem(&full)? {
         "" => collection(path, parameter)?,
         stem => stem.to_owned(),
     };
     (!naming::is_reserved(&noun)).then_some(noun)
+}
+
+pub(super) fn is_mentioned(subject: Subject<'_>, parameter: &str) -> bool {
+    let full = naming::attribute(parameter).unwrap_or_default();
+    let provider = &subject.context.mapping.provider;
+    (subject.entry).is_some_and(|entry| entry.attributes.contains_key(&full))
+        || provider.parameters.contains_key(parameter)
 }
 
 /// The noun before the alternative keys: `organization` in `organization_id_or_slug`. `None` unless they are keys.
@@ -38,7 +45,7 @@ fn stem(name: &str) -> Option<&str> {
 }
 
 /// The singular of the segment before the parameter.
-fn collection(path: &str, parameter: &str) -> Option<String> {
+pub(super) fn collection(path: &str, parameter: &str) -> Option<String> {
     let (above, _) = path.split_once(&format!("/{{{parameter}}}"))?;
     let segment = infer::fixed_segments(above).pop()?;
     let noun = naming::attribute(segment)

@@ -3,7 +3,7 @@
 
 use super::{
     Identity, aliases, id_attribute, id_evidence, parent_in_response, parent_name, path_example,
-    same_value,
+    same_value, standalone_name,
 };
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, roles};
@@ -285,6 +285,7 @@ impl Paths<'_> {
                 self.parent_name(item, parameter, attributes)
                     .filter(|_| self.is_reference(slot))
             })
+            .or_else(|| standalone_name::of_own_key(self.subject, &item.path, parameter))
             .unwrap_or_else(|| spelled(item, position, parameter, is_own));
         let plain_name = naming::root_attribute(&spelled, &self.subject.proposal.noun)
             .ok()
@@ -360,6 +361,8 @@ impl Paths<'_> {
         };
         let because = format!("it fills the path parameter `{{{parameter}}}`");
         attribute.reasons.push(infer::reason(rule, because));
+        let renamed = standalone_name::reason(self.subject, &self.item.path, parameter, name);
+        attribute.reasons.extend(renamed);
     }
 }
 

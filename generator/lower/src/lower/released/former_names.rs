@@ -19,6 +19,12 @@ struct Mention<'a> {
 pub fn propose(api: &Api, mapping: &Mapping, provider: &str) -> Vec<Proposal> {
     let version = mapping.version.unwrap_or_default();
     let mut proposals = propose_in(version, api, provider);
+    let mut of_version_4 = Vec::new();
+    if version.follows(Rule::StandaloneNames) {
+        of_version_4.clone_from(&proposals);
+        infer::make_standalone(api, &mut proposals);
+    }
+    keep_version_4(mapping, &of_version_4, &mut proposals);
     let mentions = open_mentions(api, mapping, &proposals);
     for former in [Version::Three, Version::Two, Version::One] {
         if former < version && !mentions.is_empty() {
@@ -44,6 +50,25 @@ fn propose_in(version: Version, api: &Api, provider: &str) -> Vec<Proposal> {
         infer::drop_modules(api, &mut proposals);
     }
     proposals
+}
+
+/// Version 5 gives no former name to another type, so each mention counts, whatever the file's `version`.
+fn keep_version_4(mapping: &Mapping, formers: &[Proposal], proposals: &mut [Proposal]) {
+    let mentions = mentions(mapping);
+    for proposal in proposals.iter_mut().filter(|one| one.create.is_some()) {
+        let is_same = |one: &&Proposal| one.create == proposal.create && one.at == proposal.at;
+        let Some(former) = formers.iter().find(is_same) else {
+            continue;
+        };
+        let is_lost =
+            |one: &Mention<'_>| (one.matches)(&former.name) && !(one.matches)(&proposal.name);
+        if former.name != proposal.name
+            && !mapping.resources.contains_key(&proposal.name)
+            && mentions.iter().any(is_lost)
+        {
+            proposal.clone_from(former);
+        }
+    }
 }
 
 /// The mentions that may mean a name of an earlier version.

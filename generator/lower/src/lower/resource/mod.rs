@@ -161,7 +161,7 @@ fn from_crud<'a>(
     required_inputs::send(subject, crud, &mut resource);
     stated_keys::settle_envelopes(&mut resource);
     lint::requests::report(subject, crud, &resource, sink);
-    quiet_plans::apply(subject, crud, shapes, &root.settings, &mut resource);
+    quiet_plans::apply(subject, &root.settings, &mut resource);
     resource.description = describe(subject, crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);
     Ok(resource)

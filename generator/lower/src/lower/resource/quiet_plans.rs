@@ -1,15 +1,11 @@
 //! Leaves counters of other objects and copies of other resources to the data source. In a resource, each update would
 //! plan them as unknown.
 
+use crate::infer::reason;
 use crate::infer::server_words::{self, Event};
-use crate::infer::{self, reason};
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
-use crate::lower::field::Field;
 use crate::lower::field::conventions::noise::{self, names_other_object};
-use crate::lower::field::conventions::targets::is_excerpt;
-use crate::lower::field::per_body::Shapes;
-use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::relations;
 use crate::mapping::version::Rule;
@@ -17,7 +13,6 @@ use crate::model::{
     Attribute, AttributeMap, Fact, IfMatch, Kind, PlanRule, Presence, Reason, Resource, Sign, Topic,
 };
 use crate::naming;
-use crate::openapi::Method;
 use std::collections::BTreeSet;
 use tfsdk_conventions::{id, is_listed};
 
@@ -25,8 +20,6 @@ use tfsdk_conventions::{id, is_listed};
 const FEWEST_MEMBERS: usize = 6;
 /// A nested object with an id and this many attributes is a copy, whatever its name.
 const LARGE: usize = 40;
-/// A schema with this many lists of child resources is the format of an export.
-const MANY_CHILD_LISTS: usize = 4;
 /// With more unknown values, a plan hides the change that was made.
 const MOST_UNKNOWN: usize = 10;
 
@@ -40,13 +33,7 @@ struct Pruning<'a> {
 }
 
 /// Runs last, so that the data source gets finished attributes.
-pub fn apply(
-    subject: Subject<'_>,
-    crud: &Crud<'_>,
-    shapes: &Shapes,
-    settings: &Settings<'_>,
-    resource: &mut Resource,
-) {
+pub fn apply(subject: Subject<'_>, settings: &Settings<'_>, resource: &mut Resource) {
     let context = subject.context;
     if !context.mapping.follows(Rule::QuietPlans) {
         return;
@@ -64,8 +51,7 @@ pub fn apply(
     let mut whole = AttributeMap::clone(&resource.attributes);
     // A hook may use any attribute.
     if resource.hooks.is_empty() {
-        let children = child_lists(subject, crud, shapes, &whole);
-        pruning.remove(&mut resource.attributes, &children);
+        pruning.remove(&mut resource.attributes);
         pruning.reduce_copies(&mut resource.attributes, "");
         pruning.remove_details(&mut resource.attributes);
     }
@@ -125,41 +111,6 @@ fn keep_facts_of_creation(noun: &str, attributes: &mut AttributeMap) {
     }
 }
 
-/// The optional lists of objects that are created below the resource, if it shares the schema of an export.
-fn child_lists(
-    subject: Subject<'_>,
-    crud: &Crud<'_>,
-    shapes: &Shapes,
-    attributes: &AttributeMap,
-) -> Vec<String> {
-    let api = subject.context.api;
-    let lists = attributes.iter().filter_map(|(name, attribute)| {
-        let bodies = Field::named(shapes, &attribute.wire).bodies;
-        let sent = bodies.create?;
-        if sent.required || sent.schema != bodies.read?.schema {
-            return None;
-        }
-        let element = api.schema(api.schema(&sent.schema).element()?);
-        (element.properties().len() >= FEWEST_MEMBERS).then_some((name, element))
-    });
-    let mut lists = Vec::from_iter(lists);
-    if lists.len() < MANY_CHILD_LISTS {
-        return Vec::new();
-    }
-    let below = format!("{}/", crud.reading.named.path.trim_end_matches('/'));
-    let creates = api
-        .operations
-        .iter()
-        .filter(|other| other.method == Method::Post && other.path.starts_with(&below));
-    let bodies = creates.filter_map(|create| create.body()?.schema.as_ref());
-    let children = Vec::from_iter(bodies.map(|body| infer::flat(api, body)));
-    lists.retain(|(_, element)| children.iter().any(|child| is_excerpt(element, child)));
-    if lists.len() < MANY_CHILD_LISTS {
-        return Vec::new();
-    }
-    lists.into_iter().map(|(name, _)| name.clone()).collect()
-}
-
 impl Pruning<'_> {
     fn is_needed(&self, address: &str, attribute: &Attribute) -> bool {
         !attribute.is_readable()
@@ -176,14 +127,10 @@ impl Pruning<'_> {
         self.reasons.push(Fact::Omitted.because(because));
     }
 
-    fn remove(&mut self, attributes: &mut AttributeMap, child_lists: &[String]) {
+    fn remove(&mut self, attributes: &mut AttributeMap) {
         for name in Vec::from_iter(attributes.keys().cloned()) {
             let attribute = &attributes[name.as_str()];
-            let because = match child_lists.contains(&name) {
-                true => Some("its elements are resources of their own"),
-                false => self.noise(&name, attribute),
-            };
-            if let Some(because) = because
+            if let Some(because) = self.noise(&name, attribute)
                 && !self.is_needed(&name, attribute)
                 && attributes.len() > 1
             {
