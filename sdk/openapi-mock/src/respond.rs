@@ -118,6 +118,14 @@ pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) 
 /// The steps to the object in a response.
 fn place<'a>(request: &Request, body: &Schema<'a>, entry: &Entry, object: &Schema) -> Vec<&'a str> {
     let guess = envelope::around(body, object);
+    // The moves may have put the fields into their envelope already.
+    if let [name] = guess[..]
+        && !object.has(name)
+        && entry.value[name].is_null()
+        && entry.visible()[name].is_object()
+    {
+        return Vec::new();
+    }
     let mut fields = object.names();
     if !entry.value.is_object() || !fields.is_empty() && body.at(&guess).names() == fields {
         return guess;

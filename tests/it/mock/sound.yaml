@@ -318,16 +318,16 @@ paths:
   # The delete requires an optional argument.
   /urns:
     post:
-      requestBody: {content: {application/json: {schema: {type: object, required: [name], properties: {name: *text, stamp: *text}}}}}
-      responses: {"200": {description: Done., content: {application/json: {schema: {type: object, properties: {id: *text, name: *text, stamp: *text}}}}}}
+      requestBody: {content: {application/json: {schema: {type: object, properties: {name: *text, description: *text, timestamp: {type: string, format: byte}}}}}}
+      responses: {"200": {description: Done., content: {application/json: {schema: {type: object, properties: {id: *text, name: *text, description: *text, timestamp: {type: string, format: byte}}}}}}}
   /urns/{id}:
     get:
-      responses: {"200": {description: Done., content: {application/json: {schema: {type: object, properties: {id: *text, name: *text, stamp: *text}}}}}}
+      responses: {"200": {description: Done., content: {application/json: {schema: {type: object, properties: {id: *text, name: *text, description: *text, timestamp: {type: string, format: byte}}}}}}}
     put:
-      requestBody: {content: {application/json: {schema: {type: object, required: [name], properties: {name: *text, stamp: *text}}}}}
+      requestBody: {content: {application/json: {schema: {type: object, properties: {name: *text, description: *text, timestamp: {type: string, format: byte}}}}}}
       responses: {"204": {description: Done.}}
     delete:
-      parameters: [{name: stamp, in: query, required: true, schema: *text}]
+      parameters: [{name: timestamp, in: query, required: true, schema: *text}]
       responses: {"204": {description: Done.}}
   # A string is read as a number.
   /hills:

@@ -101,6 +101,9 @@ impl Test<'_> {
                 self.key_without_source().or_else(|| self.last_response())
             }
             Cause::ProviderError => self.last_response(),
+            Cause::UnexpectedPlan if step == "remove" => self
+                .changed_value(&step, failure)
+                .or_else(|| self.ineffective_write(&step)),
             Cause::UnexpectedPlan => self
                 .changed_value(&step, failure)
                 .or_else(|| self.last_response()),
@@ -288,7 +291,7 @@ impl Test<'_> {
             "destroy" => (&operations.delete, "object", "`delete` or `soft_delete`"),
             _ => (
                 &operations.update,
-                "value",
+                "value in place",
                 "the attribute's `clear` or `replace`",
             ),
         };

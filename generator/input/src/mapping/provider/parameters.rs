@@ -25,7 +25,6 @@ impl ProviderMapping {
     }
 
     /// Whether `parameters` has an entry for the parameter `name`, also one with `in: []`.
-    #[doc(hidden)]
     pub fn mentions_parameter(&self, name: &str) -> bool {
         let name = crate::naming::attribute(name).ok();
         let mut keys = self
@@ -36,7 +35,6 @@ impl ProviderMapping {
     }
 
     /// Adds an entry to `parameters` for a scope that the document shows.
-    #[doc(hidden)]
     pub fn add_inferred_scope(&mut self, name: &str, place: ParameterPlace, position: Position) {
         let value = ParameterMapping::default();
         self.parameters
@@ -48,7 +46,6 @@ impl ProviderMapping {
     }
 
     /// The keys of `parameters` that the user has not written.
-    #[doc(hidden)]
     pub fn inferred_scopes(&self) -> &[String] {
         &self.hooks.inferred_scopes
     }

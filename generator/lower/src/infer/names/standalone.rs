@@ -172,7 +172,7 @@ fn with_parents_group(name: &str, subject: &Subject<'_>) -> Option<String> {
     let is_qualified = |name: &str| parts(name).iter().any(|word| qualifier.contains(word));
     let is_lost = group.is_group && is_qualified(&parent.name) && !is_qualified(name);
     let is_document_term = name.contains('_') && subject.evidence.is_tag(name);
-    if !is_lost || is_owner(&group.singular) || is_document_term {
+    if !is_lost || !parent.name.contains('_') || is_owner(&group.singular) || is_document_term {
         return None;
     }
     let rest = name.strip_prefix(&format!("{}_", noun.singular));
