@@ -122,11 +122,14 @@ components:
         label: {type: string}
     NewPump:
       type: object
-      required: [type]
+      required: [type, parent_id]
       properties:
+        parent_id: {type: string}
+        serial: {type: string, pattern: "/^[a-z]+$/"}
         type: {type: string, enum: [hand, steam]}
     Pump:
       type: object
       properties:
         id: {type: string}
         type: {type: string, enum: [pump]}
+        parent: {$ref: "#/components/schemas/Pump"}

@@ -50,16 +50,18 @@ fn assert_passes(document: &Value) {
     );
 }
 
-const WAIT: &str = "wait: {field: status.phase, done: [READY]}";
+const WAIT: &str = "wait: {field: burner.phase, done: [READY]}";
 
+/// Inference leaves the status of a part alone.
 fn unawaited() -> Value {
     let phase = json!({"type": "string", "enum": ["PROVISIONING", "READY"]});
-    kilns(json!({"status": {"type": "object", "readOnly": true, "properties": {"phase": phase}}}))
+    kilns(json!({"burner": {"type": "object", "readOnly": true, "properties": {"phase": phase}}}))
 }
 
 #[test]
-fn each_command_shows_a_finding_and_none_fails_for_it() {
+fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
     let project = project(&unawaited());
+    project.write("mapping.yaml", "version: 4");
     for command in [
         "init --print",
         "coverage",
@@ -91,7 +93,7 @@ fn each_command_shows_a_finding_and_none_fails_for_it() {
 
     project.write(
         "mapping.yaml",
-        "declined: {kiln: [{state.unawaited: it is usable at once}]}",
+        "version: 4\ndeclined: {kiln: [{state.unawaited: it is usable at once}]}",
     );
     assert_has(&project.text("provider --out out --check"), &["up to date"]);
     assert_eq!(project.json("coverage")["findings"], json!([]));
@@ -230,4 +232,22 @@ fn a_failure_that_only_the_mocks_guess_causes_is_a_skip() {
         &project(&document).text("test"),
         &["needs a live test", "0 failed, 1 skipped"],
     );
+}
+
+#[test]
+fn a_finding_fails_strict_until_it_is_repaired_or_dismissed() {
+    let project = project(&unawaited());
+    for command in ["model --strict", "coverage --strict"] {
+        project.write("mapping.yaml", "version: 5");
+        let errors = String::from_utf8(project.output(command, 1).stderr).expect("UTF-8");
+        assert_has(&errors, &["G206", "state.unawaited"]);
+        let repair = format!("resources: {{kiln: {{{WAIT}}}}}");
+        for line in [
+            &repair,
+            "declined: {kiln: [{state.unawaited: it is usable at once}]}",
+        ] {
+            project.write("mapping.yaml", &format!("version: 5\n{line}"));
+            project.text(command);
+        }
+    }
 }

@@ -92,3 +92,29 @@ async fn a_namesake_that_belongs_to_something_else_is_not_reported() {
     let config = json!({"name": "a", "mode": "fast", "source": {"type": "image", "mode": "pull"}});
     api.converges(&config).await;
 }
+
+#[tokio::test]
+async fn imported_settings_keep_their_unconfigured_values() {
+    let properties =
+        json!({"motto": text(), "note": text(), "hours": {"type": "integer", "default": 8}});
+    let body = super::api::content(&json!({"type": "object", "properties": properties}));
+    let mut document = document("", json!({}));
+    document["paths"] = json!({"/settings": {
+        "get": {"responses": {"200": body}},
+        "patch": {"requestBody": body, "responses": {"200": body}},
+    }});
+    for (mapping, action) in [("version: 4", Action::Update), ("version: 5", Action::NoOp)] {
+        let stored = json!({"motto": "m", "note": "theirs", "hours": 12});
+        let mut api = api(&document, mapping, move |_, _, _| (200, stored.clone())).await;
+        api.core
+            .import("acme_settings.s", "settings")
+            .await
+            .unwrap();
+        let plan = api
+            .core
+            .plan("acme_settings.s", json!({"motto": "m"}))
+            .await
+            .unwrap();
+        assert_eq!(plan.action, action, "{mapping}");
+    }
+}

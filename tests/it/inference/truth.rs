@@ -38,7 +38,7 @@ fn provider(api: &str, mapping: &str) -> Result<Provider, String> {
             .expect("a document")
     });
     let documents: Vec<usize> = documents.collect();
-    let version = std::env::var("VERSION").unwrap_or_else(|_| "4".to_owned());
+    let version = std::env::var("VERSION").unwrap_or_else(|_| "5".to_owned());
     model(
         sources,
         &documents,

@@ -101,10 +101,12 @@ pub enum Rule {
     OwnIds,
     /// A new object is also tracked by an id under another name, or by several arguments in a list.
     TrackedCreates,
-    /// A required header with a session's token is an attribute of the provider.
+    /// A header with a token or a key that many operations take is an attribute of the provider.
     SessionHeaders,
     /// An argument is not compared with a constant of responses that only has its name.
     NamesakeProperties,
+    /// The slashes of `/^a$/` are no part of the pattern.
+    DelimitedPatterns,
     /// A second path to the objects of another resource is a candidate.
     SecondPaths,
     /// A finding fails `--strict` until it is dismissed.
@@ -182,6 +184,7 @@ impl Rule {
             | Self::TrackedCreates
             | Self::SessionHeaders
             | Self::NamesakeProperties
+            | Self::DelimitedPatterns
             | Self::SecondPaths
             | Self::StrictFindings
             | Self::LifecycleStates

@@ -7,6 +7,7 @@
 mod arguments;
 mod certain;
 mod constraints;
+mod credentials;
 mod envelopes;
 mod examples;
 mod finding;
@@ -44,6 +45,7 @@ const OTHERS: &[Question] = &[
     states::check,
     updates::check,
     secrets::check,
+    credentials::check,
     examples::check,
 ];
 

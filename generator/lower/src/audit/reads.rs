@@ -24,6 +24,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     });
     for argument in compared {
         found.extend(name_for_id(subject, argument));
+        found.extend(of_ancestor(subject, argument));
         found.extend(other_shape(subject, argument));
         found.extend(other_values(subject, argument));
     }
@@ -199,4 +200,19 @@ fn other_values(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding>
         listed(&returned)
     );
     Some(differs(subject, argument, &how))
+}
+
+/// In a recursive schema, `parent.parent.parent.id` is not the id of the parent.
+fn of_ancestor(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
+    let wire = &argument.attribute.wire;
+    let mut steps = Vec::from_iter(wire.split('/'));
+    let count = steps.len();
+    steps.dedup();
+    if count < steps.len() + 2 {
+        return None;
+    }
+    let settings = Value::object([("from", steps.join("/").into())]);
+    let repair = Repair::entry("attributes", Value::object([(argument.name, settings)]));
+    let how = format!("is read from another object, at `{wire}`");
+    Some(differs(subject, argument, &how).repaired_by([repair]))
 }

@@ -18,7 +18,11 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         one.outer.is_empty() && one.attribute.replaces && !one.attribute.has_mapped("replace")
     });
     replacing
-        .filter_map(|one| own_operation(subject, one).or_else(|| option(subject, one)))
+        .filter_map(|one| {
+            own_operation(subject, one)
+                .or_else(|| respelled(subject, one))
+                .or_else(|| option(subject, one))
+        })
         .collect()
 }
 
@@ -167,4 +171,26 @@ fn option(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
         &subject.create.documented.position,
         message,
     ))
+}
+
+/// The update takes the same value under another name, which has become a second argument.
+fn respelled(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
+    let update = subject.step(Role::Update)?.documented;
+    let stem = |name: &str| {
+        let bare = name.trim_start_matches("is_").trim_start_matches("new_");
+        fold(bare.trim_end_matches("_id"))
+    };
+    let twin = subject.arguments().find(|one| {
+        one.attribute.sent == model::Sent::OnUpdate
+            && one.name != argument.name
+            && stem(one.name) == stem(argument.name)
+    })?;
+    let address = &argument.address;
+    let message = format!(
+        "a change of `{address}` replaces the object, although `{}` takes it as the second argument `{}`",
+        update.call(),
+        twin.name
+    );
+    let finding = Finding::new(Kind::UpdateUnused, address, &update.position, message);
+    argument.is_sent_argument().then_some(finding)
 }

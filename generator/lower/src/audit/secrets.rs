@@ -2,8 +2,7 @@
 
 use super::subject::{Member, Subject};
 use super::{Finding, Kind, Repair, words};
-use crate::fit::Role;
-use crate::lexicon::{has_phrase, secrets};
+use crate::lexicon::secrets;
 use crate::model::{Literal, Presence, Validator};
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -34,25 +33,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         );
         Some(finding.repaired_by([Repair::rule(&[address], "sensitive", true)]))
     });
-    findings.chain(credential(subject)).collect()
-}
-
-/// A refresh sends the header from the state, so it fails for good once that credential has expired.
-fn credential(subject: &Subject<'_>) -> Option<Finding> {
-    let read = subject.step(Role::Read)?;
-    let (header, address) = read.call.headers.iter().find_map(|(header, value)| {
-        let is_credential = has_phrase(header, &["auth", "token", "secret", "apikey", "api-key"]);
-        is_credential.then_some((header, value.attribute()?))
-    })?;
-    let message = format!(
-        "the credential `{header}` is the argument `{address}`, so states and import IDs hold it; it belongs to the provider"
-    );
-    Some(Finding::new(
-        Kind::SecretShown,
-        address,
-        &read.documented.position,
-        message,
-    ))
+    findings.collect()
 }
 
 fn is_shown_text(subject: &Subject<'_>, member: &Member<'_>) -> bool {

@@ -3,7 +3,7 @@
 use super::finding::listed;
 use super::subject::Subject;
 use super::{Finding, Kind, Repair, words};
-use crate::fit::Role;
+use crate::fit::{Role, is_described};
 use crate::lexicon::{first_sentence, split, writes};
 use crate::model::{self, Attribute, Method};
 use tfsdk_conventions::id;
@@ -95,7 +95,7 @@ fn deletes_all(subject: &Subject<'_>) -> Option<Finding> {
             .take(3)
             .any(|word| word == "all")
     });
-    if !says_all && documented.request.is_none() {
+    if !says_all && !is_described(&delete.request(subject.api)) {
         return None;
     }
     let message = format!(

@@ -24,7 +24,7 @@ pub(crate) fn make_schemes(api: &mut Api) {
     convert(api, credential, api.operations.len() / 2 + 1);
 }
 
-/// The same for a required header that authenticates a part of the API. In the state, it would expire.
+/// The same for a header that authenticates a part of the API. In the state, it would expire.
 pub(crate) fn make_session_schemes(api: &mut Api) {
     const FEWEST: usize = 4;
     convert(api, session_header, FEWEST.max(api.operations.len() / 5));
@@ -102,13 +102,23 @@ fn credential(parameter: &Parameter) -> Option<Key> {
 }
 
 fn session_header(parameter: &Parameter) -> Option<Key> {
-    const ENDINGS: [&str; 4] = ["auth", "authentication", "secret", "token"];
-    if parameter.location != Location::Header || !parameter.required {
+    const ENDINGS: [&str; 5] = ["auth", "authentication", "key", "secret", "token"];
+    const HOLDERS: &[&str] = &[
+        "account",
+        "app",
+        "auth",
+        "server",
+        "session",
+        "subscription",
+        "user",
+    ];
+    if parameter.location != Location::Header {
         return None;
     }
     let name = naming::fold(&parameter.name);
-    let text = format!("{name} {}", parameter.description);
-    let is_credential = credential(parameter).is_some()
-        || ENDINGS.iter().any(|end| name.ends_with(end)) && has_phrase(&text, &["auth", "session"]);
+    let is_described = has_phrase(&parameter.description, &["authenticat"]);
+    let is_named =
+        parameter.required && (credential(parameter).is_some() || has_phrase(&name, HOLDERS));
+    let is_credential = ENDINGS.iter().any(|end| name.ends_with(end)) && (is_named || is_described);
     is_credential.then(|| ("header", parameter.name.to_lowercase()))
 }

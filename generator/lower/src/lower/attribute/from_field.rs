@@ -5,8 +5,8 @@ use super::corrections::retyped;
 use super::presence::{self, Decided, Facts};
 use super::scope::Scope;
 use super::{
-    construct, equality, examples, extensions, kind, labelled_enum, schema_warnings,
-    server_default, unordered,
+    construct, delimited_patterns, equality, examples, extensions, kind, labelled_enum,
+    schema_warnings, server_default, unordered,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
@@ -83,6 +83,9 @@ pub fn lower(
         && scope.server_defaults != ServerDefaults::AllOptional
     {
         labelled_enum::reset(api, field, parent, name, &mut attribute);
+    }
+    if scope.follows(Rule::DelimitedPatterns) {
+        delimited_patterns::correct(&mut attribute);
     }
     extensions::apply(api, documented, &mut attribute);
     attribute.sensitive |= mapped_type.is_some_and(|mapped_type| mapped_type.has_secret);

@@ -12,6 +12,7 @@ pub mod collision;
 pub mod construct;
 mod contradiction;
 pub mod corrections;
+mod delimited_patterns;
 pub mod equality;
 pub mod examples;
 pub mod extensions;

@@ -42,7 +42,7 @@ pub fn correct(
     };
     if takes_id && !takes_name && is_numeric(paths, parameter) {
         candidates.retain(|name| !is_text_argument(name));
-    } else if !takes_name && returns_bare_id(paths) {
+    } else if !takes_name && (returns_bare_id(paths) || returns_id(paths, parameter)) {
         let parameter = naming::fold(parameter);
         candidates
             .retain(|name| !is_text_argument(name) || parameter.ends_with(&naming::fold(name)));
@@ -95,4 +95,12 @@ fn returns_bare_id(paths: &Paths<'_>) -> bool {
         || example.is_some_and(is_prose)
         || has_phrase(&schema.description, &["message", "status", "task", "job"]);
     matches!(schema.shape, Shape::String | Shape::Integer) && !is_message
+}
+
+/// Whether the parameter is named like an id, which the create returns.
+fn returns_id(paths: &Paths<'_>, parameter: &str) -> bool {
+    let mut returned = paths.shapes.created.iter().flat_map(|one| one.properties());
+    writes::is_opaque_id(parameter)
+        && returned
+            .any(|one| one.name == "id" || naming::fold(&one.name) == naming::fold(parameter))
 }

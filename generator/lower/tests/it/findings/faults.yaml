@@ -228,10 +228,24 @@ faults:
     patch:
       components: {schemas: {AsyncRequest: {type: object, properties: {id: *text}}}}
       paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: "#/components/schemas/AsyncRequest"}}}}}}}}
-  - id: secret.shown/x_session_token
+  - id: credential.unset/X-Session-Token
     patch: {paths: {"/kilns/{id}": {get: {parameters: [{name: X-Session-Token, in: header, required: true, schema: *text}]}}}}
+  - id: credential.unset/X-User-Key
+    patch: {paths: {"/kilns/{id}": {get: {parameters: [{name: X-User-Key, in: header, required: true, schema: {type: string, default: demo}}]}}}}
+  - id: credential.unset
+    patch:
+      security: [{token: []}]
+      components: {securitySchemes: {token: {type: http, scheme: bearer}}}
+      paths: {/kilns: {post: {security: []}}, "/kilns/{id}": {delete: {security: []}}}
 
   # Reads
+  - id: read.differs/parent_id
+    repair: "resources: {kiln: {attributes: {parent_id: {from: /parent/id}}}}"
+    properties: {parent: *kiln}
+    patch:
+      paths:
+        /kilns: {post: {requestBody: {content: {application/json: {schema: {$ref: null, type: object, properties: {name: *text, parent_id: *text}}}}}}}
+        /kilns/{id}: {put: null}
   - id: read.differs/fuel
     properties: {fuel: {type: string, enum: [G, W]}}
     patch:

@@ -74,10 +74,17 @@ pub fn project(table: &mut Table<'_>) {
             continue;
         };
         let in_itself = || Some((at, wanted.locate(api, &own)?));
-        let Some((source, steps)) = in_itself().or_else(|| wanted.in_sibling(table)) else {
+        let Some((source, mut steps)) = in_itself().or_else(|| wanted.in_sibling(table)) else {
             continue;
         };
         let copy = table.rows[source].clone();
+        // In a recursive schema, the `parent` inside `parent` is no wrapper.
+        if table.site.reduces_references
+            && let Some(own) = copy.read_at.last()
+            && steps.iter().take_while(|step| *step == own).count() > 1
+        {
+            steps.retain(|step| step != own);
+        }
         table.rows[source].is_merged = source != at && steps.is_empty() && table.is_spare(&copy);
         let is_id = steps
             .last()

@@ -115,6 +115,7 @@ impl<'a> Nested<'a> {
         let name = naming::property(&property.name).unwrap_or_default();
         let noun = naming::singular(&self.row.name);
         id::OF_REFERENCES.contains(&property.name.as_str())
+            || matches!(name.as_str(), "gid" | "guid")
             || name
                 .strip_suffix("_id")
                 .is_some_and(|stem| is_same_noun(stem, &noun))
