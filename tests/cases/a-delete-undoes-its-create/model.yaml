@@ -40,15 +40,15 @@ resources:
       nickname:
         wire: nickname
         kind: string
-        presence: optional
-        plan: as_configured
+        presence: optional_computed
+        plan: keeps_prior_value
         sent: always
         returned: always
-        reset: empty
+        reset: server
         equality: exact
         reasons:
-        - rule: removal.clears
-          because: it is empty unless it is configured, so removing it clears it
+        - rule: presence.imported_setting
+          because: 'a setting that was never configured keeps its value; `nickname: {optional: true}` clears it'
     operations:
       create:
         method: PUT

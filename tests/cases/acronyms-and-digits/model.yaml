@@ -48,16 +48,20 @@ resources:
       etag:
         wire: eTag
         kind: string
-        presence: optional_computed
+        presence: computed
         plan: changes_on_update
         sent: always
         returned: always
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: plan.touched_name
-          because: servers set properties of this name on every update, although requests list it
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+        - rule: field.server_owned
+          because: 'the server changes it with each write; `etag: {default: server}` makes it an argument'
+        - rule: sent.echoed
+          because: a full update may erase what it omits
       groesse:
         wire: größe
         kind: string
@@ -317,6 +321,8 @@ resources:
         path_parameters:
           bedId: id
         body: by_method
+        always:
+        - etag
       delete:
         method: DELETE
         path: /beds/{bedId}

@@ -12,17 +12,20 @@ resources:
       id:
         wire: id
         kind: integer
-        presence: required
-        plan: as_configured
-        replaces: true
-        sent: always
+        presence: computed
+        plan: keeps_prior_value
+        sent: never
         returned: always
         equality: exact
         reasons:
-        - rule: presence.required
-          because: the create request requires it
         - rule: identity.path_parameter
           because: it fills the path parameter `{id}`
+        - rule: identity.server_assigned
+          because: the server assigns it, and requests only repeat it
+        - rule: field.waived
+          because: it is required only of responses
+        - rule: field.server_owned
+          because: 'it is the object''s own id; `id: {required: true}` makes it an argument'
       name:
         wire: name
         kind: string
@@ -51,6 +54,8 @@ resources:
         path_parameters:
           id: id
         body: by_method
+        always:
+        - id
       delete:
         method: DELETE
         path: /beds/{id}

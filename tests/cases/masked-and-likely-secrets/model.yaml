@@ -1,4 +1,4 @@
-# note[G307]: 6 attributes of `lamp` may be secrets, but are not marked sensitive
+# note[G307]: 4 attributes of `lamp` may be secrets, but are not marked sensitive
 #   --> openapi.yaml:30:9
 #    |
 # 30 |         cookie: {type: [string, "null"]}
@@ -9,22 +9,17 @@
 # 23 |         dsn: {type: [string, "null"], example: "<redacted>"}
 #    |         --- `dsn`
 #    |
-#   ::: openapi.yaml:31:9
-#    |
-# 31 |         hook: {type: [string, "null"], description: Secret used for signing.}
-#    |         ---- `hook`
-#    |
-#   ::: openapi.yaml:28:9
-#    |
-# 28 |         note: {type: [string, "null"], description: Is sensitive to light. Keep it secret.}
-#    |         ---- `note`
-#    |
 #   ::: openapi.yaml:24:9
 #    |
 # 24 |         routing_key: {type: [string, "null"]}
 #    |         ----------- `routing_key`
 #    |
-#    = help: add `resources: {lamp: {attributes: {cookie: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret; also affected: `tokens`
+#   ::: openapi.yaml:25:9
+#    |
+# 25 |         tokens: {type: [array, "null"], items: {type: string}}
+#    |         ------ `tokens`
+#    |
+#    = help: add `resources: {lamp: {attributes: {cookie: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret
 name: desk
 registry: acme/desk
 version: 0.1.0
@@ -98,12 +93,14 @@ resources:
         plan: as_configured
         sent: always
         returned: always
-        reset: 'null'
+        sensitive: true
         equality: exact
         description: Secret used for signing.
         reasons:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
+        - rule: sensitive.described
+          because: 'its name, description or example is that of a secret; `sensitive: false` shows it'
       hook_id:
         wire: hook_id
         kind: string
@@ -151,12 +148,14 @@ resources:
         plan: as_configured
         sent: always
         returned: always
-        reset: 'null'
+        sensitive: true
         equality: exact
         description: Is sensitive to light. Keep it secret.
         reasons:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
+        - rule: sensitive.described
+          because: 'its name, description or example is that of a secret; `sensitive: false` shows it'
       pass_code:
         wire: pass_code
         kind: string

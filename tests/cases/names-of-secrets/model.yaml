@@ -1,10 +1,3 @@
-# note[G307]: `smtp_pass` of `bed` may be a secret, but is not marked sensitive
-#   --> openapi.yaml:38:9
-#    |
-# 38 |         smtp_pass: {type: string}
-#    |         ^^^^^^^^^ `smtp_pass`
-#    |
-#    = help: add `resources: {bed: {attributes: {smtp_pass: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -237,15 +230,17 @@ resources:
       smtp_pass:
         wire: smtp_pass
         kind: string
-        presence: optional
-        plan: as_configured
+        presence: optional_computed
+        plan: keeps_prior_value
         sent: always
         returned: always
-        reset: empty
+        sensitive: true
         equality: exact
         reasons:
-        - rule: removal.clears
-          because: it is empty unless it is configured, so removing it clears it
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: sensitive.described
+          because: 'its name, description or example is that of a secret; `sensitive: false` shows it'
       token_url:
         wire: token_url
         kind: string

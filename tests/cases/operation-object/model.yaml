@@ -43,6 +43,7 @@ resources:
         method: POST
         path: /wells.create
         body: by_method
+        unwraps: /well
       read:
         method: GET
         path: /wells/{id}
@@ -100,8 +101,8 @@ resources:
       because: '`POST /wells/{wellId}.delete` returns `action`, whose state `GET /actions/{id}` reads'
     - rule: update.none
       because: no operation is used to update it
-    - rule: unwrap.none
-      because: requests and responses have no envelope
+    - rule: create.unwrap
+      because: the response is an envelope around `/well`
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
 data_sources:

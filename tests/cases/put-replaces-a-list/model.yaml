@@ -53,15 +53,15 @@ resources:
                 reasons:
                 - rule: presence.required
                   because: the create request requires it
-        presence: optional
-        plan: as_configured
+        presence: optional_computed
+        plan: keeps_prior_value
         sent: always
         returned: always
-        reset: empty
+        reset: server
         equality: exact
         reasons:
-        - rule: removal.clears
-          because: it is empty unless it is configured, so removing it clears it
+        - rule: presence.imported_setting
+          because: 'a setting that was never configured keeps its value; `rules: {optional: true}` clears it'
     operations:
       create:
         method: PUT

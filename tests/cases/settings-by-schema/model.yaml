@@ -12,15 +12,16 @@ resources:
       colour:
         wire: colour
         kind: string
-        presence: optional
-        plan: as_configured
+        presence: optional_computed
+        plan: keeps_prior_value
         sent: always
         returned: always
-        reset: empty
+        clear: empty
+        reset: server
         equality: exact
         reasons:
-        - rule: removal.clears
-          because: it is empty unless it is configured, so removing it clears it
+        - rule: presence.imported_setting
+          because: 'a setting that was never configured keeps its value; `colour: {optional: true}` clears it'
       dim_at_night:
         wire: dimAtNight
         kind: boolean

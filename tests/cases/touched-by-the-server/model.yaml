@@ -85,30 +85,35 @@ resources:
       etag:
         wire: etag
         kind: string
-        presence: optional_computed
+        presence: computed
         plan: changes_on_update
         sent: always
         returned: always
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: plan.touched_name
-          because: servers set properties of this name on every update, although requests list it
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+        - rule: field.server_owned
+          because: 'the server changes it with each write; `etag: {default: server}` makes it an argument'
+        - rule: sent.echoed
+          because: a full update may erase what it omits
       id:
         wire: id
         kind: string
-        presence: optional_computed
+        presence: computed
         plan: keeps_prior_value
-        replaces: true
-        sent: always
+        sent: never
         returned: always
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: identity.path_parameter
           because: it fills the path parameter `{id}`
+        - rule: identity.server_assigned
+          because: the server assigns it, and requests only repeat it
+        - rule: field.server_owned
+          because: 'it is the object''s own id; `id: {default: server}` makes it an argument'
       modified:
         wire: modified
         kind: string

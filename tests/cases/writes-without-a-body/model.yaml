@@ -27,21 +27,25 @@ resources:
       size:
         wire: size
         kind: integer
-        presence: computed
+        presence: optional_computed
         plan: keeps_prior_value
+        replaces: true
         sent: always
         returned: always
         equality: exact
         reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
         path: /assets
-        body: by_method
+        query:
+          size:
+            attribute: size
+        body: none
       read:
         method: GET
         path: /assets/{id}
@@ -59,11 +63,6 @@ resources:
     on_destroy: delete
     schema_version: 0
     doubts:
-    - rule: parameters.unused
-      because: '`POST /assets` has no body, and its optional parameters cannot be set'
-      confidence: medium
-      alternatives:
-      - 'parameters: ["size"]'
     - rule: update.unused
       because: every change replaces the object, although there is `PUT /assets/{id}`
       confidence: medium
@@ -80,6 +79,8 @@ resources:
       because: '`DELETE /assets/{id}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`asset` is the last noun of its path'
+    - rule: request.query_values
+      because: 'the create takes the object''s values in its query; `create: {body: none}` turns this off'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none

@@ -1,0 +1,111 @@
+name: yard
+registry: acme/yard
+version: 0.1.0
+title: Yard
+endpoint:
+  default: ''
+  environment: YARD_ENDPOINT
+authentication:
+- scheme: api_key
+  attribute: api_key
+  environment: YARD_API_KEY
+  location: header
+  name: X-Session-Token
+resources:
+  yard_kiln:
+    at: /kilns
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+        - rule: identity.path_parameter
+          because: it fills the path parameter `{id}`
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the create request requires it
+    operations:
+      create:
+        method: POST
+        path: /kilns
+        body: by_method
+      read:
+        method: GET
+        path: /kilns/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      update:
+        method: PUT
+        path: /kilns/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /kilns/{id}
+        path_parameters:
+          id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: group.item
+      because: '`/kilns/{id}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /kilns` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /kilns/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
+    - rule: read.get_item
+      because: '`GET /kilns/{id}` scores 10: GET on the item (10)'
+    - rule: update.covers_create
+      because: '`PUT /kilns/{id}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /kilns/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`kiln` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: no status code or status property indicates an asynchronous operation
+data_sources:
+  yard_kiln:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: yard_kiln
+    read:
+      method: GET
+      path: /kilns/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it uses the read operation of the resource
