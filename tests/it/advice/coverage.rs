@@ -89,6 +89,40 @@ fn the_generator_spells_no_line_by_hand() {
         ("stainless/config.rs", "`create: post /pets`"),
         ("replay/nesting.rs", "`kind: json`"),
     ];
+    // The reasons of mapping version 5, which models store, end with the line that undoes their rule.
+    const UNDOING: &[(&str, &str)] = &[
+        (
+            "attribute/labelled_enum.rs",
+            "`{name}: {{default: server}}`",
+        ),
+        ("attribute/required_tags.rs", "`computed: true`"),
+        ("attribute/required_tags.rs", "`required: true`"),
+        ("attribute/variants.rs", "`rename: {former}`"),
+        (
+            "conventions/key_references.rs",
+            "`{}.{member}: {{ignore: false}}`",
+        ),
+        ("conventions/server_values.rs", "`{}: {{default: server}}`"),
+        ("identity/assigned_id.rs", "`{name}: {{{undo}}}`"),
+        (
+            "identity/standalone_name.rs",
+            "`attributes: {{{full}: {{}}}}`",
+        ),
+        ("names/standalone.rs", "`resources: {{{former}: {{}}}}`"),
+        ("operation/query_values.rs", "`create: {body: none}`"),
+        ("presence/described_secrets.rs", "`sensitive: false`"),
+        ("required_inputs/delete_body.rs", "`delete: {body: none}`"),
+        ("required_inputs/mod.rs", "`optional: true`"),
+        ("required_inputs/mod.rs", "`update: {body: full}`"),
+        (
+            "resource/imported_settings.rs",
+            "`{address}: {{optional: true}}`",
+        ),
+        ("resource/namesakes.rs", "`read: always`"),
+        ("resource/open_keys.rs", "`sensitive: true`"),
+        ("resource/quiet_plans.rs", "`{address}: {{ignore: false}}`"),
+        ("resource/quiet_plans.rs", "`{name}: {{volatile: true}}`"),
+    ];
     let starts = starts();
     let mut faults = Vec::new();
     let folders = [
@@ -99,7 +133,10 @@ fn the_generator_spells_no_line_by_hand() {
     let files = folders.into_iter().flat_map(sources);
     for (path, text) in files {
         let is_quoted = |line: &str| {
-            (QUOTED.iter()).any(|(file, part)| path.ends_with(file) && line.contains(part))
+            QUOTED
+                .iter()
+                .chain(UNDOING)
+                .any(|(file, part)| path.ends_with(file) && line.contains(part))
         };
         let code = text
             .lines()

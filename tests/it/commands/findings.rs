@@ -216,7 +216,13 @@ fn a_resource_without_authentication_is_tested_without_credentials() {
     ] {
         document["paths"][path][method]["security"] = json!([]);
     }
-    assert_passes(&document);
+    assert_has(
+        &project(&document).text("test"),
+        &[
+            "1 passed, 0 failed, 0 skipped;",
+            "1 finding: credential.unset",
+        ],
+    );
 }
 
 #[test]

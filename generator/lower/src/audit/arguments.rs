@@ -97,6 +97,8 @@ fn assigned(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     let is_own_id = writes::is_opaque_id(member.name)
         && subject.is_id(&member.address)
         && (member.name == "id" && attribute.kind == model::Kind::Integer || !place.is_required);
+    let is_own_id =
+        is_own_id || member.name == "entity_id" && !subject.read.at(subject.api, "id").exists();
     let evidence = match () {
         () if writes::says_assigned(&attribute.description) => {
             "its description says that the server assigns it"
@@ -176,6 +178,7 @@ fn twice(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
             && one.is_single()
             && is_scalar(one.attribute)
             && is_named(one, &folded)
+            && may_be_equal(one.attribute, argument.attribute)
     })?;
     let message = format!(
         "`{address}` and `{}` ask for the same value, which `{}` takes as `{parameter}`",
@@ -201,6 +204,21 @@ fn parameter_of<'a>(step: Step<'a>, address: &String) -> Option<&'a str> {
     in_path
         .or(in_query.map(|(name, _)| name))
         .map(String::as_str)
+}
+
+/// Two enums without a common value mean different things.
+fn may_be_equal(first: &Attribute, second: &Attribute) -> bool {
+    let values = |attribute: &Attribute| {
+        attribute
+            .validators
+            .iter()
+            .find_map(|validator| match validator {
+                model::Validator::OneOf(values) => Some(values.clone()),
+                _ => None,
+            })
+    };
+    let both = values(first).zip(values(second));
+    both.is_none_or(|(first, second)| first.iter().any(|value| second.contains(value)))
 }
 
 fn is_scalar(attribute: &Attribute) -> bool {

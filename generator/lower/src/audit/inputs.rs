@@ -36,7 +36,11 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
             .flat_map(|update| optional_in_update(subject, update)),
     );
     found.extend(read_only_tags(subject));
-    found.extend(values_in_query(subject).or_else(|| without_values(subject)));
+    found.extend(
+        values_in_query(subject)
+            .or_else(|| without_values(subject))
+            .or_else(|| without_bodies(subject)),
+    );
     found
 }
 
@@ -397,6 +401,38 @@ fn without_values(subject: &Subject<'_>) -> Option<Finding> {
         Kind::ArgumentUnsettable,
         "",
         &create.documented.position,
+        message,
+    ))
+}
+
+/// Neither write has a body, and their parameters are few of the values that the read does not call read-only.
+fn without_bodies(subject: &Subject<'_>) -> Option<Finding> {
+    let api = subject.api;
+    let create = subject.create.documented;
+    let update = subject.step(Role::Update)?.documented;
+    if create.request.is_some() || update.request.is_some() || subject.create.call.sends_object() {
+        return None;
+    }
+    let properties = subject.read.schemas.first()?.properties();
+    let (read_only, writable): (Vec<_>, Vec<_>) = properties
+        .iter()
+        .partition(|one| api.schema(&one.schema).read_only);
+    let unsent = writable.iter().map(|one| one.name.as_str());
+    let unsent = Vec::from_iter(
+        unsent.filter(|name| create.parameter(name).is_none() && !words::is_servers_value(name)),
+    );
+    if read_only.is_empty() || 2 * unsent.len() <= writable.len() {
+        return None;
+    }
+    let message = format!(
+        "`{}` documents no body, so nothing sets the writable {}",
+        create.call(),
+        listed(&unsent)
+    );
+    Some(Finding::new(
+        Kind::ArgumentUnsettable,
+        "",
+        &create.position,
         message,
     ))
 }

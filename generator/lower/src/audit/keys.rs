@@ -6,7 +6,7 @@ use super::{Finding, Kind, Repair, words};
 use crate::fit::Role;
 use crate::fit::body::Body;
 use crate::lexicon::{first_sentence, has_phrase, last_word, split, writes};
-use crate::model::{self, LifeStep, Presence, Sign};
+use crate::model::{self, Fact, LifeStep, Presence, Sign};
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Shape};
 use tfsdk_conventions::is_listed;
@@ -189,7 +189,8 @@ fn guessed(subject: &Subject<'_>) -> Option<Finding> {
     let key = subject.id()?;
     let create = subject.create;
     if key.attribute.presence != Presence::Computed
-        || !key.attribute.wire.starts_with('{')
+        || !key.attribute.is(Fact::PathParameter)
+        || key.in_response(subject.api, &subject.created).exists()
         || create.call.told.is_some()
     {
         return None;

@@ -17,7 +17,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
         return Vec::new();
     };
     let mut found = Vec::from_iter(first_page(read));
-    found.extend(unsearched(subject, read));
+    found.extend(unsearched(subject, read).or_else(|| without_key(subject, read)));
     found.extend(unrelated(subject, read));
     let compared = subject.arguments().filter(|one| {
         one.attribute.is_readable() && !one.attribute.is_mapped() && !one.attribute.inline
@@ -215,4 +215,26 @@ fn of_ancestor(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> 
     let repair = Repair::entry("attributes", Value::object([(argument.name, settings)]));
     let how = format!("is read from another object, at `{wire}`");
     Some(differs(subject, argument, &how).repaired_by([repair]))
+}
+
+/// The read takes the first element of a list, although the delete needs a further key to tell the elements apart.
+fn without_key(subject: &Subject<'_>, read: Step<'_>) -> Option<Finding> {
+    let is_first = pointer(&read.call.unwraps)
+        .segments()
+        .any(|step| step == "0");
+    if !is_first || !read.call.among.is_empty() {
+        return None;
+    }
+    let mut keys = subject.step(Role::Delete)?.call.path_parameters.values();
+    let key = keys.find(|key| read.call.inputs().all(|input| input != *key))?;
+    let message = format!(
+        "the read takes the first element of `{}` whatever its `{key}` is, so a destroy may delete another object",
+        read.documented.call()
+    );
+    Some(Finding::new(
+        Kind::ReadUnsearched,
+        "",
+        &read.documented.position,
+        message,
+    ))
 }

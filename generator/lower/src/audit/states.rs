@@ -195,7 +195,12 @@ fn gone(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     let resource = subject.resource;
     let is_own = words::is_lifecycle(status.address);
     let delete = subject.step(Role::Delete)?.documented;
-    let values = status.states.after_delete(subject.api, delete);
+    let mut values = status.states.after_delete(subject.api, delete);
+    if values.is_empty() && !can_be_revived(subject.api, delete) {
+        values = status.states.those(&[State::Ended]);
+        // A detached volume still exists.
+        values.retain(|value| !value.eq_ignore_ascii_case("detached"));
+    }
     if !is_own || values.is_empty() || resource.soft_delete.is_some() {
         return None;
     }

@@ -98,8 +98,7 @@ pub fn paging_style(name: &str) -> Option<&'static str> {
 
 pub fn names_secret(name: &str, description: &str) -> bool {
     // These words are as often a setting or a reference.
-    const DOUBTFUL: &str =
-        "authorization cookie credential credentials otp pin seed tokens secrets url uri bearer";
+    const DOUBTFUL: &str = "authorization cookie credential credentials otp pass pin seed tokens secrets url uri bearer";
     const IDENTIFIERS: [&str; 4] = [
         "access_key",
         "account_key",

@@ -58,7 +58,10 @@ fn find(api: &Api, proposal: &Proposal, all: &[Proposal]) -> Option<usize> {
     };
     let posts = super::proposable(api).iter().enumerate();
     let mut posts = posts.filter(|(index, one)| {
-        one.method == Method::Post && makes_object(one) && !is_taken(*index)
+        one.method == Method::Post
+            && super::takes_object(api, *index)
+            && makes_object(one)
+            && !is_taken(*index)
     });
     let (index, _) = posts.next()?;
     posts.next().is_none().then_some(index)

@@ -6,10 +6,11 @@ use tfsdk_conventions::is_listed;
 /// Whether the snake-case name is that of a secret, and the description does not deny it.
 pub fn is_named(name: &str, description: &str) -> bool {
     const LAST_WORDS: &str = "apikey apisecret apitoken authtoken cvc cvc2 cvv cvv2 kubeconfig passcode privkey \
-        secretkey";
+        secretkey ssn";
     const KEYS: &str = "auth authentication cipher decryption encryption hmac license master preshared priv shared \
         signing stream";
     const ENDINGS: &[&str] = &[
+        "access_code",
         "card_number",
         "card_security_code",
         "card_verification_code",
@@ -23,6 +24,7 @@ pub fn is_named(name: &str, description: &str) -> bool {
         "pkcs12",
         "recovery_codes",
         "snmp_community",
+        "social_security_number",
         "token_plaintext",
     ];
     const OTHER_PASSES: &str = "boarding by day first last multi proxy season second single two";

@@ -158,7 +158,8 @@ fn awaits_person(value: &str, description: &str) -> bool {
 }
 
 fn classify(words: &[String]) -> State {
-    const FAILED: &str = "failed failure error errored rejected cancelled canceled aborted";
+    const FAILED: &str =
+        "failed failure error errored rejected cancelled canceled aborted rollback";
     const WHOLE_VALUES: [(State, &str); 10] = [
         (State::Failed, "notprovisioned notdeprovisioned"),
         (
@@ -179,7 +180,7 @@ fn classify(words: &[String]) -> State {
         ),
         (
             State::Working,
-            "booting building configuring inprogress mounting notready preparing processing queued starting",
+            "booting building configuring inprogress mounting notready preparing processing queued staging starting",
         ),
         (
             State::Changing,

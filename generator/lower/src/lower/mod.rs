@@ -154,6 +154,7 @@ pub(crate) fn lower_part(
         rules: &rules,
         objects: &objects,
         relatives: &Default::default(),
+        is_pairing: false,
         audit: None,
     };
     arguments::report(api, mapping, sink);

@@ -14,6 +14,7 @@ use openapi_mock::Lack;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use tfsdk_acceptance::{Cause, Failure, Report};
+use tfsdk_conventions::suggestion::Suggestion;
 
 const OVERLAY: &str = "correct the document with an overlay";
 
@@ -223,7 +224,8 @@ impl Test<'_> {
             .and_then(|body| self.likely_id(body, &Pointer::root()))
         {
             Some(pointer) => format!(
-                "if `{pointer}` of the response is the ID, add `resources: {{{entry}: {{id: {pointer}}}}}` to the mapping"
+                "if `{pointer}` of the response is the ID, add {} to the mapping",
+                Suggestion::resource(entry).set("id", pointer.as_str())
             ),
             None => format!("set `id` or `find` under `resources.{entry}` in the mapping"),
         };
@@ -260,7 +262,7 @@ impl Test<'_> {
         let (problem, advice) = match step {
             "import" => (
                 "does not return the configured",
-                "`default: server` if the server fills it in, or `read: never`",
+                "`default` if the server fills it in, or `read` if no response has it",
             ),
             _ => (
                 "does not return the written",

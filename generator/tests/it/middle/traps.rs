@@ -386,7 +386,7 @@ fn a_parent_that_only_answers_have_is_in_no_body() {
     Item: {type: object, required: [id, list_id, text], properties: {id: {type: string, readOnly: true}, list_id: {type: string, readOnly: true}, text: {type: string}}}
 ";
     let provider = model(&document(&paths, schemas));
-    let parent = &resource(&provider, "acme_item").attributes["list_id"];
+    let parent = &resource(&provider, "acme_list_item").attributes["list_id"];
     assert_eq!(parent.presence, Presence::Required);
     assert_eq!(parent.sent, generator::model::Sent::Never);
     assert_eq!(parent.returned, generator::model::Returned::Always);

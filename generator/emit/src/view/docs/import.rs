@@ -130,9 +130,14 @@ fn identity_schema(owner: &Owner<'_>, parts: &[Part]) -> String {
 /// The identity as the runtime derives it; `tests/it/publishing/pages.rs` compares the two.
 fn parts(resource: &Resource) -> Option<Vec<Part<'_>>> {
     let formats = resource.import_formats();
-    let in_id = import_names(formats.first()?).ok()?;
+    // Before mapping version 5, an inferred import ID may name an attribute twice.
+    let in_id = import_names(formats.first()?)
+        .unwrap_or_else(|_| resource.import.iter().map(String::as_str).collect());
     let mut parts = Vec::<Part>::new();
     for path in resource.identity() {
+        if parts.iter().any(|part| part.name == *path) {
+            continue;
+        }
         let mut steps = path.split('.');
         let outermost = resource.attributes.get(steps.next()?)?;
         let attribute = steps.try_fold(outermost, |outer, step| outer.kind.object()?.get(step))?;

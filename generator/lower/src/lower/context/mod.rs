@@ -38,6 +38,8 @@ pub struct Context<'a> {
     pub objects: &'a Rc<Objects>,
     /// The selected proposals; empty until they are known.
     pub relatives: &'a Relatives,
+    /// Whether the search is comparing proposals. A last resort for the id would hide the better one.
+    pub is_pairing: bool,
     /// Present while certain findings hold resources back.
     pub audit: Option<&'a Audit<'a>>,
 }

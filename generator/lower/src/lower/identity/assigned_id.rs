@@ -117,7 +117,10 @@ impl Create<'_> {
         match naming::fold(name).strip_prefix(&noun) {
             Some(rest) if id::OPAQUE.contains(&rest) => is_key,
             // Beside an `id`, a `uuid` may be that of something else.
-            _ if name != "id" && !is_key && self.has("id") => false,
+            _ if name != "id" && !is_key && self.has("id") => {
+                let description = naming::fold(&self.resource.attributes[name].description);
+                name == "uuid" && (description.is_empty() || description.contains(&noun))
+            }
             // Settings have no id of their own.
             _ => id::OPAQUE.contains(&name) && self.subject.proposal.form == Form::Item,
         }

@@ -60,7 +60,17 @@ impl Finder<'_> {
         reasons: &mut Vec<Reason>,
     ) -> Option<Operation> {
         let pointer = untracked::children_in(self.api, read, object)?;
-        self.search(
+        // The parent's own path may call its key `{id}`.
+        let parameters = infer::parameters(&read.path)
+            .into_iter()
+            .zip(infer::parameters(&self.named.path));
+        let shared = parameters.take(infer::shared_parameters(&read.path, &self.named.path));
+        let bound = shared.filter_map(|(own, other)| Some((own, self.bound.get(&other)?.clone())));
+        let finder = Finder {
+            bound: &bound.collect(),
+            ..*self
+        };
+        finder.search(
             read,
             pointer,
             &object.position,

@@ -38,7 +38,8 @@ pub fn decide(
     let mut is_unknown = resource.operations.create.told.is_none()
         && !is_undocumented_id
         && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
-    let is_tracked = id.is_some() && context.mapping.follows(Rule::TrackedCreates);
+    let is_tracked =
+        id.is_some() && !context.is_pairing && context.mapping.follows(Rule::TrackedCreates);
     let is_mapped = type_entry
         .is_some_and(|entry| entry.identity.id.is_some() || entry.identity.find.is_some());
     let mut parent = None;

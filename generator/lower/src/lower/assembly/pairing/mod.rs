@@ -59,6 +59,7 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     };
     let context = Context {
         mapping: &mapping,
+        is_pairing: true,
         without_delete: &Default::default(),
         skip_reasons: &Default::default(),
         rules: &Rules::new(api, &mapping),

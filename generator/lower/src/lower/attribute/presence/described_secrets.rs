@@ -1,19 +1,26 @@
 //! Hides the values that a name, a description or an example shows to be secrets, in mapping version 5.
 
-use super::Facts;
+use super::{Decided, Facts};
+use crate::infer;
 use crate::lexicon::secrets;
 use crate::mapping::version::Rule;
-use crate::model::{Kind, Presence};
+use crate::model::Kind;
 use crate::source::Tree;
 use tfsdk_conventions::is_listed;
 
-/// A row of the table that decides sensitivity.
-pub fn hides(facts: &Facts<'_>, _: Presence) -> Option<bool> {
-    if !facts.follows(Rule::DescribedSecrets) {
-        return None;
+/// Comes after the decision about removal, so that removing such a value still clears it.
+pub fn hide(facts: &Facts<'_>, decided: &mut Decided) {
+    if decided.sensitive || !facts.follows(Rule::DescribedSecrets) {
+        return;
     }
-    let is_secret = facts.is_in_jwk && secrets::is_private_in_jwk(facts.name) || is_evident(facts);
-    is_secret.then_some(true)
+    if facts.is_in_jwk && secrets::is_private_in_jwk(facts.name) || is_evident(facts) {
+        decided.sensitive = true;
+        let because =
+            "its name, description or example is that of a secret; `sensitive: false` shows it";
+        decided
+            .reasons
+            .push(infer::reason("sensitive.described", because));
+    }
 }
 
 fn is_evident(facts: &Facts<'_>) -> bool {

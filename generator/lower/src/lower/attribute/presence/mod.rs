@@ -282,11 +282,6 @@ const SENSITIVE: &[Rule<bool>] = &[
             (facts.read_back == ReadBack::Once && called && facts.kind.is_text()).then_some(true)
         },
     ),
-    rule(
-        "sensitive.described",
-        "its name, description or example is that of a secret; `sensitive: false` shows it",
-        described_secrets::hides,
-    ),
 ];
 
 /// Applies all tables to one property. Default decisions record no reason.
@@ -333,6 +328,7 @@ pub fn decide(facts: &Facts) -> Decided {
     if facts.follows(RemovalResets) {
         removal::decide(facts, &mut decided);
     }
+    described_secrets::hide(facts, &mut decided);
     follow_derived(facts, &mut decided);
     follow_observed(facts, &mut decided);
     decided

@@ -32,7 +32,7 @@ struct Key {
     name: String,
     /// A property that requests may need beside it, so that the reference stays an object.
     kind: Option<String>,
-    because: &'static str,
+    evidence: &'static str,
 }
 
 pub fn reduce(table: &mut Table<'_>) {
@@ -101,12 +101,12 @@ impl<'a> Nested<'a> {
         all.all(has_key) && bodies.update.iter().all(takes_no_more)
     }
 
-    fn id_key(&self, id: &Property, because: &'static str) -> Key {
+    fn id_key(&self, id: &Property, evidence: &'static str) -> Key {
         Key {
             property: id.name.clone(),
             name: references::id_name(&self.row.name, self.is_list),
             kind: None,
-            because,
+            evidence,
         }
     }
 
@@ -207,7 +207,7 @@ impl<'a> Nested<'a> {
             .is_some_and(|shown| !shown.members().is_empty() && shown.get(&property.name).is_none())
     }
 
-    /// Requests have a brief form of the target without its id, and require only its names.
+    /// Requests have the target without its id, and require only its names.
     fn natural_key(&self) -> Option<Key> {
         let is_lone = self.writable.len() == 1;
         let needed = self
@@ -225,11 +225,11 @@ impl<'a> Nested<'a> {
         let noun = naming::singular(&self.row.name);
         let is_namesake = noun.ends_with(&target.noun) || target.noun.ends_with(&noun);
         let is_brief = self.object.properties().len() < target.response.properties().len();
-        (is_namesake && is_brief && !has_id && self.row.read.is_some()).then(|| Key {
+        (is_namesake && (is_brief || !is_lone) && !has_id && self.row.read.is_some()).then(|| Key {
             property: key.to_owned(),
             name: self.row.name.clone(),
             kind: None,
-            because: "it refers to another object by its natural key",
+            evidence: "it refers to another object by its natural key",
         })
     }
 }
@@ -324,7 +324,7 @@ fn explain(row: &mut Row, key: &Key) {
     let undo = format!("`{}.{member}: {{ignore: false}}`", row.name);
     row.note(
         RULE,
-        format!("{}; {undo} keeps the whole object", key.because),
+        format!("{}; {undo} keeps the whole object", key.evidence),
     );
 }
 

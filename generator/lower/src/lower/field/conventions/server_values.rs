@@ -4,6 +4,7 @@
 use super::row::{self, Row};
 use super::{Table, noise};
 use crate::infer::{keywords, server_words};
+use crate::lexicon::has_phrase;
 use crate::lower::field::secrets;
 use crate::model::Fact;
 use crate::openapi::{Api, Schema, Shape};
@@ -175,6 +176,9 @@ fn is_audit_value(row: &Row) -> bool {
     let Some(schema) = &row.read else {
         return false;
     };
+    if has_phrase(&schema.description, &["filter", "match"]) {
+        return false;
+    }
     let is_user = matches!(schema.shape, Shape::Object(_));
     if is_user && row.name == "creator" {
         return true;
