@@ -39,119 +39,71 @@ resources:
           because: it is optional in requests and never returned
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
-      note:
-        wire: note
-        kind:
-          object:
-            text:
-              wire: text
-              kind: string
-              presence: computed
-              plan: changes_on_update
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.volatile
-                because: an update of the object may change it
+      id:
+        wire: id
+        kind: string
         presence: computed
-        plan: changes_on_update
+        plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
-        - rule: plan.volatile
-          because: an update of the object may change it
-      widget:
-        wire: widget
-        kind:
-          object:
-            id:
-              wire: id
-              kind: string
-              presence: computed
-              plan: keeps_prior_value
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.stable_name
-                because: servers set properties of this name only once
-            name:
-              wire: name
-              kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+        - rule: identity.path_parameter
+          because: it fills the path parameter `{widget_id}`
+      name:
+        wire: name
+        kind: string
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
-        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: removal.resets
-          because: removing it lets the server choose the value again
-        - rule: request.needs
-          because: the update's body requires it
-      widget_id:
-        wire: widget_id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: never
-        returned: never
-        equality: exact
-        reasons:
-        - rule: attribute.path_parameter
-          because: it is a path parameter and appears in no body
-        - rule: identity.path_parameter
-          because: it fills the path parameter `{widget_id}`
     operations:
       create:
         method: POST
         path: /widgets
-        body: by_method
-        told:
-          answer: /widget/id
+        body:
+          fixed: '{"handles":"{handles}","widget":"{*}"}'
+        wraps: /widget
+        unwraps: /widget
       read:
         method: GET
         path: /widgets/{widget_id}
         path_parameters:
-          widget_id: widget_id
+          widget_id: id
         body: by_method
+        unwraps: /widget
       update:
         method: PATCH
         path: /widgets/{widget_id}
         path_parameters:
-          widget_id: widget_id
+          widget_id: id
         body: by_method
+        wraps: widget
         unwraps: /widget
-        always:
-        - widget
       delete:
         method: DELETE
         path: /widgets/{widget_id}
         path_parameters:
-          widget_id: widget_id
+          widget_id: id
         body: by_method
     import:
-    - widget_id
+    - id
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: create.paired
+      because: only their schemas join `POST /widgets` and its other operations
+      confidence: medium
+      alternatives:
+      - 'create: POST /widgets'
     reasons:
     - rule: group.item
       because: '`/widgets/{widget_id}` is one item of a collection'
@@ -165,33 +117,42 @@ resources:
       because: '`DELETE /widgets/{widget_id}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`widget` is the last noun of its path'
-    - rule: identity.renamed
-      because: the create returns the id under another name; `id` overrules this
+    - rule: operations.paired
+      because: '{"create":{"body":{"handles":"{handles}","widget":"{*}"},"call":"POST /widgets","unwrap":"widget"},"delete":{"call":"DELETE /widgets/{id}"},"read":{"call":"GET /widgets/{id}","unwrap":"widget"},"update":{"call":"PATCH /widgets/{id}","unwrap":"widget","wrap":"widget"}}'
+    - rule: create.wrap
+      because: the request is an envelope around `/widget`
+    - rule: create.unwrap
+      because: the response is an envelope around `/widget`
+    - rule: read.unwrap
+      because: the response is an envelope around `/widget`
+    - rule: update.wrap
+      because: the request is an envelope around `widget`
     - rule: update.unwrap
       because: the response is an envelope around `/widget`
     - rule: identity.path_parameter
-      because: '`widget_id` fills `{widget_id}`'
+      because: '`id` fills `{widget_id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
 data_sources:
   acme_widget:
     lookup: one
     arguments:
-      widget_id:
-        wire: widget_id
+      id:
+        wire: id
         kind: string
         presence: required
         plan: as_configured
         sent: never
-        returned: never
+        returned: always
         equality: exact
     attributes: acme_widget
     read:
       method: GET
       path: /widgets/{widget_id}
       path_parameters:
-        widget_id: widget_id
+        widget_id: id
       body: by_method
+      unwraps: /widget
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource

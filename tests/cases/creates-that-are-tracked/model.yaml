@@ -1,15 +1,15 @@
-# note[G304]: `parent` is recursive, so it becomes a JSON string where it repeats
-#    --> openapi.yaml:130:5
+# note[G304]: `wheels` is recursive, so it becomes a JSON string where it repeats
+#    --> openapi.yaml:123:9
 #     |
-# 130 |     Pump:
-#     |     ^^^^ this schema
+# 123 |         wheels: {type: array, items: {$ref: "#/components/schemas/Wheel"}}
+#     |         ^^^^^^ this schema
 #     |
 #     = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
-# note[G304]: `wheels` is recursive, so it becomes a JSON string where it repeats
-#    --> openapi.yaml:112:9
+# note[G304]: `parent` is recursive, so it becomes a JSON string where it repeats
+#    --> openapi.yaml:141:5
 #     |
-# 112 |         wheels: {type: array, items: {$ref: "#/components/schemas/Wheel"}}
-#     |         ^^^^^^ this schema
+# 141 |     Pump:
+#     |     ^^^^ this schema
 #     |
 #     = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 name: yard
@@ -20,6 +20,87 @@ endpoint:
   default: ''
   environment: YARD_ENDPOINT
 resources:
+  yard_bin:
+    at: /bins
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: never
+        returned: always
+        equality: exact
+        reasons:
+        - rule: plan.never_updated
+          because: the object is never updated
+        - rule: identity.path_parameter
+          because: it fills the path parameter `{bin_id}`
+        - rule: parameter.required
+          because: '`GET /bins/{bin_id}` requires it'
+        - rule: identity.server_assigned
+          because: the server assigns it, and requests only repeat it
+        - rule: field.waived
+          because: it is required only of responses
+        - rule: field.server_owned
+          because: 'it is the object''s own id; `id: {required: true}` makes it an argument'
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the create request requires it
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
+    operations:
+      create:
+        method: POST
+        path: /bins
+        body: by_method
+      read:
+        method: GET
+        path: /bins/{bin_id}
+        path_parameters:
+          bin_id: id
+        query:
+          bin_id:
+            attribute: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /bins/{bin_id}
+        path_parameters:
+          bin_id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: group.item
+      because: '`/bins/{bin_id}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /bins` scores 12: POST on the collection (10), has the same response as the read (+2)'
+    - rule: read.get_item
+      because: '`GET /bins/{bin_id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /bins/{bin_id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bin` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{bin_id}`'
+    - rule: wait.none
+      because: no status code or status property indicates an asynchronous operation
   yard_hall:
     at: /halls
     attributes:
@@ -353,7 +434,136 @@ resources:
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
     - rule: page.reference
-      because: '`wheel_ids` has the schema of `yard_wheel`'
+      because: '`wheel_ids` has the schema of `yard_mill_wheel`'
+  yard_mill_wheel:
+    at: /mills/{mill_id}/wheels
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+        - rule: identity.path_parameter
+          because: it fills the path parameter `{id}`
+      label:
+        wire: label
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the create request requires it
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
+      mill_id:
+        wire: mill_id
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        reasons:
+        - rule: attribute.path_parameter
+          because: it is a path parameter and appears in no body
+        - rule: parent.path_parameter
+          because: it fills the path parameter `{mill_id}`
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: never
+        equality: exact
+        reasons:
+        - rule: presence.shown_once
+          because: only the create response has it, so Terraform keeps that value
+      wheels:
+        wire: wheels
+        kind:
+          list: json
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: never
+        equality: exact
+        reasons:
+        - rule: presence.shown_once
+          because: only the create response has it, so Terraform keeps that value
+        - rule: kind.json
+          because: the schema is recursive
+    operations:
+      create:
+        method: POST
+        path: /mills/{mill_id}/wheels
+        path_parameters:
+          mill_id: mill_id
+        body: by_method
+      read:
+        method: GET
+        path: /mills/{mill_id}/wheels/{id}
+        path_parameters:
+          id: id
+          mill_id: mill_id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /mills/{mill_id}/wheels/{id}
+        path_parameters:
+          id: id
+          mill_id: mill_id
+        body: by_method
+    import:
+    - mill_id
+    - id
+    on_destroy: delete
+    find:
+      method: GET
+      path: /mills/{id}
+      path_parameters:
+        id: mill_id
+      body: by_method
+      unwraps: /wheels
+      among:
+        label: label
+    schema_version: 0
+    reasons:
+    - rule: group.item
+      because: '`/mills/{mill_id}/wheels/{id}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /mills/{mill_id}/wheels` scores 10: POST on the collection (10)'
+    - rule: read.get_item
+      because: '`GET /mills/{mill_id}/wheels/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /mills/{mill_id}/wheels/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.parent
+      because: '`mill_wheel` begins with its parent'
+    - rule: identity.find
+      because: the create returns the parent, and `GET /mills/{id}` lists objects with their `label`
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`mill_id` fills `{mill_id}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: no status code or status property indicates an asynchronous operation
   yard_pump:
     at: /pumps
     attributes:
@@ -532,6 +742,12 @@ resources:
     - id
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: create.paired
+      because: only their schemas join `POST /vats` and its other operations
+      confidence: medium
+      alternatives:
+      - 'create: POST /vats'
     reasons:
     - rule: group.item
       because: '`/vats/{id}` is one item of a collection'
@@ -543,146 +759,41 @@ resources:
       because: '`DELETE /vats/{id}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`vat` is the last noun of its path'
-    - rule: identity.renamed
-      because: the create returns the id under another name; `id` overrules this
+    - rule: operations.paired
+      because: '{"create":{"call":"POST /vats"},"delete":{"call":"DELETE /vats/{id}"},"id":"/vatId","read":{"call":"GET /vats/{id}"}}'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none
       because: requests and responses have no envelope
-    - rule: identity.path_parameter
-      because: '`id` fills `{id}`'
-    - rule: wait.none
-      because: no status code or status property indicates an asynchronous operation
-  yard_wheel:
-    at: /mills/{mill_id}/wheels
-    attributes:
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-        - rule: identity.path_parameter
-          because: it fills the path parameter `{id}`
-      label:
-        wire: label
-        kind: string
-        presence: required
-        plan: as_configured
-        replaces: true
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.required
-          because: the create request requires it
-        - rule: replace.create_only
-          because: the create request accepts it, and the update request does not
-      mill_id:
-        wire: mill_id
-        kind: string
-        presence: required
-        plan: as_configured
-        replaces: true
-        sent: never
-        returned: never
-        equality: exact
-        reasons:
-        - rule: attribute.path_parameter
-          because: it is a path parameter and appears in no body
-        - rule: parent.path_parameter
-          because: it fills the path parameter `{mill_id}`
-      name:
-        wire: name
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: never
-        equality: exact
-        reasons:
-        - rule: presence.shown_once
-          because: only the create response has it, so Terraform keeps that value
-      wheels:
-        wire: wheels
-        kind:
-          list: json
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: never
-        equality: exact
-        reasons:
-        - rule: presence.shown_once
-          because: only the create response has it, so Terraform keeps that value
-        - rule: kind.json
-          because: the schema is recursive
-    operations:
-      create:
-        method: POST
-        path: /mills/{mill_id}/wheels
-        path_parameters:
-          mill_id: mill_id
-        body: by_method
-      read:
-        method: GET
-        path: /mills/{mill_id}/wheels/{id}
-        path_parameters:
-          id: id
-          mill_id: mill_id
-        body: by_method
-      delete:
-        method: DELETE
-        path: /mills/{mill_id}/wheels/{id}
-        path_parameters:
-          id: id
-          mill_id: mill_id
-        body: by_method
-    import:
-    - mill_id
-    - id
-    on_destroy: delete
-    find:
-      method: GET
-      path: /mills/{id}
-      path_parameters:
-        id: id
-      body: by_method
-      unwraps: /wheels
-      among:
-        label: label
-    schema_version: 0
-    reasons:
-    - rule: group.item
-      because: '`/mills/{mill_id}/wheels/{id}` is one item of a collection'
-    - rule: create.post_collection
-      because: '`POST /mills/{mill_id}/wheels` scores 10: POST on the collection (10)'
-    - rule: read.get_item
-      because: '`GET /mills/{mill_id}/wheels/{id}` scores 10: GET on the item (10)'
-    - rule: delete.item
-      because: '`DELETE /mills/{mill_id}/wheels/{id}` scores 10: DELETE on the item (10)'
-    - rule: name.noun
-      because: '`wheel` is the last noun of its path'
-    - rule: identity.find
-      because: the create returns the parent, and `GET /mills/{id}` lists objects with their `label`
-    - rule: update.none
-      because: no operation is used to update it
-    - rule: unwrap.none
-      because: requests and responses have no envelope
-    - rule: parent.path_parameter
-      because: '`mill_id` fills `{mill_id}`'
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
 data_sources:
+  yard_bin:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: yard_bin
+    read:
+      method: GET
+      path: /bins/{bin_id}
+      path_parameters:
+        bin_id: id
+      query:
+        bin_id:
+          attribute: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it uses the read operation of the resource
   yard_hall:
     lookup: one
     arguments:
@@ -767,6 +878,36 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+  yard_mill_wheel:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+      mill_id:
+        wire: mill_id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+    attributes: yard_mill_wheel
+    read:
+      method: GET
+      path: /mills/{mill_id}/wheels/{id}
+      path_parameters:
+        id: id
+        mill_id: mill_id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it uses the read operation of the resource
   yard_pump:
     lookup: one
     arguments:
@@ -805,36 +946,6 @@ data_sources:
       path: /vats/{id}
       path_parameters:
         id: id
-      body: by_method
-    reasons:
-    - rule: data_source.resource
-      because: it uses the read operation of the resource
-  yard_wheel:
-    lookup: one
-    arguments:
-      id:
-        wire: id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: always
-        equality: exact
-      mill_id:
-        wire: mill_id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-    attributes: yard_wheel
-    read:
-      method: GET
-      path: /mills/{mill_id}/wheels/{id}
-      path_parameters:
-        id: id
-        mill_id: mill_id
       body: by_method
     reasons:
     - rule: data_source.resource

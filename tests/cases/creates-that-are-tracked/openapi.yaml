@@ -72,6 +72,17 @@ paths:
       responses: {"200": {description: Done, content: {application/json: {schema: {$ref: "#/components/schemas/Pump"}}}}}
     delete:
       responses: {"204": {description: Done}}
+  /bins:
+    post:
+      requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/New"}}}}
+      responses: {"201": {description: Done, content: {application/json: {schema: {$ref: "#/components/schemas/Vat"}}}}}
+  /bins/{bin_id}:
+    parameters: [{name: bin_id, in: path, required: true, schema: {type: string}}]
+    get:
+      parameters: [{name: bin_id, in: query, required: true, schema: {type: string}}]
+      responses: {"200": {description: Done, content: {application/json: {schema: {$ref: "#/components/schemas/Vat"}}}}}
+    delete:
+      responses: {"204": {description: Done}}
 components:
   schemas:
     New:

@@ -94,6 +94,7 @@ resources:
         sent: always
         returned: always
         sensitive: true
+        reset: 'null'
         equality: exact
         description: Secret used for signing.
         reasons:
@@ -149,6 +150,7 @@ resources:
         sent: always
         returned: always
         sensitive: true
+        reset: 'null'
         equality: exact
         description: Is sensitive to light. Keep it secret.
         reasons:

@@ -230,15 +230,16 @@ resources:
       smtp_pass:
         wire: smtp_pass
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
         sensitive: true
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: sensitive.described
           because: 'its name, description or example is that of a secret; `sensitive: false` shows it'
       token_url:

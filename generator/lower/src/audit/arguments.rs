@@ -138,7 +138,7 @@ fn only_in_later_requests(subject: &Subject<'_>, argument: &Member<'_>) -> Optio
     let has = |body: &Body| {
         body.names(subject.api)
             .iter()
-            .any(|name| fold(name) == fold(parameter))
+            .any(|name| fold(name) == fold(parameter) || *name == argument.attribute.wire)
     };
     if !has(&subject.created) || has(&subject.sent) || words::is_scope(parameter) {
         return None;

@@ -183,6 +183,7 @@ fn respelled(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
     let twin = subject.arguments().find(|one| {
         one.attribute.sent == model::Sent::OnUpdate
             && one.name != argument.name
+            && one.attribute.kind == argument.attribute.kind
             && stem(one.name) == stem(argument.name)
     })?;
     let address = &argument.address;

@@ -17,6 +17,13 @@ pub fn audited_event(name: &str, is_time: bool) -> Option<Event> {
     const USERS: &str = "user id uuid name username email";
     const USES: &str = "access accessed active activity checked connected contact edit error executed \
         heartbeat login logon run seen signin sync synced triggered use used verified";
+    const STEMS: [&str; 8] = [
+        "creat", "insert", "updat", "modif", "edit", "chang", "delet", "last",
+    ];
+    // This spares most names the work below.
+    if !STEMS.iter().any(|stem| name.contains(stem)) {
+        return None;
+    }
     let subject = name.split_once("_by_").map_or(name, |(verb, _)| verb);
     let is_last = subject.split('_').any(|word| word == "last");
     let has_time = subject.split('_').any(|word| is_listed(word, TIMES));

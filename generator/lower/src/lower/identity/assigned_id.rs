@@ -84,6 +84,9 @@ fn make_computed(attributes: &mut AttributeMap, name: &str, is_key: bool) {
 impl Create<'_> {
     fn is_assigned(&self, name: &str, is_key: bool) -> bool {
         let attribute = &self.resource.attributes[name];
+        if is_key && self.is_required_by_later_request(name, attribute) {
+            return true;
+        }
         if !self.is_own_id(name, is_key) || !self.is_only_in_body(name, attribute, is_key) {
             return false;
         }
@@ -110,6 +113,17 @@ impl Create<'_> {
         attribute.presence != Presence::Computed
             && (is_described || is_likely && !is_chosen)
             && !self.links_existing()
+    }
+
+    /// A required query parameter that repeats the path has made an argument of the id that the create returns.
+    fn is_required_by_later_request(&self, name: &str, attribute: &Attribute) -> bool {
+        let bodies = Field::named(self.shapes, &attribute.wire).bodies;
+        attribute.presence == Presence::Required
+            && attribute.is(Fact::FillsId)
+            && id::OPAQUE.contains(&name)
+            && self.is_only_in_body(name, attribute, true)
+            && bodies.create.is_none()
+            && bodies.created.is_some()
     }
 
     fn is_own_id(&self, name: &str, is_key: bool) -> bool {

@@ -45,7 +45,12 @@ pub fn decide(
     let mut parent = None;
     if is_tracked && !is_mapped {
         parent = untracked::returned_parent(subject, create, shapes);
-        if is_unknown
+        // Without a read of one object, the provider cannot try an id that it finds one level down.
+        let is_nested = crud.reading.listed.is_some()
+            && id.is_some_and(|id| {
+                !id.wire.starts_with('/') && Field::named(shapes, &id.wire).bodies.created.is_none()
+            });
+        if (is_unknown || is_nested)
             && parent.is_none()
             && let Some(told) = untracked::id_in_response(subject, create)
         {

@@ -80,7 +80,7 @@ impl Object<'_> {
             None
         } else if self.is_counter(row, schema) {
             Some("the server counts other objects")
-        } else if self.is_record() && is_lifecycle_state(self.table.api, row, schema) {
+        } else if is_lifecycle_state(self.table.api, row, schema) && self.is_record() {
             Some("it has states that only the server can enter")
         } else if self.is_root && matches!(row.name.as_str(), "etag" | "e_tag") {
             Some("the server changes it with each write")
@@ -176,9 +176,6 @@ fn is_audit_value(row: &Row) -> bool {
     let Some(schema) = &row.read else {
         return false;
     };
-    if has_phrase(&schema.description, &["filter", "match"]) {
-        return false;
-    }
     let is_user = matches!(schema.shape, Shape::Object(_));
     if is_user && row.name == "creator" {
         return true;
@@ -186,6 +183,7 @@ fn is_audit_value(row: &Row) -> bool {
     let fits =
         row::is_key(schema) && schema.values.is_empty() || is_user && row.name.ends_with("_by");
     fits && server_words::audited_event(&row.name, schema.format == "date-time").is_some()
+        && !has_phrase(&schema.description, &["filter", "match"])
 }
 
 /// Whether it holds links by their relation, unlike the bookmarks of a dashboard.
@@ -220,7 +218,7 @@ fn is_lifecycle_state(api: &Api, row: &Row, schema: &Schema) -> bool {
     };
     let is_automatic = has(State::Creating)
         || has(State::Deleting)
-        || has(State::Failed) && has_word("active ready available")
+        || has(State::Failed) && has_word("active ready available") && !has_word("completed")
         || has_word("expired") && has(State::Deleted);
     // An inventory records the states that people report.
     is_automatic && !has_word("planned draft")
