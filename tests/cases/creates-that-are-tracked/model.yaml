@@ -1,14 +1,14 @@
 # note[G304]: `wheels` is recursive, so it becomes a JSON string where it repeats
-#    --> openapi.yaml:123:9
+#    --> openapi.yaml:133:9
 #     |
-# 123 |         wheels: {type: array, items: {$ref: "#/components/schemas/Wheel"}}
+# 133 |         wheels: {type: array, items: {$ref: "#/components/schemas/Wheel"}}
 #     |         ^^^^^^ this schema
 #     |
 #     = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 # note[G304]: `parent` is recursive, so it becomes a JSON string where it repeats
-#    --> openapi.yaml:141:5
+#    --> openapi.yaml:151:5
 #     |
-# 141 |     Pump:
+# 151 |     Pump:
 #     |     ^^^^ this schema
 #     |
 #     = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
@@ -260,6 +260,84 @@ resources:
       because: requests and responses have no envelope
     - rule: identity.path_parameter
       because: '`id` fills `{key}`'
+    - rule: wait.none
+      because: no status code or status property indicates an asynchronous operation
+  yard_lease:
+    at: /leases
+    attributes:
+      ip:
+        wire: ip
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+        - rule: identity.path_parameter
+          because: it fills the path parameter `{lease}`
+      region:
+        wire: region
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        replaces: true
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
+    operations:
+      create:
+        method: POST
+        path: /leases
+        body: by_method
+      read:
+        method: GET
+        path: /leases/{lease}
+        path_parameters:
+          lease: ip
+        body: by_method
+      delete:
+        method: DELETE
+        path: /leases/{lease}
+        path_parameters:
+          lease: ip
+        body: by_method
+    import:
+    - ip
+    on_destroy: delete
+    schema_version: 0
+    doubts:
+    - rule: identity.guess
+      because: no property is named like `{lease}`, so `ip` fills it
+      confidence: medium
+      alternatives:
+      - 'id: ip'
+    reasons:
+    - rule: group.item
+      because: '`/leases/{lease}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /leases` scores 12: POST on the collection (10), has the same response as the read (+2)'
+    - rule: read.get_item
+      because: '`GET /leases/{lease}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /leases/{lease}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`lease` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`ip` fills `{lease}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
   yard_loom:
@@ -832,6 +910,27 @@ data_sources:
       path: /keys/{key}
       path_parameters:
         key: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it uses the read operation of the resource
+  yard_lease:
+    lookup: one
+    arguments:
+      ip:
+        wire: ip
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: yard_lease
+    read:
+      method: GET
+      path: /leases/{lease}
+      path_parameters:
+        lease: ip
       body: by_method
     reasons:
     - rule: data_source.resource

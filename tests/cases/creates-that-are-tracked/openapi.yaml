@@ -83,6 +83,16 @@ paths:
       responses: {"200": {description: Done, content: {application/json: {schema: {$ref: "#/components/schemas/Vat"}}}}}
     delete:
       responses: {"204": {description: Done}}
+  /leases:
+    post:
+      requestBody: {content: {application/json: {schema: {type: object, properties: {region: {type: string}}}}}}
+      responses: {"201": {description: Done, content: {application/json: {schema: {$ref: "#/components/schemas/Lease"}}}}}
+  /leases/{lease}:
+    parameters: [{name: lease, in: path, required: true, schema: {type: string, format: ipv6}}]
+    get:
+      responses: {"200": {description: Done, content: {application/json: {schema: {$ref: "#/components/schemas/Lease"}}}}}
+    delete:
+      responses: {"204": {description: Done}}
 components:
   schemas:
     New:
@@ -144,3 +154,8 @@ components:
         id: {type: string}
         type: {type: string, enum: [pump]}
         parent: {$ref: "#/components/schemas/Pump"}
+    Lease:
+      type: object
+      properties:
+        ip: {type: string, format: ipv6}
+        region: {type: string}

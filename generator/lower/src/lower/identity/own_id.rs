@@ -35,6 +35,7 @@ pub fn correct(
             _ => {}
         }
     }
+    candidates.extend(natural_key(paths, parameter, attributes));
     let is_text_argument = |name: &String| {
         let is_argument =
             |one: &Attribute| one.kind == Kind::String && one.presence != Presence::Computed;
@@ -73,6 +74,29 @@ fn named_after_object(paths: &Paths<'_>, attributes: &AttributeMap) -> Option<St
             && (is_assigned || is_shared())
     };
     let mut all = attributes.iter().filter(|(name, one)| is_own(name, one));
+    let (name, _) = all.next()?;
+    all.next().is_none().then(|| name.clone())
+}
+
+/// The last resort: `domain` for `{domain_name}`, or the only property with the parameter's format of an address.
+fn natural_key(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> Option<String> {
+    let api = paths.subject.context.api;
+    if let [noun, last] = &split(parameter)[..]
+        && is_listed(last, "address name")
+        && attributes
+            .get(noun)
+            .is_some_and(|one| one.kind == Kind::String && one.is_readable())
+    {
+        return Some(noun.clone());
+    }
+    let declared = api.schema(paths.parameter(parameter)?);
+    if !is_listed(&declared.format, "email hostname ipv4 ipv6") {
+        return None;
+    }
+    let mut all = attributes.iter().filter(|(_, one)| {
+        let returned = paths.declared(&one.wire).bodies.read;
+        returned.is_some_and(|one| api.schema(&one.schema).format == declared.format)
+    });
     let (name, _) = all.next()?;
     all.next().is_none().then(|| name.clone())
 }

@@ -32,7 +32,11 @@ pub fn id_in_response(subject: Subject<'_>, create: &Operation) -> Option<Told> 
                 let value = infer::flat(api, &property.schema);
                 let name = fold(&property.name);
                 if !infer::is_single(&value.shape) {
-                    if is_noun(&name) || name.starts_with(&noun) || envelope::is_generic(&name) {
+                    if is_noun(&name)
+                        || name.starts_with(&noun)
+                        || name.ends_with(&noun) && object.properties().len() == 1
+                        || envelope::is_generic(&name)
+                    {
                         objects.push((place, value));
                     }
                 } else if is_own(&property.name, depth > 0) {
