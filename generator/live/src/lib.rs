@@ -1,6 +1,7 @@
 //! Implements `gen test --live`: tests a provider against a real server, and finds the mapping lines that it needs.
 //!
-//! `plan` decides what to create, and `schedule` in which order. `repair` then tests one resource, with these parts:
+//! `plan` decides what to create, `forecast` tells the user what it lacks, and `schedule` orders the tests. `repair` then
+//! tests one resource, with these parts:
 //!
 //! | Part | Sends | Result |
 //! | --- | --- | --- |
@@ -23,6 +24,7 @@ mod draft;
 mod experiment;
 mod fix;
 mod fixture;
+mod forecast;
 mod instance;
 mod lifecycle;
 mod log;
@@ -40,8 +42,9 @@ mod server;
 mod table;
 
 pub use draft::{Draft, Files, OVERLAY, Rebuild};
+pub use forecast::Forecast;
 pub use log::Log;
-pub use options::{Options, Selection};
+pub use options::{Options, Round, Selection};
 pub use report::{Comparison, Record, Report};
 pub use searches::Searches;
 pub use server::{Journal, Store};
@@ -69,14 +72,7 @@ pub async fn run(
     selection: Selection,
     environment: Environment<'_>,
 ) -> Result<Report, String> {
-    run_with_record(
-        options,
-        analysis,
-        selection,
-        environment,
-        &Record::default(),
-    )
-    .await
+    run_round(options, analysis, selection, environment, Round::default()).await
 }
 
 /// Like [`run`], and sends fewer requests for the arguments that `record` has as proven.
@@ -90,6 +86,24 @@ pub async fn run_with_record(
     environment: Environment<'_>,
     record: &Record,
 ) -> Result<Report, String> {
+    let round = Round {
+        record: Some(record),
+        ..Round::default()
+    };
+    run_round(options, analysis, selection, environment, round).await
+}
+
+/// Like [`run`], with the further options of `round`.
+///
+/// # Errors
+/// Why the run could not start.
+pub async fn run_round(
+    options: &Options,
+    analysis: Analysis,
+    selection: Selection,
+    environment: Environment<'_>,
+    round: Round<'_>,
+) -> Result<Report, String> {
     let (store, progress) = (environment.journal, environment.progress);
     options.check_overrides(&analysis)?;
     let journal = Journal::empty(&options.url, &selection.token);
@@ -99,16 +113,22 @@ pub async fn run_with_record(
         .flat_map(|(_, created)| created.clone());
     let mut context =
         Context::start(options, journal, store, progress, confirmed.collect()).await?;
-    context.recorded = record.baselines().into();
+    if let Some(record) = round.record
+        && !round.is_quick
+    {
+        context.recorded = record.baselines().into();
+    }
+    context.round = round;
     fixture::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
     fixture::look_up_all(&context, &analysis.model).await?;
     let fixer = std::cell::RefCell::new(Fixer::new(&context, analysis, environment.rebuild));
-    let results = schedule::run(&context, &fixer, &selection).await;
+    let mut verdicts = report::Verdicts::new(&context, selection.tests.len());
+    schedule::run(&context, &fixer, &selection, &mut verdicts).await;
     let mut fixer = fixer.into_inner();
     fixer.generalise();
     let leftovers = lifecycle::clean_up(&context, &fixer.analysis.model).await?;
     Ok(Report::new(
-        &context, &selection, &fixer, &results, leftovers,
+        &context, &selection, &fixer, verdicts, leftovers,
     ))
 }
 

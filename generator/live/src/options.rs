@@ -1,8 +1,10 @@
 //! Holds the options of `gen test --live`, and selects the resources to test.
 
 use crate::plan::{self, Planner, Rules, TOKEN_LENGTH};
+use crate::report::{Record, Report};
 use crate::searches::Searches;
 use gen_lower::report::Analysis;
+use gen_model::model::Provider;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -26,6 +28,24 @@ pub struct Options {
     pub searches: Searches,
 }
 
+/// The further options of one run.
+#[derive(Clone, Copy, Default)]
+#[non_exhaustive]
+pub struct Round<'a> {
+    /// Its proven arguments take fewer requests, and no budget cuts their checks.
+    pub record: Option<&'a Record>,
+    /// Whether each type is taken only through its smallest lifecycle.
+    pub is_quick: bool,
+    /// How many requests a type may spend on trying mapping lines.
+    pub budget: Option<u32>,
+    /// Gets a line for each verdict and each shared cause, as soon as that is known.
+    pub announce: Option<&'a dyn Fn(&str)>,
+    /// Gets the report of each finished type, and the model that was tested. An error stops the run.
+    pub save: Option<Save<'a>>,
+}
+
+type Save<'a> = &'a dyn Fn(&Report, &Provider) -> Result<(), String>;
+
 /// The resources of a run, for the user to confirm.
 pub struct Selection {
     /// In the order of their tests, each with the types that it creates, itself last.
@@ -43,7 +63,11 @@ impl Options {
     }
 
     pub(crate) fn planner<'a>(&'a self, analysis: &'a Analysis) -> Planner<'a> {
-        let mut planner = Planner::new(&analysis.model, &self.overrides, &self.named);
+        self.planner_of(&analysis.model)
+    }
+
+    pub(crate) fn planner_of<'a>(&'a self, model: &'a Provider) -> Planner<'a> {
+        let mut planner = Planner::new(model, &self.overrides, &self.named);
         planner.searched = self.searches.pending();
         planner
     }

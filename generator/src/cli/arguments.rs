@@ -158,6 +158,9 @@ pub struct ProviderArguments {
     /// Write nothing; print all files
     #[arg(long)]
     pub print: bool,
+
+    #[command(flatten)]
+    pub proofs: super::proofs::ProofArguments,
 }
 
 #[derive(Debug, Args)]

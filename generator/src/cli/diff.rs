@@ -2,6 +2,7 @@
 
 use super::arguments::{Format, InputArguments, OF_DOCUMENTS, formats};
 use super::beside::OldProvider;
+use super::proofs::{ProofArguments, Stale};
 use super::{DIFFERS, DONE, USAGE, WRONG, input, regenerate, report};
 use crate::diagnostic::Sink;
 use crate::evolve::{self, Change, Lock, changelog};
@@ -20,7 +21,7 @@ Examples:
   gen diff schema.json --spec openapi.yaml
   gen diff --spec openapi.yaml --beside ./terraform-provider-acme_v2.7.0
 
-Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are breaking changes";
+Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are breaking changes, or stale proofs with --deny-stale";
 
 #[derive(Debug, Args)]
 #[command(
@@ -41,6 +42,9 @@ pub struct DiffArguments {
 
     #[command(flatten)]
     input: InputArguments,
+
+    #[command(flatten)]
+    proofs: ProofArguments,
 }
 
 /// Prints the changes in the requested format, then the types that an old provider still serves, if one runs beside the
@@ -64,6 +68,11 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         Some(_) => return WRONG,
         None => None,
     };
+    let folder = crate_folder(arguments, &new.model);
+    let stale = match Stale::find(&arguments.proofs, input, &new.model, &folder) {
+        Ok(stale) => stale,
+        Err(problem) => return report::problem(&problem, input.format),
+    };
     let breaking = changes.iter().filter(|change| change.breaking).count();
     report::out(&match input.format {
         Format::Text | Format::Html => {
@@ -74,14 +83,27 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
             if let Some(remaining) = remaining {
                 result["remaining"] = serde_json::json!(remaining);
             }
-            format!("{result}\n")
+            format!("{}\n", stale.add_to(result))
         }
         Format::Markdown => {
             changelog::section(&changes)
                 + &remaining.map_or_else(String::new, |all| remaining_text(&all, "- "))
         }
     });
-    if breaking == 0 { DONE } else { DIFFERS }
+    if input.format != Format::Json {
+        report::out(&stale.text(input.format));
+    }
+    stale.exit_code(if breaking == 0 { DONE } else { DIFFERS })
+}
+
+/// The crate that has the new side's hooks.
+fn crate_folder(arguments: &DiffArguments, model: &Provider) -> PathBuf {
+    let side = arguments.new.as_ref().or(arguments.old.as_ref());
+    match side {
+        Some(path) if path.is_dir() => path.clone(),
+        Some(path) if path.with_file_name("Cargo.toml").exists() => path.with_file_name(""),
+        _ => input::crate_folder(&arguments.input, model),
+    }
 }
 
 /// The new side of the comparison: its model, and the old provider of `--beside`, if any.

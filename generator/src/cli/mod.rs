@@ -18,13 +18,16 @@ mod mock;
 mod preview;
 mod print;
 mod progress;
+mod proofs;
 mod provider;
 mod regenerate;
 mod report;
+mod rust_code;
 mod sdk;
 mod stubs;
 mod test;
 mod watch;
+mod yaml_file;
 
 pub use commands::{Arguments, Command};
 

@@ -3,6 +3,7 @@
 use super::arguments::{Format, ProviderArguments};
 use super::input::{self, Understood};
 use super::progress::Progress;
+use super::proofs::Stale;
 use super::regenerate::{self, Changelog};
 use super::stubs::{self, Stubs};
 use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
@@ -100,11 +101,14 @@ fn generate_once(
         if let Some(note) = commit.and_then(|commit| sdk::other_revision(&sdk, commit)) {
             report::message("note", &note, arguments.input.format);
         }
+        let stale = Stale::find(&arguments.proofs, &arguments.input, &model, &folder)?;
         let news = News {
             changes: &changes,
             findings,
+            stale: &stale,
         };
         output_crate(arguments, &model, document, news, changelog, &folder, &sdk)
+            .map(|code| stale.exit_code(code))
     });
     if !arguments.watch {
         // The process ends; freeing a large model takes time.
@@ -118,6 +122,7 @@ fn generate_once(
 struct News<'a> {
     changes: &'a [Change],
     findings: usize,
+    stale: &'a Stale,
 }
 
 /// Renders the crate, and prints, compares or writes it.
@@ -125,7 +130,11 @@ fn output_crate(
     arguments: &ProviderArguments,
     model: &Provider,
     document: Option<String>,
-    News { changes, findings }: News<'_>,
+    News {
+        changes,
+        findings,
+        stale,
+    }: News<'_>,
     changelog: &mut Changelog,
     folder: &Path,
     sdk: &Sdk,
@@ -152,6 +161,7 @@ fn output_crate(
     if !changes.is_empty() {
         summary += &format!("{}: {}\n", changelog::FILE, regenerate::tally(changes));
     }
+    summary += &stale.text(Format::Text);
     if arguments.check {
         let mut comparison = Comparison::new(folder)?.or_recorded(paths_of_model)?;
         render_all(arguments, folder, model, document, sdk, &mut comparison)?;
@@ -167,7 +177,7 @@ fn output_crate(
             }
             Format::Json => report::out(&format!(
                 "{}\n",
-                serde_json::json!({ "differences": differences })
+                stale.add_to(serde_json::json!({ "differences": differences }))
             )),
         }
         return Ok(if differences.is_empty() {
@@ -217,20 +227,14 @@ fn output_crate(
                 "removed": written.removed,
                 "unchanged": written.unchanged,
             });
-            report::out(&format!("{result}\n"));
+            report::out(&format!("{}\n", stale.add_to(result)));
         }
     }
     Ok(DONE)
 }
 
 fn next_steps(model: &Provider, folder: &Path, stubs: &[String]) -> String {
-    let mut folder = folder.display().to_string();
-    if !folder
-        .chars()
-        .all(|one| one.is_alphanumeric() || "/._-".contains(one))
-    {
-        folder = format!("'{}'", folder.replace('\'', r"'\''"));
-    }
+    let folder = report::shell_word(folder);
     let steps = [
         (folder != ".", &*format!("cd {folder}")),
         (!stubs.is_empty(), &*format!("$EDITOR {}  # add your code to each stub", stubs.join(" "))),

@@ -91,6 +91,21 @@ pub fn note(message: &str, format: Format) {
     });
 }
 
+/// The path as an argument of a printed command.
+pub fn shell_word(path: &std::path::Path) -> String {
+    let text = path.display().to_string();
+    if text.is_empty() {
+        ".".to_owned()
+    } else if text
+        .chars()
+        .all(|c| c.is_alphanumeric() || "/._-".contains(c))
+    {
+        text
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
+}
+
 /// Whether `--strict` would pass: there is no warning, and nothing is skipped unintentionally.
 pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
     // In older mapping versions, a line without effect must not fail a CI pipeline that used to pass.

@@ -11,17 +11,15 @@ mod stricter;
 mod text;
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, findings, input, report};
-use crate::diagnostic::{nearest, to_json};
+use super::{DONE, WRONG, findings, input, report, yaml_file};
+use crate::diagnostic::nearest;
 use crate::files::Problem;
 use crate::lifecycle::Tests;
 use crate::report::{Analysis, one_line};
-use crate::source::Sources;
 use crate::{openapi, view};
 use gen_lower::findings::{Entry, Findings};
 use indicatif::{ProgressBar, ProgressStyle};
 use openapi_mock::Document;
-use serde_json::Value as Json;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -34,7 +32,8 @@ Examples:
   gen test pet --spec openapi.yaml --verbose    # with every request
   gen test pet --spec openapi.yaml --attributes
   gen test --spec openapi.yaml --lock generated/terraform-provider-acme --record
-  ACME_TOKEN=... gen test --spec openapi.yaml --live http://127.0.0.1:3000 --fix";
+  gen test --spec openapi.yaml --draft-overrides overrides.yaml
+  ACME_TOKEN=... gen test --spec openapi.yaml --live http://127.0.0.1:3000 --overrides overrides.yaml --quick --fix";
 
 const STRICT: &str = "Also exit with 1 for a warning, an unused operation, a skipped or incomplete resource, or a wrong generated example";
 
@@ -104,6 +103,11 @@ pub fn run(arguments: &Arguments) -> u8 {
         return WRONG;
     };
     let complete = report::is_complete(&sink, &analysis.model);
+    warn_of_duplicate_overrides(arguments);
+    if let Some(path) = &arguments.live.draft_overrides {
+        return live::draft_overrides(arguments, analysis, path)
+            .unwrap_or_else(|problem| report::problem(&problem, input.format));
+    }
     let nowhere = arguments.live.replay.as_ref().map(|_| live::NO_SERVER);
     if let Some(url) = arguments.live.url.as_deref().or(nowhere) {
         report::mapping_warnings(&sink, &analysis.api.sources, input);
@@ -255,27 +259,20 @@ fn overridden<T>(
     })
 }
 
-/// The text of an overrides file, within the limits of every other input.
 fn read_overrides(path: &Path) -> Result<String, Problem> {
-    let sources = Sources::default();
-    let number = match sources.read(path) {
-        Err(fault) if Sources::is_about_nothing(&fault) => return Ok(String::new()),
-        read => read,
-    };
-    let text = number.map(|number| sources.file(number).text.clone());
-    text.map_err(|fault| {
-        let located = &to_json(&fault, &sources)["places"][0];
-        let place = match (&located["line"], &located["column"]) {
-            (Json::Null, _) => String::new(),
-            (line, column) => format!("`{}`, line {line}, column {column}: ", path.display()),
-        };
-        Problem {
-            sentence: format!("{place}{}", fault.message),
-            help: fault
-                .help
-                .unwrap_or_else(|| "correct this overrides file".to_owned()),
+    yaml_file::read(path, "correct this overrides file").map(|file| file.text)
+}
+
+/// The steps that use the file report its errors.
+fn warn_of_duplicate_overrides(arguments: &Arguments) {
+    if let Some(path) = overrides_path(arguments)
+        && path.is_file()
+        && let Ok(file) = yaml_file::read(&path, "")
+    {
+        for duplicate in &file.duplicates {
+            report::message("warning", duplicate, arguments.input.format);
         }
-    })
+    }
 }
 
 fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {

@@ -31,6 +31,8 @@ pub use examples::example::required_provider;
 pub use examples::hcl;
 pub use examples::sample::configuration;
 pub use manifest::{Inherited, Sdk};
+#[doc(hidden)]
+pub use name::hook_module;
 pub use name::package;
 pub use provider::Crate;
 #[doc(hidden)]

@@ -58,6 +58,17 @@ pub fn without_prefix<'a>(provider: &str, type_name: &'a str) -> &'a str {
         .unwrap_or(type_name)
 }
 
+/// The module in `src/hooks` that has a resource's hooks.
+pub fn hook_module(model: &crate::model::Provider, type_name: &str) -> String {
+    let names = model
+        .resources
+        .keys()
+        .map(|name| without_prefix(&model.name, name));
+    modules(names)
+        .remove(without_prefix(&model.name, type_name))
+        .unwrap_or_default()
+}
+
 /// Maps each name to a module name.
 pub fn modules<'a>(names: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, String> {
     distinct(names, |name| {

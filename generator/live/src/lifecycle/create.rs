@@ -12,7 +12,7 @@ use gen_model::model::{Attribute, Fact, Presence};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
-/// The limit for creates with groups of arguments. Creates are costly on some servers.
+/// The limit for objects with groups of arguments. Creates are costly on some servers. A rejected one does not count.
 const MOST_CREATES: usize = 24;
 
 impl Lifecycle<'_> {
@@ -120,9 +120,8 @@ impl Lifecycle<'_> {
         self.can_recreate()
     }
 
-    /// Creates further objects with the arguments that the first one lacked, and checks their import and removal.
-    /// Arguments go in groups, doubtful ones alone, and a group that fails is split.
-    pub(super) async fn create_with_arguments(&mut self) {
+    /// The arguments that the first object lacked, in groups. Doubtful ones are alone.
+    fn groups_to_create(&self) -> Groups {
         let (mut paths, rows) = (self.sampled_paths(), self.rows());
         paths.retain(|path| {
             let is_rejected = matches!(
@@ -159,13 +158,23 @@ impl Lifecycle<'_> {
         let mut groups =
             Groups::from_iter([paths, first, last, unchanged].into_iter().chain(alone));
         groups.retain(|group| !group.is_empty());
-        for _ in 0..MOST_CREATES {
-            let Some(group) = groups
-                .pop_front()
-                .filter(|_| !self.outcome.has_failed(Step::Destroy, ""))
-            else {
-                return;
-            };
+        groups
+    }
+
+    /// Creates further objects with the arguments that the first one lacked, and checks their import and removal. A
+    /// group that fails is split.
+    pub(super) async fn create_with_arguments(&mut self) {
+        let recorded = self.context.recorded.get(&self.test_plan.type_name);
+        let was_proven = |path: &String| recorded.is_some_and(|all| all.has_proof_of(path));
+        let mut groups = self.groups_to_create();
+        let mut objects = 0;
+        while let Some(group) = groups.pop_front()
+            && !self.outcome.has_failed(Step::Destroy, "")
+        {
+            if objects >= MOST_CREATES && !group.iter().any(was_proven) {
+                self.outcome.note(format!("the budget of {MOST_CREATES} objects ran out before every argument was tried in a create"));
+                continue;
+            }
             if !self.delete_subject().await || !self.configure_another().await {
                 return;
             }
@@ -180,6 +189,10 @@ impl Lifecycle<'_> {
             }
             let result = self.create_with(&samples).await;
             let mut result = self.record_failure(Step::Create, &samples, result);
+            if !matches!(&result, Err(failure) if matches!(failure.cause, Cause::Rejected | Cause::InvalidConfiguration))
+            {
+                objects += 1;
+            }
             if result.is_ok() {
                 self.import().await;
                 self.data_sources().await;

@@ -64,7 +64,7 @@ impl Lifecycle<'_> {
         true
     }
 
-    fn is_updated_in_place(&self, path: &str) -> bool {
+    pub(super) fn is_updated_in_place(&self, path: &str) -> bool {
         let step = self.outcome.reported_step(&(Step::Update, path.to_owned()));
         !self.test_plan.replaces(path) && self.ruled_out(step).is_none()
     }

@@ -16,6 +16,7 @@ mod raw_reads;
 mod remove;
 mod samples;
 mod singleton;
+mod smallest;
 mod untried;
 mod update;
 mod wait;
@@ -40,6 +41,8 @@ pub use cleanup::clean_up;
 /// How much of a lifecycle is run.
 pub enum Scope {
     Whole,
+    /// Only the create and the destroy.
+    Existence,
     /// Stop when a cell fails that the earlier lifecycle has proven.
     UntilWorse,
     /// Only these arguments. Unless the set is empty, the lists and data sources are not tried.
@@ -97,6 +100,7 @@ pub async fn run(
     let names = test_plan.name.iter().map(|path| (path, Step::Rename));
     let references = test_plan.references.keys().chain(test_plan.untried.keys());
     let own_steps = names.chain(references.map(|path| (path, Step::Reference)));
+    let is_existence = matches!(scope, Scope::Existence);
     let mut lifecycle = Lifecycle {
         context,
         test_plan,
@@ -123,7 +127,10 @@ pub async fn run(
             ..Outcome::default()
         },
     };
-    let exists = lifecycle.steps().await;
+    let exists = match is_existence {
+        true => lifecycle.create_and_destroy().await,
+        false => lifecycle.steps().await,
+    };
     // After an early end, empty cells get no reason: they say nothing about the mapping line on trial.
     if !lifecycle.is_worse() {
         lifecycle.explain_empty_cells(exists);
@@ -143,14 +150,31 @@ impl Lifecycle<'_> {
         self.import().await;
         self.data_sources().await;
         self.lists().await;
-        let has_usable_object = self.change_arguments().await;
+        for (path, reason) in &self.context.spared {
+            self.record(Step::Create, path, Cell::not_tried(reason));
+        }
+        let is_quick = self.context.round.is_quick;
+        let has_usable_object = match is_quick {
+            true => self.update_once().await,
+            false => self.change_arguments().await,
+        };
         if has_usable_object || self.look().await.found().is_some() {
             self.destroy().await;
         }
-        self.create_with_arguments().await;
-        self.update_without_needed().await;
+        if !is_quick {
+            self.create_with_arguments().await;
+            self.update_without_needed().await;
+        }
         self.outcome.is_finished = !self.is_over();
         true
+    }
+
+    async fn create_and_destroy(&mut self) -> bool {
+        let exists = self.create_first().await;
+        if exists {
+            self.destroy().await;
+        }
+        exists
     }
 
     fn is_over(&self) -> bool {

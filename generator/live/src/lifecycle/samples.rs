@@ -6,8 +6,8 @@ use super::raw_reads::Seen;
 use crate::body;
 use crate::derive::ArgumentStatus;
 use crate::outcome::{Cell, Step};
-use crate::plan::{DEEPEST, Reference, arguments, candidates, renamed, unsorted};
-use gen_model::model::{Kind, Sent};
+use crate::plan::{Reference, candidates, renamed, unsorted};
+use gen_model::model::Kind;
 use serde_json::Value as Json;
 
 /// Where a sample comes from, which decides whether its rejection is the provider's fault.
@@ -36,37 +36,8 @@ pub(super) struct Sample {
 }
 
 impl Lifecycle<'_> {
-    /// The paths of the arguments that are sent to the server. A nested object is replaced by its members.
     pub(super) fn rows(&self) -> Vec<String> {
-        let resource = &self.test_plan.resource;
-        let (create, then) = (&resource.operations.create, &resource.operations.then);
-        let is_sent = |root: &str| {
-            self.test_plan
-                .attribute(root)
-                .is_some_and(|one| one.sent != Sent::Never)
-                || create.path_parameters.values().any(|one| one == root)
-                || create
-                    .arguments()
-                    .any(|one| one.attribute().is_some_and(|name| name == root))
-                || then
-                    .iter()
-                    .any(|one| one.carried().contains(&root) || one.edited() == Some(root))
-        };
-        let mut all = arguments(&resource.attributes, DEEPEST);
-        all.retain(|(path, _)| !self.test_plan.is_inside_reference(path));
-        let is_row = |path: &&String| {
-            is_sent(body::root(path))
-                && !self.test_plan.provided.contains(*path)
-                && **path != resource.protected_by
-                && !all
-                    .iter()
-                    .any(|(other, _)| other != *path && body::is_within(other, path))
-        };
-        all.iter()
-            .map(|(path, _)| path)
-            .filter(is_row)
-            .cloned()
-            .collect()
+        self.test_plan.rows()
     }
 
     /// The rows to which the configuration gives a value, at `path` or inside it. An empty `path` means all.

@@ -132,6 +132,8 @@ pub struct Outcome {
     /// The arguments whose update is reported as a step of its own: the name and the references.
     pub own_steps: BTreeMap<String, Step>,
     pub notes: Vec<String>,
+    /// Notes that ask nothing of the user.
+    pub remarks: Vec<String>,
     /// Arguments that no response showed.
     pub unreturned: BTreeSet<String>,
     /// Properties of the create that have no argument.
@@ -200,9 +202,28 @@ pub struct Recorded {
     pub has_passed: bool,
     /// The arguments whose update is proven and that have no open check, each with its proven checks.
     pub proven: BTreeMap<String, Vec<Step>>,
+    /// Every proven check. Those of the whole object have an empty path.
+    pub checks: BTreeSet<Key>,
 }
 
 impl Recorded {
+    pub fn has_proven(&self, key: &Key) -> bool {
+        let path = attribute_of(key).unwrap_or_default();
+        self.checks.contains(&(key.0.check(), path.to_owned()))
+    }
+
+    /// Whether any check of the argument, or of a part of it, is proven.
+    pub fn has_proof_of(&self, path: &str) -> bool {
+        let mut paths = self.checks.iter().filter_map(attribute_of);
+        paths.any(|own| crate::body::is_related(own, path))
+    }
+
+    /// The proven checks of arguments that `outcome` has with another result.
+    pub fn lost_in(&self, outcome: &Outcome) -> impl Iterator<Item = &Key> {
+        let is_lost = |key: &&Key| !matches!(outcome.cells.get(key), None | Some(Cell::Proven));
+        self.checks.iter().filter(is_lost)
+    }
+
     pub fn is_confirmed_by(&self, outcome: &Outcome) -> bool {
         self.proven
             .iter()

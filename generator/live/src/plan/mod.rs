@@ -6,6 +6,7 @@ mod planner;
 mod probes;
 mod references;
 mod risk;
+mod rows;
 mod rules;
 mod suspects;
 mod validators;

@@ -10,18 +10,15 @@ use crate::outcome::{Cause, Cell, Key, Step, attribute_of};
 use crate::searches::uses;
 use crate::table::{Removal, trace::Tracer};
 
-/// The limit for one resource. Each trial takes a short lifecycle.
-const MOST_TRIALS: usize = 30;
-
 impl Repair<'_, '_> {
     /// Tries the candidates. Returns whether a line for the whole object has helped.
     pub(super) async fn try_candidates(&mut self) -> bool {
-        let (mut seen, mut trials, mut is_restructured) = (Vec::new(), 0, false);
+        let mut seen = Vec::new();
+        let mut is_restructured = false;
         // The last attempt that a whole lifecycle has checked, to go back to. `None` while that is `self.best`.
         let mut checked = None;
-        while let Some((key, line)) = self
-            .next_candidate(&seen)
-            .filter(|_| trials < MOST_TRIALS && !self.is_stopped())
+        while let Some((key, line)) = self.next_candidate(&seen)
+            && !self.is_stopped()
         {
             seen.push(line.fix.clone());
             if key.0 == Step::Remove && self.has_failed_raw(&line.fix) == Some(true) {
@@ -31,11 +28,13 @@ impl Repair<'_, '_> {
                 );
                 continue;
             }
+            if !self.grant_trial(&key) {
+                continue;
+            }
             let earlier = self.best.clone();
             let Some(has_helped) = self.try_candidate(&key, &line).await else {
                 continue;
             };
-            trials += 1;
             if has_helped {
                 checked.get_or_insert(earlier);
                 // One lifecycle checks the lines of many arguments, but any other line may change all cells.
@@ -111,6 +110,9 @@ impl Repair<'_, '_> {
         let mut cells = Vec::from_iter(&self.best.outcome.cells);
         let accepted = self.accept_stated(&mut self.best.outcome.clone());
         cells.retain(|(key, cell)| !(accepted.contains(key) && matches!(cell, Cell::Failed(_))));
+        if self.context.round.is_quick {
+            cells.retain(|(_, cell)| matches!(cell, Cell::Failed(_)));
+        }
         cells.sort_by_key(|(_, cell)| !matches!(cell, Cell::Failed(_)));
         cells.into_iter().find_map(|(key, cell)| {
             let is_failed = matches!(cell, Cell::Failed(_));

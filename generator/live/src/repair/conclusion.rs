@@ -8,6 +8,7 @@ use crate::draft::Addition;
 use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step, attribute_of};
+use crate::table::Table;
 use std::collections::BTreeMap;
 
 /// The result for one resource.
@@ -25,6 +26,8 @@ pub struct Tested {
     /// The operations near the resource that it does not use.
     pub unused: Vec<String>,
     pub requests: u32,
+    /// The results of the last experiment.
+    pub table: Table,
 }
 
 /// A line that did not help, and what happened with it.
@@ -131,6 +134,7 @@ impl Repair<'_, '_> {
             remedies,
             unused: self.unused_calls(),
             tried: self.tried,
+            table: self.table,
             requests: self.context.server.own_requests(),
         }
     }

@@ -1,28 +1,34 @@
 //! Runs the live test of one resource, and the loop that finds the mapping lines which repair it.
 //!
-//! The search, the experiment and the failed checks only propose lines. `prune` and `candidates` rebuild the provider
+//! `rounds` has the order of the steps, and `budget` their limit.
+//!
+//! The search, the experiment and the failed checks only propose lines. `derived`, `prune` and `candidates` rebuild the provider
 //! with and without each, and run its lifecycle. A line stays if some *cell* (one check of one argument) is better with
 //! it and no proven cell is lost; `outcome/comparison.rs` decides that. So a new kind of remedy is only a new proposal.
 //!
 //! The exception is a line from a search before the first lifecycle. Without it the provider would lose objects, so it
 //! must only pass the create and the destroy.
 
+mod beside;
+mod budget;
 mod candidates;
 mod conclusion;
+mod derived;
 mod proposals;
 mod prune;
+mod rounds;
 mod unused;
 
+pub use beside::recurs;
 pub use conclusion::{Tested, Tried};
 
 use crate::context::Context;
-use crate::derive::{self, Fix};
+use crate::derive::Fix;
 use crate::draft::edit;
 use crate::fix::Fixer;
 use crate::lifecycle::Scope;
 use crate::log::Observed;
-use crate::outcome::{Cause, Outcome, Step};
-use crate::outcome::{Cell, Recorded};
+use crate::outcome::{Outcome, Recorded};
 use crate::plan::TestPlan;
 use crate::table::Table;
 use crate::{experiment, lifecycle, search};
@@ -31,8 +37,6 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// How often the experiment is run. A line for the whole object may let it see more.
-const MOST_ROUNDS: usize = 3;
 /// Each trial of a type that cannot be deleted leaves one more object.
 const MOST_STUCK: usize = 6;
 
@@ -92,6 +96,7 @@ struct Repair<'a, 'f> {
     notes: Vec<String>,
     /// The lifecycles that have run into the timeout.
     timeouts: std::cell::Cell<usize>,
+    budget: budget::Budget,
 }
 
 /// Tests the resource, and hands its accepted lines to `fixer`.
@@ -122,90 +127,24 @@ pub async fn run(
         updates: BTreeMap::new(),
         notes: Vec::new(),
         timeouts: 0.into(),
+        budget: budget::Budget::default(),
     };
     let result = Box::pin(repair.improve()).await;
     if result.is_err() {
         fixer.borrow_mut().accept(type_name, &[]);
     }
     result?;
-    Ok(Box::pin(repair.conclude()).await)
+    if let Some(test_plan) = repair.test_plan() {
+        let mut refusals = context.refusals.borrow_mut();
+        refusals.note(&test_plan, &repair.table, &repair.best.outcome);
+    }
+    let note = repair.note_on_budget();
+    let mut tested = Box::pin(repair.conclude()).await;
+    tested.outcome.notes.extend(note);
+    Ok(tested)
 }
 
 impl Repair<'_, '_> {
-    /// Measures the resource and tries proposed lines, for up to [`MOST_ROUNDS`], and leaves the best attempt in
-    /// `self.best`. The search for its operations comes first if a lifecycle without it could lose objects.
-    async fn improve(&mut self) -> Result<(), String> {
-        let is_untestable = self
-            .context
-            .test_plans(&self.best.analysis, self.type_name)
-            .is_err();
-        let searches_first = match self.fixer.borrow().is_assumed(self.type_name) {
-            true => is_untestable,
-            false => self.context.options.searches.is_pending(self.type_name),
-        };
-        let has_structure = searches_first && self.search().await?;
-        if has_structure {
-            self.recorded = Recorded::default();
-            self.run_experiment().await?;
-        } else {
-            self.run_baseline().await?;
-            if !self.may_improve() || self.passes_as_recorded() {
-                return Ok(());
-            }
-            if !searches_first && self.may_lack_operations() && self.search().await? {
-                self.run_experiment().await?;
-            }
-        }
-        for round in 1..=MOST_ROUNDS {
-            self.try_derived().await?;
-            if !self.try_candidates().await
-                || !self.best.outcome.has_failures()
-                || round == MOST_ROUNDS
-            {
-                break;
-            }
-            self.run_experiment().await?;
-        }
-        Ok(())
-    }
-
-    /// Tests the user's own mapping. If a recorded proof is lost, it starts again and measures every argument.
-    async fn run_baseline(&mut self) -> Result<(), String> {
-        loop {
-            self.run_experiment().await?;
-            let outcome = self
-                .run_lifecycle(&self.best.analysis, Scope::Whole)
-                .await?;
-            if self.recorded.is_confirmed_by(&outcome) || self.is_stopped() {
-                self.best.outcome = outcome;
-                self.baseline = Some(self.best.clone());
-                return Ok(());
-            }
-            self.recorded = Recorded::default();
-        }
-    }
-
-    /// Whether a run without `--fix` has no reason to try a line.
-    fn passes_as_recorded(&self) -> bool {
-        let mut outcome = self.best.outcome.clone();
-        self.flag_unproven_replacements(&mut outcome);
-        self.accept_stated(&mut outcome);
-        self.recorded.has_passed
-            && !self.fixer.borrow().may_write()
-            && !outcome.has_failures()
-            && !outcome.cells.values().any(Cell::is_open)
-    }
-
-    /// No line helps where the test has no values or no parent.
-    fn may_improve(&self) -> bool {
-        let mut failures = self.best.outcome.failures();
-        let is_blocked = failures.any(|((step, path), failure)| {
-            (*step, path.as_str()) == (Step::Create, "")
-                && matches!(failure.cause, Cause::Parent | Cause::InvalidConfiguration)
-        });
-        !is_blocked && !self.is_stopped() && self.fixer.borrow().can_draft()
-    }
-
     fn may_try(&self) -> bool {
         // Each further trial would take as long.
         let is_slow = self.best.outcome.has_timed_out() && self.timeouts.get() > 1;
@@ -265,7 +204,9 @@ impl Repair<'_, '_> {
 
     /// Runs the experiment, which replaces `table`.
     async fn run_experiment(&mut self) -> Result<(), String> {
-        let (analysis, may_fix) = (self.best.analysis.clone(), self.fixer.borrow().may_write());
+        let analysis = self.best.analysis.clone();
+        // A quick run tries too few arguments to trust the list.
+        let may_fix = self.fixer.borrow().may_write() && !self.context.round.is_quick;
         let test_plans = self.context.test_plans(&analysis, self.type_name)?;
         let is_searched = self.table.is_searched;
         self.table = Box::pin(experiment::run(
@@ -283,89 +224,6 @@ impl Repair<'_, '_> {
         self.fixer
             .borrow_mut()
             .note_measured(self.type_name, &self.table);
-        Ok(())
-    }
-
-    fn derive(&self, table: &Table) -> derive::Derived {
-        let fixer = self.fixer.borrow();
-        fixer.derive(
-            self.type_name,
-            table,
-            &fixes(&self.best.lines),
-            self.best.analysis.clone(),
-        )
-    }
-
-    /// Tries the experiment's lines together, because many work only in combination, and then without each.
-    async fn try_derived(&mut self) -> Result<(), String> {
-        let earlier = self.best.clone();
-        // If the resource needs the `PUT`, the observations with `PATCH` are useless.
-        if self.table.needs_put.is_some() && !self.table.has_children {
-            let put = Table {
-                needs_put: self.table.needs_put.clone(),
-                ..Table::default()
-            };
-            if self.add(self.derive(&put).fixes) {
-                self.run_experiment().await?;
-            }
-        }
-        if self.is_stopped()
-            || !self.may_try() && self.baseline.is_some() && !earlier.outcome.cells.is_empty()
-        {
-            self.best = earlier;
-            return Ok(());
-        }
-        let mut derived = self.derive(&self.table);
-        derived.fixes.retain(|fix| !self.may_break_variants(fix));
-        let advice = derived
-            .refused
-            .into_iter()
-            .map(|fix| Line::new(fix, Kind::Advice));
-        self.spare = advice.collect();
-        self.spare.extend(
-            derived
-                .alternatives
-                .into_iter()
-                .map(|fix| Line::new(fix, Kind::Remedy)),
-        );
-        self.add([derived.fixes, Vec::from_iter(derived.refresh.clone())].concat());
-        for line in self
-            .best
-            .lines
-            .iter_mut()
-            .filter(|one| Some(&one.fix) == derived.refresh.as_ref())
-        {
-            line.kind = Kind::Optimisation;
-        }
-        if !self.best.outcome.cells.is_empty() {
-            return Ok(());
-        }
-        self.best.outcome = self
-            .run_lifecycle(&self.best.analysis, Scope::Whole)
-            .await?;
-        if self.best.outcome.is_finished {
-            self.learn_routes().await;
-        }
-        self.known = match self.baseline.clone() {
-            _ if !earlier.outcome.cells.is_empty() => Some(earlier),
-            // A line may cause the failure of another argument, which only a lifecycle without all of them shows.
-            None if self.best.outcome.has_failures()
-                && earlier.lines.len() < self.best.lines.len() =>
-            {
-                self.attempt(earlier.lines, Scope::Whole, "with the lines of the search")
-                    .await
-            }
-            baseline => baseline,
-        };
-        let known = self.known.clone();
-        if let Some(known) = &known {
-            self.drop_harmful(known).await;
-            self.drop_if_useless(known).await;
-        }
-        self.prune(false).await;
-        if let Some(known) = known {
-            self.keep_unless_worse(known);
-        }
         Ok(())
     }
 
@@ -406,6 +264,7 @@ impl Repair<'_, '_> {
 
     async fn run_lifecycle(&self, analysis: &Analysis, scope: Scope) -> Result<Outcome, String> {
         let test_plans = self.context.test_plans(analysis, self.type_name)?;
+        let is_whole = matches!(scope, Scope::Whole);
         let run = lifecycle::run(
             self.context,
             analysis,
@@ -415,6 +274,9 @@ impl Repair<'_, '_> {
             scope,
         );
         let outcome = Box::pin(run).await?;
+        if is_whole {
+            self.start_budget();
+        }
         self.timeouts
             .update(|count| count + usize::from(outcome.has_timed_out()));
         Ok(outcome)

@@ -1,6 +1,6 @@
 //! Groups the findings that several resources of a live test share, so that the report shows each once.
 
-use super::{Check, Problem, Report, ResourceReport};
+use super::{Check, Problem, ResourceReport};
 use crate::outcome::Cause;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,6 +15,14 @@ enum Finding<'r> {
 }
 
 impl<'r> Finding<'r> {
+    fn text(&self) -> String {
+        match self {
+            Self::Failed(path, cause) => format!("failed: `{path}`: {cause}"),
+            Self::Blocked(message) => format!("failed: {message}"),
+            Self::Unverified(path, reason) => format!("not verified: `{path}`: {reason}"),
+        }
+    }
+
     fn of(problem: &'r Problem) -> Self {
         match &problem.attribute {
             Some(path) => Self::Failed(path, problem.cause),
@@ -27,9 +35,9 @@ impl<'r> Finding<'r> {
 pub struct Causes<'r>(BTreeMap<Finding<'r>, BTreeSet<&'r str>>);
 
 impl<'r> Causes<'r> {
-    pub fn of(report: &'r Report) -> Self {
+    pub fn of(resources: &'r BTreeMap<String, ResourceReport>) -> Self {
         let mut all = BTreeMap::<_, BTreeSet<_>>::new();
-        for (name, resource) in &report.resources {
+        for (name, resource) in resources {
             for finding in findings(resource) {
                 all.entry(finding).or_default().insert(name.as_str());
             }
@@ -51,16 +59,24 @@ impl<'r> Causes<'r> {
         self.0.contains_key(&Finding::Unverified(path, reason))
     }
 
+    /// The findings that exactly `count` resources share, `type_name` among them.
+    pub fn completed_by(&self, type_name: &str, count: usize) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (finding, names) in &self.0 {
+            if names.len() == count && names.contains(type_name) {
+                let names = Vec::from_iter(names.iter().copied()).join(", ");
+                lines.push(format!("{} (so far in {names})", finding.text()));
+            }
+        }
+        lines
+    }
+
     /// The finding that blocks the most resources comes first.
     pub fn text(&self) -> String {
         let mut all = Vec::from_iter(&self.0);
         all.sort_by_key(|(_, names)| std::cmp::Reverse(names.len()));
         let entries = String::from_iter(all.into_iter().map(|(finding, names)| {
-            let what = match finding {
-                Finding::Failed(path, cause) => format!("failed: `{path}`: {cause}"),
-                Finding::Blocked(message) => format!("failed: {message}"),
-                Finding::Unverified(path, reason) => format!("not verified: `{path}`: {reason}"),
-            };
+            let what = finding.text();
             let names = Vec::from_iter(names.iter().copied());
             format!(
                 "  {} resources: {what}\n    in {}\n",

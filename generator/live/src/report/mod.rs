@@ -1,22 +1,22 @@
 //! Holds the result of `gen test --live` as data, free of secrets. `text` and `junit` print it, `causes` groups its
-//! findings, and `record` compares it with an earlier run.
+//! findings, `verdicts` announces its parts during the run, and `record` compares it with an earlier run.
 
 mod causes;
 mod junit;
 mod record;
 mod resource;
 mod text;
+mod verdicts;
 
 pub use record::{Comparison, Record};
+pub use verdicts::Verdicts;
 
 use crate::context::Context;
 use crate::draft::Addition;
 use crate::fix::Fixer;
 use crate::options::Selection;
 use crate::outcome::{Cause, Leftover, Step};
-use crate::repair::Tested;
 use gen_lower::report::one_line;
-use resource::Writer;
 use serde::{Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -102,6 +102,12 @@ pub struct ResourceReport {
     /// Whether it was skipped as a singleton that the command line does not name.
     #[serde(skip)]
     needs_naming: bool,
+    /// Whether only the smallest lifecycle was tried.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    quick: bool,
+    /// How many of `notes` ask something of the user. They come first.
+    #[serde(skip)]
+    urgent_notes: usize,
     /// The steps that were reached.
     pub steps: BTreeMap<Step, Verdict>,
     /// By the argument's path.
@@ -185,6 +191,13 @@ impl From<&Addition> for Entry {
 }
 
 impl ResourceReport {
+    fn skipped(context: &Context, reason: &str) -> Self {
+        Self {
+            skipped: Some(context.server.mask(reason)),
+            ..Self::default()
+        }
+    }
+
     fn problems(&self) -> impl Iterator<Item = (Step, &Problem)> {
         self.steps.iter().flat_map(|(step, verdict)| match verdict {
             Verdict::Failed(all) => all.iter().map(|one| (*step, one)).collect(),
@@ -232,14 +245,11 @@ impl Report {
         context: &Context,
         selection: &Selection,
         fixer: &Fixer,
-        results: &BTreeMap<String, Result<Tested, String>>,
+        mut verdicts: Verdicts,
         leftovers: Vec<Leftover>,
     ) -> Self {
         let mut report = Self::empty(context, leftovers);
-        let skipped = |reason: &str| ResourceReport {
-            skipped: Some(context.server.mask(reason)),
-            ..ResourceReport::default()
-        };
+        let skipped = |reason: &str| ResourceReport::skipped(context, reason);
         let planner = context.options.planner(&fixer.analysis);
         for (name, reason) in &selection.skipped {
             let needs_naming = planner
@@ -254,17 +264,8 @@ impl Report {
             );
         }
         for (name, _) in &selection.tests {
-            let resource = match results.get(name) {
-                Some(Ok(tested)) => Writer {
-                    context,
-                    fixer,
-                    tested,
-                    type_name: name,
-                }
-                .resource(),
-                Some(Err(reason)) => skipped(reason),
-                None => skipped(resource::STOPPED),
-            };
+            let resource = verdicts.resources.remove(name);
+            let resource = resource.unwrap_or_else(|| skipped(resource::STOPPED));
             report.resources.insert(name.clone(), resource);
         }
         report.set_unresolved(context, fixer);

@@ -40,12 +40,17 @@ impl Writer<'_> {
             notes: outcome
                 .notes
                 .iter()
+                .chain(&outcome.remarks)
                 .map(|note| self.masked_line(note))
                 .collect(),
+            urgent_notes: outcome.notes.len(),
             unreturned: outcome.unreturned.clone(),
             requests: self.tested.requests,
             ..ResourceReport::default()
         };
+        if self.context.round.is_quick {
+            return self.of_quick_run(report);
+        }
         let mut cells = Vec::from_iter(&outcome.cells);
         cells.sort_by_key(|(_, cell)| !cell.is_open());
         for (key, cell) in cells {
@@ -95,6 +100,28 @@ impl Writer<'_> {
             () if outcome.cells.values().any(Cell::is_open) => Status::Incomplete,
             () => Status::Passed,
         };
+        report
+    }
+
+    /// A quick run passes nothing, and does not list what it never meant to try.
+    fn of_quick_run(&self, mut report: ResourceReport) -> ResourceReport {
+        let outcome = &self.tested.outcome;
+        report.quick = true;
+        report
+            .steps
+            .retain(|_, verdict| !matches!(verdict, Verdict::NotApplicable(_)));
+        for check in report.arguments.values_mut().flat_map(BTreeMap::values_mut) {
+            if let Check::NotTried(reason) = check {
+                "a quick run does not prove it".clone_into(reason);
+            }
+        }
+        if outcome.has_failures() {
+            report.verdict = Status::Failed;
+        } else if !outcome.is_finished || !self.has_run(&report, Step::Plan) {
+            report.skipped = self.why_inconclusive(outcome, &report);
+        } else {
+            report.verdict = Status::Incomplete;
+        }
         report
     }
 

@@ -7,10 +7,12 @@ use crate::outcome::Step;
 use gen_model::diagnostic::harmless;
 use std::collections::{BTreeMap, BTreeSet};
 
+const LONGEST_VERDICT: usize = 240;
+
 impl Report {
     /// `verbose` adds all arguments, each failed check with its requests, and why steps do not apply.
     pub fn text(&self, verbose: bool) -> String {
-        let causes = Causes::of(self);
+        let causes = Causes::of(&self.resources);
         let mut text = causes.text();
         if !self.resources.is_empty() {
             text += &self.table();
@@ -79,6 +81,13 @@ impl Report {
 
     /// The lines before the totals, on what a run without a failure still leaves open.
     fn unproven(&self) -> String {
+        if self.resources.values().any(|resource| resource.quick) {
+            return format!(
+                "quick run: the smallest lifecycle works for {} of {} resources; only a run without `--quick` can pass them\n",
+                self.incomplete(),
+                self.resources.len()
+            );
+        }
         let all = self.count_checks(|one| !matches!(one, Check::NotApplicable(_)));
         let untried = self.count_checks(|one| matches!(one, Check::NotTried(_)));
         let accepted = self.count_checks(|one| matches!(one, Check::Accepted(_)));
@@ -105,19 +114,52 @@ impl Report {
                 Some(Verdict::Failed(_)) => "FAIL",
                 None => "-",
             });
-            let verdict = match resource.verdict {
-                Status::Passed => "passed",
-                Status::Incomplete => "incomplete",
-                Status::Failed => "failed",
-                Status::Skipped => "skipped",
-            };
-            [&[name.as_str()], &cells[..], &[verdict]].concat()
+            [&[name.as_str()], &cells[..], &[resource.verdict.word()]].concat()
         });
         let titles = format!(
             "resource {} verdict",
             Step::ALL.map(|step| step.to_string()).join(" ")
         );
         table(&titles, rows.collect()).join("\n") + "\n"
+    }
+}
+
+impl Status {
+    fn word(self) -> &'static str {
+        match self {
+            Self::Passed => "passed",
+            Self::Incomplete => "incomplete",
+            Self::Failed => "failed",
+            Self::Skipped => "skipped",
+        }
+    }
+}
+
+impl ResourceReport {
+    /// The verdict and its first reason, for the user to act on while the run goes on.
+    pub(super) fn verdict_line(&self, type_name: &str) -> String {
+        let reason = if let Some((step, problem)) = self.problems().next() {
+            format!(": {step}: {}", problem.detail)
+        } else if let Some(reason) = &self.skipped {
+            format!(": {reason}")
+        } else if self.quick {
+            ": its smallest lifecycle works".to_owned()
+        } else if self.verdict == Status::Incomplete {
+            let arguments = self.unverified.keys().map(|path| format!("`{path}`"));
+            let open = arguments.chain(self.waived.keys().map(Step::to_string));
+            format!(": no proof of {}", Vec::from_iter(open).join(", "))
+        } else {
+            String::new()
+        };
+        let line = format!(
+            "{type_name}: {} ({} requests){reason}",
+            self.verdict.word(),
+            self.requests
+        );
+        match line.char_indices().nth(LONGEST_VERDICT) {
+            Some((end, _)) => format!("{}…", &line[..end]),
+            None => line,
+        }
     }
 }
 
@@ -172,7 +214,18 @@ fn details(
     let mut lines = Vec::from_iter(skipped.map(|why| format!("skipped: {why}")));
     lines.extend(arguments(resource, verbose));
     lines.extend(faults(type_name, resource, causes, verbose));
-    lines.extend(resource.notes.iter().map(|note| format!("note: {note}")));
+    let shown = if verbose {
+        usize::MAX
+    } else {
+        resource.urgent_notes
+    };
+    lines.extend(
+        resource
+            .notes
+            .iter()
+            .take(shown)
+            .map(|note| format!("note: {note}")),
+    );
     if !resource.unreturned.is_empty() {
         let names = Vec::from_iter(resource.unreturned.iter().map(|name| format!("`{name}`")));
         lines.push(format!(

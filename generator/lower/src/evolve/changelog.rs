@@ -109,10 +109,11 @@ fn heading_of(change: &Change) -> &'static str {
     }
 }
 
-/// Omits a harmless change of a request, and never names a field of the model.
+/// Omits a harmless change of a request, unless it concerns a credential, and never names a field of the model.
 fn for_users(change: &Change) -> Option<Change> {
     let mut change = change.clone();
-    let is_request = matches!(change.rule, Rule::Request);
+    let is_credential = change.kind == "provider" && !change.attribute.is_empty();
+    let is_request = change.rule == Rule::Request && !is_credential;
     if is_request {
         "is exchanged with the API in another way".clone_into(&mut change.what);
     }

@@ -1,7 +1,12 @@
 //! Checks the options of `gen test --live`, asks for confirmation, runs `gen-live`, and writes the reports.
 
+mod drafts;
 mod files;
+mod progress;
 mod record;
+mod values;
+
+pub use values::draft_overrides;
 
 use super::Arguments;
 use crate::cli::arguments::{Format, InputArguments};
@@ -13,20 +18,17 @@ use crate::report::Analysis;
 use crate::source;
 use files::{mapping_path, read_journal, read_mapping, save_mapping, store, write};
 use gen_live::{
-    self as live, Comparison, Draft, Environment, Files, Log, Options, Rebuild, Report, Searches,
-    Selection,
+    self as live, Comparison, Draft, Environment, Files, Log, Options, Rebuild, Report, Round,
+    Searches, Selection,
 };
-use indicatif::{ProgressBar, ProgressStyle};
+use gen_model::model::Provider;
+use progress::Progress;
 use record::RecordFile;
-use std::cell::{Cell, RefCell};
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 /// The default time limit for one Terraform command, in seconds.
 const TIMEOUT: u32 = 120;
-/// The longest time without a line of progress.
-const SILENCE: Duration = Duration::from_secs(10);
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Live test")]
@@ -34,6 +36,18 @@ pub struct LiveArguments {
     /// Test against the real server at this URL; credentials come from the provider's environment variables
     #[arg(long = "live", id = "live", group = "observed", value_name = "URL")]
     pub url: Option<String>,
+
+    /// Instead of --live: write an overrides file with a rule to fill in for each argument that has no sample; `-` prints it
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["observed", "record", "fix"])]
+    pub draft_overrides: Option<PathBuf>,
+
+    /// Take each resource only through its smallest lifecycle; this passes none, and ignores the record's results
+    #[arg(long, requires = "live", conflicts_with_all = ["record", "cleanup", "attributes"])]
+    quick: bool,
+
+    /// How many requests a resource may spend on trying mapping entries [default: 400; 100 with --quick]
+    #[arg(long, value_name = "COUNT", requires = "live")]
+    budget: Option<u32>,
 
     /// Search the server for each resource's operations, and add the mapping entries that repair a check
     #[arg(long, requires = "observed")]
@@ -116,8 +130,8 @@ pub fn run(
     let progress = Progress::new(input.format);
     let show = |text: &str| progress.show(text);
     let mapping = mapping_path(input);
-    let analyse =
-        |draft: &Draft| analyse_with(input, &mapping, draft).map(gen_lower::with_references);
+    let drafts = drafts::Drafts::new(input, &mapping);
+    let analyse = |draft: &Draft| drafts.analyse(draft);
     let analysis = gen_lower::with_references(analysis);
     let save = |files: &Files| save_mapping(&mapping, files);
     let text = match read_mapping(input, &mapping) {
@@ -137,8 +151,15 @@ pub fn run(
     let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
     let name = analysis.model.name.clone();
     let record = RecordFile::open(arguments, &mapping)?;
-    let result = runtime.block_on(execute(arguments, url, analysis, environment, &record));
-    progress.bar.finish_and_clear();
+    let result = runtime.block_on(execute(
+        arguments,
+        url,
+        analysis,
+        environment,
+        &record,
+        &progress,
+    ));
+    progress.finish();
     let mut result = result?;
     if !result.fixes.is_empty() {
         result.changes = changes(input, &name).unwrap_or_default();
@@ -161,6 +182,7 @@ async fn execute(
     analysis: Analysis,
     environment: Environment<'_>,
     record: &RecordFile<'_>,
+    progress: &Progress,
 ) -> Result<Report, Problem> {
     let live_arguments = &arguments.live;
     let rebuild = environment.rebuild.as_ref().filter(|_| live_arguments.fix);
@@ -202,25 +224,39 @@ async fn execute(
             "delete them with `--cleanup`; if you have dealt with them yourself, remove the file",
         ));
     } else {
-        options.check_overrides(&analysis).map_err(|why| {
-            let path = super::overrides_path(arguments).unwrap_or_default();
-            problem(
-                format!("`{}`: {why}", path.display()),
-                "correct or remove that entry; `gen model` lists the resources and their arguments",
-            )
-        })?;
-        record.add_fixtures(&mut options.overrides, &analysis.model);
-        let selection = record.narrow(options.select(&analysis, live_arguments.fix));
+        let selection = select(arguments, &mut options, &analysis, record)?;
+        values::announce(arguments, &options, &analysis, &selection);
         confirm(arguments, &options, &analysis, &selection)?;
-        match &record.record {
-            Some(record) => {
-                live::run_with_record(&options, analysis, selection, environment, record).await
-            }
-            None => live::run(&options, analysis, selection, environment).await,
-        }
+        let announce = |line: &str| progress.announce(line);
+        let save = |report: &Report, model: &Provider| record.save(report, model);
+        let mut round = Round::default();
+        round.record = record.record.as_ref();
+        round.is_quick = live_arguments.quick;
+        round.budget = live_arguments.budget;
+        round.announce = Some(&announce);
+        round.save = Some(&save);
+        live::run_round(&options, analysis, selection, environment, round).await
     };
     let help = "check the URL, and the provider's environment variables, which `gen model` lists";
     result.map_err(|why| problem(why, help))
+}
+
+/// Checks the overrides, and chooses the resources to test.
+fn select(
+    arguments: &Arguments,
+    options: &mut Options,
+    analysis: &Analysis,
+    record: &RecordFile,
+) -> Result<Selection, Problem> {
+    options.check_overrides(analysis).map_err(|why| {
+        let path = super::overrides_path(arguments).unwrap_or_default();
+        problem(
+            format!("`{}`: {why}", path.display()),
+            "correct or remove that entry; `gen model` lists the resources and their arguments",
+        )
+    })?;
+    record.add_fixtures(&mut options.overrides, &analysis.model);
+    Ok(record.narrow(options.select(analysis, arguments.live.fix)))
 }
 
 /// The changes that the fixed mapping would make to the crate of `--lock`.
@@ -364,59 +400,4 @@ fn publish(
         save(path, &crate::render::coverage_page(&coverage)?)?;
     }
     Ok(())
-}
-
-/// Analyses the input with `draft` as its mapping; `None` if that has errors.
-fn analyse_with(input: &InputArguments, path: &Path, draft: &Draft) -> Option<Analysis> {
-    let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
-    if !draft.mapping.trim().is_empty() {
-        inputs.mapping = Some(sources.add(path, draft.mapping.to_owned()).ok()?);
-    }
-    if let Some(overlay) = draft.overlay {
-        let file = sources.add(&path.with_file_name(live::OVERLAY), overlay.to_owned());
-        inputs.overlays.insert(0, file.ok()?);
-    }
-    match draft.change {
-        Some((before, type_name)) => gen_lower::analyse_again(sources, &inputs, before, type_name),
-        None => gen_lower::analyse_draft(sources, &inputs, &mut Sink::default())
-            .1
-            .ok(),
-    }
-}
-
-/// The current step on a terminal; elsewhere a line for each resource, and one every ten seconds.
-struct Progress {
-    bar: ProgressBar,
-    format: Format,
-    begun: RefCell<BTreeSet<String>>,
-    printed: Cell<Instant>,
-}
-
-impl Progress {
-    fn new(format: Format) -> Self {
-        let style = ProgressStyle::with_template("{spinner} ({elapsed}) {wide_msg}");
-        let bar = ProgressBar::new_spinner()
-            .with_style(style.unwrap_or_else(|_| ProgressStyle::default_spinner()));
-        Self {
-            bar,
-            format,
-            begun: RefCell::default(),
-            printed: Cell::new(Instant::now()),
-        }
-    }
-
-    fn show(&self, text: &str) {
-        let (type_name, _) = text.split_once(": ").unwrap_or((text, ""));
-        let is_new = self.begun.borrow_mut().insert(type_name.to_owned());
-        if !self.bar.is_hidden() {
-            if is_new {
-                self.bar.enable_steady_tick(Duration::from_millis(100));
-            }
-            self.bar.set_message(harmless(text));
-        } else if is_new && self.format == Format::Text || self.printed.get().elapsed() >= SILENCE {
-            let text = if is_new { type_name } else { text };
-            report::note(&harmless(&format!("testing {text}")), self.format);
-            self.printed.set(Instant::now());
-        }
-    }
 }

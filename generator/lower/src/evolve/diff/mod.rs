@@ -5,6 +5,7 @@ mod attribute;
 mod beside;
 mod block;
 mod consequences;
+mod credentials;
 mod request;
 mod resource;
 mod structure;
@@ -85,6 +86,7 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
         renames: structure::Renames::new(),
     };
     block::compare(old, new, &mut log);
+    credentials::compare(old, new, &mut log);
     request::provider(old, new, &mut log);
     log.types("resource", pairs::resources(old, new), resource::compare);
     let sources = pairs::types(&old.data_sources, &new.data_sources);

@@ -1,36 +1,35 @@
 //! Reads and writes `live.record.yaml`, and decides by it whether a live test has succeeded.
 
 use super::{Arguments, files, problem};
+use crate::cli::{input, proofs};
 use crate::files::Problem;
-use crate::source;
 use gen_live::{Comparison, Record, Report, Selection};
 use gen_model::model::Provider;
 use serde_json::{Value as Json, json};
+use std::cell::RefCell;
 use std::path::{Path, PathBuf};
-
-const FILE: &str = "live.record.yaml";
 
 pub struct RecordFile<'a> {
     arguments: &'a Arguments,
     path: PathBuf,
     /// Absent if there is no file, or if the command tests nothing.
     pub record: Option<Record>,
+    /// With the results of this run so far.
+    updated: RefCell<Record>,
 }
 
 impl<'a> RecordFile<'a> {
     pub fn open(arguments: &'a Arguments, mapping: &Path) -> Result<Self, Problem> {
-        let (path, live) = (mapping.with_file_name(FILE), &arguments.live);
-        let is_needed = live.remaining || path.exists() && !live.cleanup && live.replay.is_none();
-        let read = || Record::parse(&source::read_text(&path).map_err(|fault| fault.message)?);
-        let record = is_needed.then(read).transpose().map_err(|why| {
-            problem(
-                format!("`{}` cannot be used: {why}", path.display()),
-                "restore the file, or write a new one by a whole run with `--record`",
-            )
-        })?;
+        let path = mapping.with_file_name(proofs::FILE);
+        let live = &arguments.live;
+        // A recording run may have been stopped before its first verdict.
+        let is_needed = live.remaining && !arguments.record
+            || path.exists() && !live.cleanup && live.replay.is_none();
+        let record = is_needed.then(|| proofs::read_record(&path)).transpose()?;
         Ok(Self {
             arguments,
             path,
+            updated: record.clone().unwrap_or_default().into(),
             record,
         })
     }
@@ -59,10 +58,31 @@ impl<'a> RecordFile<'a> {
         selection
     }
 
-    /// `None` without a record, or if the run has stopped before its end.
+    /// Under `--record`, writes the results of a finished resource, so that a kill does not lose them.
+    pub fn save(&self, report: &Report, model: &Provider) -> Result<(), String> {
+        if !self.arguments.record
+            || report
+                .resources
+                .values()
+                .all(|resource| resource.steps.is_empty())
+        {
+            return Ok(());
+        }
+        let folder = input::crate_folder(&self.arguments.input, model);
+        let mut record = self.updated.borrow_mut();
+        record.update(report, false);
+        record.note_tested_with(report, model, &|name| {
+            proofs::hook_code(model, &folder, name)
+        });
+        files::write(&self.path, record.to_string())
+    }
+
+    /// `None` without a record, after a quick run, or if the run has stopped before its end.
     pub fn compare(&self, report: &Report) -> Option<Comparison> {
-        let record = self.record.as_ref().filter(|_| report.stopped.is_none())?;
-        Some(record.compare(report, self.is_whole()))
+        if report.stopped.is_some() || self.arguments.live.quick {
+            return None;
+        }
+        Some(self.record.as_ref()?.compare(report, self.is_whole()))
     }
 
     /// Writes the file under `--record`, and returns whether the run has succeeded.
@@ -80,8 +100,8 @@ impl<'a> RecordFile<'a> {
         if !self.arguments.record {
             return Ok(comparison.map_or(report.is_success(), |one| is_clean && !one.is_worse()));
         }
-        let (is_whole, mut record) = (self.is_whole(), self.record.unwrap_or_default());
-        record.update(report, is_whole);
+        let mut record = self.updated.take();
+        record.update(report, self.is_whole());
         files::write(&self.path, record.to_string())
             .map_err(|why| problem(why, "check the folder and its permissions"))?;
         Ok(is_clean)

@@ -1,9 +1,14 @@
 //! Holds the state that all resource tests of one live run share (server, progress, log, adjusted sample values), and
 //! builds the in-process provider that each test starts.
 
+mod parents;
+mod refusals;
+
+pub use refusals::SHARED_BY;
+
 use crate::instance::Kept;
 use crate::log::{Event, Log, Observed};
-use crate::options::Options;
+use crate::options::{Options, Round};
 use crate::outcome::Recorded;
 use crate::outcome::Step;
 use crate::plan::{Adjustments, Changes, Learned, TestPlan};
@@ -36,7 +41,15 @@ const REPEATED_SIGNAL: Duration = Duration::from_millis(500);
 #[derive(Clone)]
 pub struct Context<'a> {
     pub options: &'a Options,
+    pub round: Round<'a>,
     pub server: Arc<Server>,
+    /// The type that this worker tests.
+    type_name: String,
+    /// Its arguments whose samples other types have refused, each with the reason. They are fixed when the test starts, so
+    /// that its lifecycles stay comparable.
+    pub spared: BTreeMap<String, String>,
+    pub refusals: Rc<RefCell<refusals::Refusals>>,
+    pub parents: Rc<parents::Parents>,
     progress: &'a dyn Fn(&str),
     /// For the progress display: the current step, and the mapping line that is being tried.
     activity: Rc<RefCell<[String; 2]>>,
@@ -90,7 +103,12 @@ impl<'a> Context<'a> {
         };
         Ok(Self {
             options,
+            round: Round::default(),
             server,
+            type_name: String::new(),
+            spared: BTreeMap::new(),
+            refusals: Rc::default(),
+            parents: Rc::default(),
             progress,
             activity: Rc::default(),
             kept: Rc::default(),
@@ -111,8 +129,16 @@ impl<'a> Context<'a> {
     }
 
     /// The context of one more test, which may run concurrently with the others.
-    pub fn worker(&self) -> Self {
+    pub fn worker(&self, analysis: &Analysis, type_name: &str) -> Self {
+        let test_plan = self.options.planner(analysis).test_plan(type_name);
+        let spared = test_plan.map(|test_plan| {
+            self.refusals
+                .borrow()
+                .spared(&test_plan, self.recorded.get(type_name))
+        });
         Self {
+            type_name: type_name.to_owned(),
+            spared: spared.unwrap_or_default(),
             server: self.server.new_worker(),
             activity: Rc::default(),
             kept: Rc::default(),
@@ -175,7 +201,8 @@ impl<'a> Context<'a> {
         analysis: &Analysis,
         type_name: &str,
     ) -> Result<Vec<TestPlan>, String> {
-        let mut planner = self.options.planner(analysis);
+        let model = self.parents.lend_to(&analysis.model, type_name);
+        let mut planner = self.options.planner_of(&model);
         planner.learned = self.learned();
         let test_plans = planner.with_parents(type_name)?;
         match test_plans
@@ -251,7 +278,10 @@ impl<'a> Context<'a> {
 
     /// The provider with only these resources and their data sources, so that its cost does not grow with the API.
     pub fn provider_for(&self, full_model: &Provider, types: &[&str]) -> Provider {
-        let mut model = full_model.clone();
+        let mut model = self
+            .parents
+            .lend_to(full_model, &self.type_name)
+            .into_owned();
         model
             .resources
             .retain(|name, one| types.contains(&name.as_str()) && one.hooks.is_empty());
@@ -332,12 +362,16 @@ impl<'a> Context<'a> {
             .count()
     }
 
-    /// The arguments of the type whose values may have made an object undeletable.
+    /// The arguments of the type whose values may have made an object undeletable, and those that are spared.
     pub fn withheld_arguments(&self, type_name: &str) -> BTreeSet<String> {
         // No value is to blame for an object that no operation deletes.
         let stuck = self.stuck().into_iter().filter(|one| one.delete.is_some());
         let stuck = Vec::from_iter(stuck.map(|one| (one.type_name, one.marker)));
-        self.changes.borrow().suspects(type_name, &stuck)
+        let mut withheld = self.changes.borrow().suspects(type_name, &stuck);
+        if type_name == self.type_name {
+            withheld.extend(self.spared.keys().cloned());
+        }
+        withheld
     }
 
     /// The provider's configuration. Credentials come from the environment. Further hosts of the document are replaced

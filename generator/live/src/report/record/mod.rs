@@ -1,8 +1,11 @@
 //! Stores the result of each check of a live test in a file that the user commits, and compares a later run with it.
 
+mod digest;
+
 use super::{Check, Report, ResourceReport, Status, Verdict};
-use crate::outcome::Recorded;
-use crate::outcome::Step;
+use crate::outcome::{Key, Recorded, Step};
+use digest::{Digests, HookCode};
+use gen_model::model::Provider;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -32,12 +35,15 @@ impl fmt::Display for Grade {
 type Rows = BTreeMap<String, BTreeMap<String, Grade>>;
 
 /// The results that later runs must keep.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Record {
     format: u32,
     #[serde(default)]
     resources: BTreeMap<String, Rows>,
+    /// What each resource was tested with. Older records have none.
+    #[serde(default)]
+    digests: BTreeMap<String, Digests>,
 }
 
 /// How a run differs from the [`Record`].
@@ -63,21 +69,71 @@ impl Default for Record {
         Self {
             format: FORMAT,
             resources: BTreeMap::new(),
+            digests: BTreeMap::new(),
         }
     }
 }
 
 impl Record {
     /// # Errors
-    /// Malformed text, or another format.
+    /// Malformed text, another format, or a resource without results.
     pub fn parse(text: &str) -> Result<Self, String> {
         let record: Self = gen_model::source::from_yaml(text)?;
         match record.format {
-            FORMAT => Ok(record),
+            FORMAT => record.check_rows().map(|()| record),
             other => Err(format!(
                 "it has format {other}, and this version reads format {FORMAT}"
             )),
         }
+    }
+
+    /// A resource without results would count as passed.
+    fn check_rows(&self) -> Result<(), String> {
+        for (name, rows) in &self.resources {
+            if !rows.contains_key(OBJECT) {
+                return Err(format!("`{name}` lacks its row `{OBJECT}`"));
+            }
+            if let Some((path, _)) = rows.iter().find(|(_, checks)| checks.is_empty()) {
+                return Err(format!("the row `{path}` of `{name}` is empty"));
+            }
+        }
+        Ok(())
+    }
+
+    /// Notes that the resources of `report` were tested with this model, and with the hooks whose code `hooks` returns.
+    pub fn note_tested_with(&mut self, report: &Report, model: &Provider, hooks: HookCode) {
+        for (name, resource) in &report.resources {
+            if !resource.steps.is_empty()
+                && let Some(digests) = Digests::of(model, name, hooks)
+            {
+                self.digests.insert(name.clone(), digests);
+            }
+        }
+    }
+
+    /// The resources that have changed since their test, each with the parts that differ.
+    pub fn stale(&self, model: &Provider, hooks: HookCode) -> BTreeMap<String, Vec<&'static str>> {
+        let mut stale = BTreeMap::new();
+        for (name, recorded) in self.current_digests() {
+            if let Some(now) = Digests::of(model, name, hooks) {
+                stale.insert(name.clone(), recorded.changes(&now));
+            }
+        }
+        stale.retain(|_, parts| !parts.is_empty());
+        stale
+    }
+
+    /// The recorded resources of which it is not known what they were tested with.
+    pub fn without_digests(&self) -> impl Iterator<Item = &String> {
+        self.resources
+            .keys()
+            .filter(|name| !self.digests.contains_key(*name))
+    }
+
+    fn current_digests(&self) -> impl Iterator<Item = (&String, &Digests)> {
+        self.digests
+            .iter()
+            .filter(|(name, _)| self.resources.contains_key(*name))
     }
 
     /// Takes the results of `report`. Those of other resources stay, unless it `is_whole`.
@@ -128,11 +184,12 @@ impl Record {
             })
         };
         let baseline = |(name, rows): (&String, &Rows)| {
-            let (has_passed, proven) = (
-                self.has_passed(name),
-                rows.iter().filter_map(proven).collect(),
-            );
-            (name.clone(), Recorded { has_passed, proven })
+            let recorded = Recorded {
+                has_passed: self.has_passed(name),
+                proven: rows.iter().filter_map(proven).collect(),
+                checks: proven_checks(rows),
+            };
+            (name.clone(), recorded)
         };
         self.resources.iter().map(baseline).collect()
     }
@@ -154,6 +211,19 @@ impl Record {
         }
         comparison
     }
+}
+
+fn proven_checks(rows: &Rows) -> BTreeSet<Key> {
+    let mut checks = BTreeSet::new();
+    for (row, grades) in rows {
+        let path = if row == OBJECT { "" } else { row };
+        for step in Step::ALL {
+            if grades.get(&step.to_string()) == Some(&Grade::Proven) {
+                checks.insert((step, path.to_owned()));
+            }
+        }
+    }
+    checks
 }
 
 fn rows(resource: &ResourceReport) -> Rows {
@@ -217,6 +287,12 @@ impl fmt::Display for Record {
                     checks.join(", ")
                 )?;
             }
+        }
+        if self.current_digests().next().is_some() {
+            writeln!(f, "digests:")?;
+        }
+        for (name, digests) in self.current_digests() {
+            writeln!(f, "  {name}: {digests}")?;
         }
         Ok(())
     }

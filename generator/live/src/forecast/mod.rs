@@ -1,0 +1,195 @@
+//! Finds, without a server, the arguments that the live test will not be able to try. `text` prints them, also as a draft
+//! of the overrides file.
+
+mod text;
+
+use crate::body;
+use crate::options::{Options, Selection};
+use crate::outcome::Step;
+use crate::plan::{Adjustments, Sampler, TestPlan, candidates, conflicting_attributes};
+use gen_lower::report::Analysis;
+use gen_model::model::Presence;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// As long as the marker of an object.
+const MARKER: &str = "qzxwvkaaa";
+
+/// The causes of untried arguments, the widest first.
+pub struct Forecast {
+    causes: Vec<Cause>,
+    /// The types that are not tested, with the reason.
+    skipped: BTreeMap<String, String>,
+}
+
+/// One argument that lacks the same thing in one or more types.
+struct Cause {
+    path: String,
+    lack: Lack,
+    /// Without the provider's prefix.
+    types: BTreeSet<String>,
+    /// Whether no other type has an argument of this name.
+    is_everywhere: bool,
+    /// Whether one of the types cannot be created without it.
+    is_required: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Lack {
+    /// An object to refer to, for this reason.
+    Target(String),
+    Value,
+    SecondValue,
+    /// It belongs to another variant than the one that is created.
+    Variant,
+}
+
+impl Forecast {
+    pub fn new(options: &Options, analysis: &Analysis, selection: &Selection) -> Self {
+        let planner = options.planner(analysis);
+        let mut types_by_cause = BTreeMap::<_, Vec<&String>>::new();
+        for (type_name, _) in &selection.tests {
+            if let Some(test_plan) = planner.with_parents(type_name).unwrap_or_default().last() {
+                for cause in with_sampler(test_plan, lacks) {
+                    types_by_cause.entry(cause).or_default().push(type_name);
+                }
+            }
+        }
+        let mut causes = Vec::new();
+        for ((path, lack), types) in types_by_cause {
+            causes.push(Cause::new(analysis, path, lack, &types));
+        }
+        causes.sort_by_key(|cause| std::cmp::Reverse((cause.types.len(), cause.is_required)));
+        Self {
+            causes,
+            skipped: selection.skipped.clone(),
+        }
+    }
+}
+
+impl Cause {
+    fn new(analysis: &Analysis, path: String, lack: Lack, types: &[&String]) -> Self {
+        let resources = &analysis.model.resources;
+        let owners = resources
+            .values()
+            .filter(|resource| resource.attributes.find(&path).is_some());
+        let requires_it = |type_name: &&String| {
+            let attribute = resources[*type_name].attributes.get(path.as_str());
+            attribute.is_some_and(|attribute| attribute.presence == Presence::Required)
+        };
+        Self {
+            is_everywhere: owners.count() == types.len(),
+            is_required: lack != Lack::SecondValue && types.iter().any(requires_it),
+            types: types
+                .iter()
+                .map(|name| analysis.short(name).to_owned())
+                .collect(),
+            path,
+            lack,
+        }
+    }
+}
+
+fn lacks(sampler: &Sampler) -> Vec<(String, Lack)> {
+    let test_plan = sampler.test_plan;
+    let config = sampler.configuration().unwrap_or_default();
+    let mut changed = Vec::new();
+    for path in candidates(test_plan) {
+        let configured = body::get(&config, &path);
+        let value = sampler
+            .probe(&path)
+            .and_then(|probe| probe.new_value(configured, None, MARKER));
+        changed.extend(value.map(|value| (path, value)));
+    }
+    let has_sample = |row: &str| {
+        changed.iter().any(|(path, value)| {
+            let member = row
+                .strip_prefix(path)
+                .and_then(|rest| rest.strip_prefix('.'));
+            path == row || member.is_some_and(|member| !body::get(value, member).is_null())
+        })
+    };
+    let mut lacks = Vec::new();
+    for row in test_plan.rows() {
+        if is_waived(test_plan, &row) {
+            continue;
+        }
+        let root = body::root(&row);
+        let rivals = conflicting_attributes(&test_plan.resource.attributes, root);
+        if rivals.iter().any(|rival| !config[rival].is_null()) {
+            lacks.push((root.to_owned(), Lack::Variant));
+        } else if !has_sample(&row) {
+            lacks.extend(lack(test_plan, &config, &row).map(|lack| (row, lack)));
+        }
+    }
+    lacks.dedup();
+    lacks
+}
+
+/// What an argument without a sample needs, if anything.
+fn lack(test_plan: &TestPlan, config: &Json, path: &str) -> Option<Lack> {
+    if let Some(reason) = test_plan.untried.get(path) {
+        return Some(Lack::Target(reason.clone()));
+    }
+    let has_lookup = test_plan
+        .rules
+        .get(path)
+        .is_some_and(|rule| rule.lookup.is_some());
+    if test_plan.is_reference(path)
+        || test_plan.is_key(path)
+        || test_plan.is_own_uuid(path)
+        || has_lookup
+    {
+        return None;
+    }
+    if body::get(config, path).is_null() {
+        return Some(Lack::Value);
+    }
+    let choices = test_plan.attribute(path).and_then(crate::plan::choices);
+    let can_change = !test_plan.replaces(path) && choices.is_none_or(|all| all.len() > 1);
+    can_change.then_some(Lack::SecondValue)
+}
+
+/// Whether the overrides skip the argument, or accept that it is not updated.
+fn is_waived(test_plan: &TestPlan, path: &str) -> bool {
+    let mut rules = body::parents(path)
+        .chain([path])
+        .filter_map(|own| test_plan.rules.get(own));
+    test_plan.is_skipped(path)
+        || rules.any(|rule| rule.accept.contains_key(&Step::Update.to_string()))
+}
+
+/// The selected types whose objects cannot be mistaken for each other, so that several tests may create them at once.
+pub fn shareable_types(
+    options: &Options,
+    analysis: &Analysis,
+    selection: &Selection,
+) -> BTreeSet<String> {
+    let planner = options.planner(analysis);
+    let is_shareable = |test_plan: &TestPlan| {
+        let config = with_sampler(test_plan, |sampler| sampler.configuration());
+        test_plan.can_delete()
+            && !test_plan.is_singleton()
+            && config.is_ok_and(|config| body::mentions(&config, MARKER))
+    };
+    let test_plans = selection
+        .tests
+        .iter()
+        .filter_map(|(name, _)| planner.test_plan(name));
+    test_plans
+        .filter(is_shareable)
+        .map(|test_plan| test_plan.type_name)
+        .collect()
+}
+
+/// Calls `work` with a sampler that gives the same values each time.
+pub fn with_sampler<T>(test_plan: &TestPlan, work: impl FnOnce(&Sampler) -> T) -> T {
+    work(&Sampler {
+        test_plan,
+        adjustments: &Adjustments::default(),
+        suspects: &BTreeSet::new(),
+        marker: MARKER,
+        sink: &format!("https://{MARKER}.invalid"),
+        parents: &BTreeMap::new(),
+    })
+}

@@ -1,0 +1,69 @@
+//! Limits the requests that one resource's live test spends on trying mapping lines.
+//!
+//! The budget only stops new trials. A line that has helped is still verified, since it could not be written otherwise.
+
+use super::Repair;
+use crate::body;
+use crate::outcome::{Cell, Key, attribute_of};
+use std::collections::BTreeSet;
+
+const USUAL: u32 = 400;
+const QUICK: u32 = 100;
+
+#[derive(Default)]
+pub(super) struct Budget {
+    /// The count of requests after the first lifecycle.
+    start: std::cell::OnceCell<u32>,
+    /// The arguments that have had a trial. An empty name stands for the whole object.
+    served: BTreeSet<String>,
+    /// Those for which a line was left untried.
+    denied: BTreeSet<String>,
+}
+
+impl Repair<'_, '_> {
+    pub(super) fn start_budget(&self) {
+        self.budget
+            .start
+            .get_or_init(|| self.context.server.own_requests());
+    }
+
+    fn limit(&self) -> u32 {
+        let round = &self.context.round;
+        round
+            .budget
+            .unwrap_or(if round.is_quick { QUICK } else { USUAL })
+    }
+
+    /// Whether a line may be tried for the cell. Beyond the budget, a failed argument still gets its first trial, and a
+    /// check that the record has as proven gets all.
+    pub(super) fn grant_trial(&mut self, key: &Key) -> bool {
+        let argument = body::root(attribute_of(key).unwrap_or_default());
+        let is_first = self.budget.served.insert(argument.to_owned());
+        let has_failed = matches!(self.best.outcome.cells.get(key), Some(Cell::Failed(_)));
+        let recorded = self.context.recorded.get(self.type_name);
+        let was_proven = recorded.is_some_and(|recorded| recorded.has_proven(key));
+        let requests = self.context.server.own_requests();
+        let spent = requests - self.budget.start.get().unwrap_or(&requests);
+        let is_granted = spent < self.limit() || is_first && has_failed || was_proven;
+        if !is_granted {
+            self.budget.denied.insert(argument.to_owned());
+        }
+        is_granted
+    }
+
+    pub(super) fn note_on_budget(&self) -> Option<String> {
+        if self.budget.denied.is_empty() {
+            return None;
+        }
+        let names = self.budget.denied.iter().map(|name| match name.as_str() {
+            "" => "the whole object".to_owned(),
+            name => format!("`{name}`"),
+        });
+        Some(format!(
+            "the budget of {} requests for repairs ran out before all lines were tried for {}; \
+             test this resource again with a higher `--budget`",
+            self.limit(),
+            Vec::from_iter(names).join(", ")
+        ))
+    }
+}

@@ -1,0 +1,132 @@
+//! The order of one resource's live test: the search, the first lifecycle, and the rounds of experiments and trials.
+
+use super::Repair;
+use crate::body;
+use crate::lifecycle::Scope;
+use crate::outcome::{Cause, Cell, Recorded, Step};
+use crate::plan::candidates;
+
+/// How often the experiment is run. A line for the whole object may let it see more.
+const MOST_ROUNDS: usize = 3;
+
+impl Repair<'_, '_> {
+    /// Measures the resource and tries proposed lines, and leaves the best attempt in `self.best`.
+    pub(super) async fn improve(&mut self) -> Result<(), String> {
+        let searches_first = self.searches_first();
+        if searches_first && self.search().await? {
+            self.recorded = Recorded::default();
+        }
+        self.release_children_early().await;
+        let needs_repair = match self.context.round.is_quick {
+            true => self.begin_quickly().await?,
+            false => self.begin(searches_first).await?,
+        };
+        if !needs_repair {
+            return Ok(());
+        }
+        if !searches_first && self.may_lack_operations() && self.search().await? {
+            self.run_experiment().await?;
+        }
+        for round in 1..=MOST_ROUNDS {
+            self.try_derived().await?;
+            let is_restructured = self.try_candidates().await;
+            self.release_children(&self.best.outcome);
+            if !is_restructured || !self.best.outcome.has_failures() || round == MOST_ROUNDS {
+                break;
+            }
+            self.run_experiment().await?;
+        }
+        Ok(())
+    }
+
+    /// Whether a lifecycle without a search for the operations could lose objects.
+    fn searches_first(&self) -> bool {
+        match self.fixer.borrow().is_assumed(self.type_name) {
+            true => self
+                .context
+                .test_plans(&self.best.analysis, self.type_name)
+                .is_err(),
+            false => self.context.options.searches.is_pending(self.type_name),
+        }
+    }
+
+    /// Runs the experiment, and the lifecycle of the user's own mapping if that is needed. Returns whether to try lines.
+    async fn begin(&mut self, is_searched: bool) -> Result<bool, String> {
+        self.run_experiment().await?;
+        let is_new = is_searched && self.recorded.checks.is_empty();
+        if !self.best.lines.is_empty() || is_new && self.derives_only_details() {
+            return Ok(true);
+        }
+        self.run_baseline().await?;
+        Ok(self.may_improve() && !self.passes_as_recorded())
+    }
+
+    /// Runs the smallest lifecycle, and only after a failure an experiment with the arguments that it had. Returns whether
+    /// to try lines.
+    async fn begin_quickly(&mut self) -> Result<bool, String> {
+        self.best.outcome = self
+            .run_lifecycle(&self.best.analysis, Scope::Whole)
+            .await?;
+        if self.best.lines.is_empty() {
+            self.baseline = Some(self.best.clone());
+        }
+        self.release_children(&self.best.outcome);
+        let mut outcome = self.best.outcome.clone();
+        self.accept_stated(&mut outcome);
+        if !outcome.has_failures() || !self.may_improve() {
+            return Ok(false);
+        }
+        if let Some(test_plan) = self.test_plan() {
+            let has_failed = |path: &String| {
+                outcome.failures().any(|(_, failure)| {
+                    !failure.attribute.is_empty() && body::is_related(&failure.attribute, path)
+                })
+            };
+            let references = test_plan.references.keys().cloned();
+            let paths = candidates(&test_plan).into_iter().chain(references);
+            // The experiment leaves them out, like proven ones.
+            let unaffected = paths.filter(|path| !has_failed(path));
+            self.recorded.proven = unaffected.map(|path| (path, Vec::new())).collect();
+        }
+        self.run_experiment().await?;
+        Ok(true)
+    }
+
+    /// Tests the user's own mapping. If a recorded proof is lost, it starts again and measures every argument.
+    async fn run_baseline(&mut self) -> Result<(), String> {
+        loop {
+            let outcome = self
+                .run_lifecycle(&self.best.analysis, Scope::Whole)
+                .await?;
+            if self.recorded.is_confirmed_by(&outcome) || self.is_stopped() {
+                self.best.outcome = outcome;
+                self.baseline = Some(self.best.clone());
+                self.release_children(&self.best.outcome);
+                return Ok(());
+            }
+            self.recorded = Recorded::default();
+            self.run_experiment().await?;
+        }
+    }
+
+    /// Whether a run without `--fix` has no reason to try a line.
+    fn passes_as_recorded(&self) -> bool {
+        let mut outcome = self.best.outcome.clone();
+        self.flag_unproven_replacements(&mut outcome);
+        self.accept_stated(&mut outcome);
+        self.recorded.has_passed
+            && !self.fixer.borrow().may_write()
+            && !outcome.has_failures()
+            && !outcome.cells.values().any(Cell::is_open)
+    }
+
+    /// No line helps where the test has no values or no parent.
+    fn may_improve(&self) -> bool {
+        let mut failures = self.best.outcome.failures();
+        let is_blocked = failures.any(|((step, path), failure)| {
+            (*step, path.as_str()) == (Step::Create, "")
+                && matches!(failure.cause, Cause::Parent | Cause::InvalidConfiguration)
+        });
+        !is_blocked && !self.is_stopped() && self.fixer.borrow().can_draft()
+    }
+}

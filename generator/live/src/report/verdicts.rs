@@ -1,0 +1,72 @@
+//! Collects the verdicts of a live test, and hands each to the caller as soon as it is known.
+
+use super::causes::Causes;
+use super::resource::Writer;
+use super::{Report, ResourceReport};
+use crate::context::{Context, SHARED_BY};
+use crate::fix::Fixer;
+use crate::repair::Tested;
+use std::collections::BTreeMap;
+
+pub struct Verdicts<'a> {
+    context: &'a Context<'a>,
+    /// How many tests the run has.
+    total: usize,
+    pub(super) resources: BTreeMap<String, ResourceReport>,
+}
+
+impl<'a> Verdicts<'a> {
+    pub fn new(context: &'a Context<'a>, total: usize) -> Self {
+        Self {
+            context,
+            total,
+            resources: BTreeMap::new(),
+        }
+    }
+
+    /// Takes the result of a test. One that the end of the run has cut short is neither saved nor announced.
+    pub fn add(&mut self, fixer: &Fixer, type_name: &str, result: Result<Tested, String>) {
+        let context = self.context;
+        let resource = match &result {
+            Ok(tested) => Writer {
+                context,
+                fixer,
+                tested,
+                type_name,
+            }
+            .resource(),
+            Err(reason) => ResourceReport::skipped(context, reason),
+        };
+        let line = resource.verdict_line(type_name);
+        let mut report = Report::default();
+        report.resources.insert(type_name.to_owned(), resource);
+        let is_finished = context.server.stopped().is_none();
+        if is_finished
+            && let Some(save) = context.round.save
+            && let Err(why) = save(&report, &fixer.analysis.model)
+        {
+            context.server.stop(&why);
+        }
+        self.resources.append(&mut report.resources);
+        if is_finished {
+            self.announce(&format!("[{}/{}] {line}", self.resources.len(), self.total));
+            for cause in Causes::of(&self.resources).completed_by(type_name, SHARED_BY) {
+                self.announce(&format!("shared cause: {cause}"));
+            }
+        }
+    }
+
+    pub fn postpone(&self, type_name: &str) {
+        if self.context.server.stopped().is_none() {
+            self.announce(&format!(
+                "{type_name}: a check went wrong beside other tests, and is repeated alone at the end"
+            ));
+        }
+    }
+
+    fn announce(&self, line: &str) {
+        if let Some(announce) = self.context.round.announce {
+            announce(line);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! Decides which live test may start next, and remembers which tests ran beside each other.
+
+use std::collections::BTreeSet;
+
+/// A test of the selection: its resource, and the types that it creates.
+type Test = (String, Vec<String>);
+
+pub struct Queue<'s> {
+    waiting: Vec<&'s Test>,
+    running: Vec<&'s Test>,
+    jobs: usize,
+    /// The types of which other tests may create objects during the type's own test.
+    shareable: BTreeSet<String>,
+    accompanied: BTreeSet<&'s str>,
+    sharing: BTreeSet<&'s str>,
+}
+
+impl<'s> Queue<'s> {
+    pub fn new(tests: &'s [Test], jobs: usize, shareable: BTreeSet<String>) -> Self {
+        Self {
+            waiting: tests.iter().collect(),
+            running: Vec::new(),
+            jobs,
+            shareable,
+            accompanied: BTreeSet::new(),
+            sharing: BTreeSet::new(),
+        }
+    }
+
+    /// Starts the first test that waits for no other. `is_ready` says whether a running test has shown that its type can
+    /// be created.
+    pub fn start_next(&mut self, is_ready: impl Fn(&str) -> bool) -> Option<&'s str> {
+        if self.running.len() >= self.jobs {
+            return None;
+        }
+        let waits_for = |(own, created): &Test, (other, theirs): &Test| {
+            created.contains(other) && !is_ready(other)
+                || theirs.contains(own) && !self.shareable.contains(own)
+        };
+        let index = (0..self.waiting.len()).find(|&index| {
+            let mut earlier = self.waiting[..index].iter().chain(&self.running);
+            !earlier.any(|other| waits_for(self.waiting[index], other))
+        })?;
+        let test @ (own, created) = self.waiting.remove(index);
+        for &(other, theirs) in &self.running {
+            self.accompanied.extend([own.as_str(), other]);
+            if created.contains(other) || theirs.contains(own) {
+                self.sharing.extend([own.as_str(), other]);
+            }
+        }
+        self.running.push(test);
+        Some(own)
+    }
+
+    pub fn finish(&mut self, type_name: &str) {
+        self.running.retain(|(name, _)| name != type_name);
+    }
+
+    /// Whether another test could start as soon as this type can be created.
+    pub fn is_awaited(&self, type_name: &str) -> bool {
+        let mut needed = self.waiting.iter().flat_map(|(_, created)| created);
+        self.jobs > 1 && self.shareable.contains(type_name) && needed.any(|name| name == type_name)
+    }
+
+    pub fn ran_alone(&self, type_name: &str) -> bool {
+        !self.accompanied.contains(type_name)
+    }
+
+    /// Whether it ran beside the test of one of its parents or children.
+    pub fn has_shared_a_type(&self, type_name: &str) -> bool {
+        self.sharing.contains(type_name)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn tests(lists: &[&str]) -> Vec<Test> {
+        let test = |list: &&str| {
+            let created = Vec::from_iter(list.split(' ').map(str::to_owned));
+            (created.last().unwrap().clone(), created)
+        };
+        lists.iter().map(test).collect()
+    }
+
+    fn started<'s>(queue: &mut Queue<'s>, ready: &str) -> Vec<&'s str> {
+        std::iter::from_fn(|| queue.start_next(|name| name == ready)).collect()
+    }
+
+    #[test]
+    fn children_wait_for_the_create_of_their_parent_but_not_for_each_other() {
+        let tests = tests(&["shelf", "shelf crate", "shelf tray", "van"]);
+        let mut queue = Queue::new(&tests, 4, ["shelf".to_owned()].into());
+        assert_eq!(started(&mut queue, ""), ["shelf", "van"]);
+        assert!(queue.is_awaited("shelf"));
+        assert_eq!(started(&mut queue, "shelf"), ["crate", "tray"]);
+        assert!(queue.has_shared_a_type("shelf") && !queue.has_shared_a_type("van"));
+    }
+
+    #[test]
+    fn a_type_whose_objects_are_all_alike_is_not_tested_while_another_test_creates_it() {
+        let tests = tests(&["shelf crate", "shelf"]);
+        let mut queue = Queue::new(&tests, 4, BTreeSet::new());
+        assert_eq!(started(&mut queue, ""), ["crate"]);
+        queue.finish("crate");
+        assert_eq!(started(&mut queue, ""), ["shelf"]);
+    }
+}

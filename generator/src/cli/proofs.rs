@@ -1,0 +1,178 @@
+//! Reads `live.record.yaml`, and lists the resources that have changed since their live test.
+
+use super::arguments::{Format, InputArguments};
+use super::{DIFFERS, DONE, report, yaml_file};
+use crate::diagnostic::harmless;
+use crate::files::Problem;
+use crate::model::Provider;
+use gen_live::Record;
+use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+pub const FILE: &str = "live.record.yaml";
+const RESTORE: &str =
+    "restore the file, or delete it and write a new one by a whole run with `--live URL --record`";
+
+#[derive(Debug, clap::Args)]
+pub struct ProofArguments {
+    /// Exit with 3 if a resource has changed since the live test that `live.record.yaml` has for it
+    #[arg(long)]
+    pub deny_stale: bool,
+}
+
+pub fn read_record(path: &Path) -> Result<Record, Problem> {
+    let unusable = |why: String| Problem {
+        sentence: format!("`{}` cannot be used: {why}", path.display()),
+        help: RESTORE.to_owned(),
+    };
+    if !path.exists() {
+        return Err(Problem {
+            help: "write it with `gen test --live URL --record`".to_owned(),
+            ..unusable("it does not exist".to_owned())
+        });
+    }
+    let file = yaml_file::read(path, RESTORE)?;
+    match file.duplicates.into_iter().next() {
+        Some(duplicate) => Err(duplicate),
+        None => Record::parse(&file.text).map_err(unusable),
+    }
+}
+
+/// The code of the hooks that run for a resource, as its tokens, so that comments and layout do not count. `None` if it
+/// has no hooks, or `folder` is not its crate.
+pub fn hook_code(model: &Provider, folder: &Path, type_name: &str) -> Option<String> {
+    let mut modules = Vec::new();
+    if !model.resources.get(type_name)?.hooks.is_empty() {
+        modules.push(gen_emit::view::hook_module(model, type_name));
+    }
+    if model.extensions.before_request {
+        modules.push("before_request".to_owned());
+    }
+    super::rust_code::of_modules(&folder.join("src/hooks"), &modules)
+}
+
+/// The proofs that no longer hold.
+#[derive(Default)]
+pub struct Stale {
+    /// The parts that have changed, by type name.
+    resources: BTreeMap<String, Vec<&'static str>>,
+    /// The command that tests them.
+    command: String,
+    is_denied: bool,
+}
+
+impl Stale {
+    /// Compares `model`, whose crate is `folder`, with the record. A record that cannot be used is an error only with
+    /// `--deny-stale`.
+    pub fn find(
+        arguments: &ProofArguments,
+        input: &InputArguments,
+        model: &Provider,
+        folder: &Path,
+    ) -> Result<Self, Problem> {
+        let path = record_path(input, folder);
+        let record = match read_record(&path) {
+            Ok(record) => record,
+            Err(problem) if arguments.deny_stale => return Err(problem),
+            Err(problem) => {
+                if path.exists() {
+                    report::message("note", &problem, input.format);
+                }
+                return Ok(Self::default());
+            }
+        };
+        let unknown = record.without_digests().count();
+        if unknown > 0 && (arguments.deny_stale || input.verbose) {
+            let problem = Problem {
+                sentence: format!(
+                    "`{}` has no digests for {}, so it is unknown whether they have changed",
+                    path.display(),
+                    report::count(unknown, "resource")
+                ),
+                help: "record them again with `gen test --live URL --record`".to_owned(),
+            };
+            report::message("note", &problem, input.format);
+        }
+        let resources = record.stale(model, &|name| hook_code(model, folder, name));
+        Ok(Self {
+            command: command(input, folder, &path, resources.keys()),
+            is_denied: arguments.deny_stale && !resources.is_empty(),
+            resources,
+        })
+    }
+
+    pub fn exit_code(&self, otherwise: u8) -> u8 {
+        if self.is_denied && otherwise == DONE {
+            DIFFERS
+        } else {
+            otherwise
+        }
+    }
+
+    /// Adds the key `stale` to a command's result, if there is anything to report.
+    pub fn add_to(&self, mut result: Json) -> Json {
+        if !self.resources.is_empty() {
+            result["stale"] = json!({"resources": self.resources, "command": self.command});
+        }
+        result
+    }
+
+    pub fn text(&self, format: Format) -> String {
+        if self.resources.is_empty() {
+            return String::new();
+        }
+        let is_markdown = format == Format::Markdown;
+        let mut text = String::new();
+        for (name, parts) in &self.resources {
+            text += if is_markdown { "- " } else { "stale proof: " };
+            text += &format!(
+                "`{name}` has changed since its live test ({})\n",
+                parts.join(", ")
+            );
+        }
+        harmless(&match is_markdown {
+            true => format!(
+                "\n### Stale proofs\n\n{text}\nTest them again:\n\n    {}\n",
+                self.command
+            ),
+            false => format!("{text}stale proof: test again with `{}`\n", self.command),
+        })
+    }
+}
+
+/// Beside the mapping. A command that reads only models looks in the crate, and then in the current folder.
+fn record_path(input: &InputArguments, folder: &Path) -> PathBuf {
+    match input.mapping.as_ref().or(input.spec.first()) {
+        Some(path) => path.with_file_name(FILE),
+        None if folder.join(FILE).exists() => folder.join(FILE),
+        None => FILE.into(),
+    }
+}
+
+fn command<'n>(
+    input: &InputArguments,
+    folder: &Path,
+    record: &Path,
+    names: impl Iterator<Item = &'n String>,
+) -> String {
+    let mut words = vec!["gen test".to_owned()];
+    words.extend(names.cloned());
+    let option = |flag: &str, path: &Path| format!("--{flag} {}", report::shell_word(path));
+    words.extend(input.spec.iter().map(|path| option("spec", path)));
+    words.extend(input.mapping.iter().map(|path| option("mapping", path)));
+    words.extend(input.overlay.iter().map(|path| option("overlay", path)));
+    words.extend(input.ref_root.iter().map(|path| option("ref-root", path)));
+    words.extend(input.name.iter().map(|name| format!("--name {name}")));
+    if input.spec.is_empty() && input.mapping.is_none() {
+        words.push("--spec FILE".to_owned());
+    }
+    if folder.join("model.yaml").exists() {
+        words.push(option("lock", folder));
+    }
+    let overrides = record.with_file_name("overrides.yaml");
+    if overrides.exists() {
+        words.push(option("overrides", &overrides));
+    }
+    words.join(" ") + " --live URL --record"
+}
