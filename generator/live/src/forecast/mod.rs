@@ -110,7 +110,7 @@ fn lacks(sampler: &Sampler) -> Vec<(String, Lack)> {
         })
     };
     let mut lacks = Vec::new();
-    for row in test_plan.rows() {
+    for mut row in test_plan.rows() {
         if is_waived(test_plan, &row) {
             continue;
         }
@@ -119,6 +119,15 @@ fn lacks(sampler: &Sampler) -> Vec<(String, Lack)> {
         if rivals.iter().any(|rival| !config[rival].is_null()) {
             lacks.push((root.to_owned(), Lack::Variant));
         } else if !has_sample(&row) {
+            // An object of which no member has a value takes one rule.
+            let mut valued = changed
+                .iter()
+                .map(|(path, _)| path)
+                .chain(test_plan.references.keys())
+                .chain(test_plan.untried.keys());
+            if config[root].is_null() && !valued.any(|path| body::root(path) == root) {
+                row = root.to_owned();
+            }
             lacks.extend(lack(test_plan, &config, &row).map(|lack| (row, lack)));
         }
     }

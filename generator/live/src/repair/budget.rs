@@ -8,7 +8,7 @@ use crate::outcome::{Cell, Key, attribute_of};
 use std::collections::BTreeSet;
 
 const USUAL: u32 = 400;
-const QUICK: u32 = 100;
+const QUICK: u32 = 60;
 
 #[derive(Default)]
 pub(super) struct Budget {

@@ -56,10 +56,20 @@ impl<'a> Verdicts<'a> {
         }
     }
 
-    pub fn postpone(&self, type_name: &str) {
-        if self.context.server.stopped().is_none() {
+    /// Announces a result that other tests may have spoiled.
+    pub fn postpone(&self, fixer: &Fixer, type_name: &str, tested: &Tested) {
+        let context = self.context;
+        if context.server.stopped().is_none() {
+            let resource = Writer {
+                context,
+                fixer,
+                tested,
+                type_name,
+            }
+            .resource();
             self.announce(&format!(
-                "{type_name}: a check went wrong beside other tests, and is repeated alone at the end"
+                "[to be checked again alone] {}",
+                resource.verdict_line(type_name)
             ));
         }
     }

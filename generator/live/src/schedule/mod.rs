@@ -80,7 +80,7 @@ async fn run_together<'s>(
         };
         match result {
             Ok(tested) if !checks.is_empty() => {
-                verdicts.postpone(type_name);
+                verdicts.postpone(&fixer.borrow(), type_name, &tested);
                 doubted.push(Doubted {
                     type_name,
                     tested,
@@ -105,12 +105,17 @@ fn doubtful_checks(context: &Context, queue: &Queue, type_name: &str, tested: &T
     if queue.ran_alone(type_name) {
         return Vec::new();
     }
-    let has_shared = queue.has_shared_a_type(type_name);
+    let beside_child = queue.ran_beside_child(type_name);
+    let beside_parent = queue.ran_beside_parent(type_name);
     let failures = tested.outcome.failures().filter(|(_, failure)| {
-        may_be_overloaded(failure) || has_shared && may_be_disturbed(failure)
+        may_be_overloaded(failure)
+            || beside_child && may_be_disturbed(failure)
+            || beside_parent && failure.cause == Cause::Parent
     });
     let mut checks = Vec::from_iter(failures.map(|(key, _)| key.clone()));
-    if has_shared && let Some(recorded) = context.recorded.get(type_name) {
+    if (beside_child || beside_parent)
+        && let Some(recorded) = context.recorded.get(type_name)
+    {
         checks.extend(recorded.lost_in(&tested.outcome).cloned());
     }
     checks

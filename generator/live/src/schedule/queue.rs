@@ -12,7 +12,8 @@ pub struct Queue<'s> {
     /// The types of which other tests may create objects during the type's own test.
     shareable: BTreeSet<String>,
     accompanied: BTreeSet<&'s str>,
-    sharing: BTreeSet<&'s str>,
+    /// Each parent and child whose tests have overlapped.
+    overlaps: Vec<(&'s str, &'s str)>,
 }
 
 impl<'s> Queue<'s> {
@@ -23,7 +24,7 @@ impl<'s> Queue<'s> {
             jobs,
             shareable,
             accompanied: BTreeSet::new(),
-            sharing: BTreeSet::new(),
+            overlaps: Vec::new(),
         }
     }
 
@@ -44,8 +45,11 @@ impl<'s> Queue<'s> {
         let test @ (own, created) = self.waiting.remove(index);
         for &(other, theirs) in &self.running {
             self.accompanied.extend([own.as_str(), other]);
-            if created.contains(other) || theirs.contains(own) {
-                self.sharing.extend([own.as_str(), other]);
+            if created.contains(other) {
+                self.overlaps.push((other, own));
+            }
+            if theirs.contains(own) {
+                self.overlaps.push((own, other));
             }
         }
         self.running.push(test);
@@ -66,9 +70,12 @@ impl<'s> Queue<'s> {
         !self.accompanied.contains(type_name)
     }
 
-    /// Whether it ran beside the test of one of its parents or children.
-    pub fn has_shared_a_type(&self, type_name: &str) -> bool {
-        self.sharing.contains(type_name)
+    pub fn ran_beside_child(&self, type_name: &str) -> bool {
+        self.overlaps.iter().any(|(parent, _)| *parent == type_name)
+    }
+
+    pub fn ran_beside_parent(&self, type_name: &str) -> bool {
+        self.overlaps.iter().any(|(_, child)| *child == type_name)
     }
 }
 
@@ -95,7 +102,8 @@ mod tests {
         assert_eq!(started(&mut queue, ""), ["shelf", "van"]);
         assert!(queue.is_awaited("shelf"));
         assert_eq!(started(&mut queue, "shelf"), ["crate", "tray"]);
-        assert!(queue.has_shared_a_type("shelf") && !queue.has_shared_a_type("van"));
+        assert!(queue.ran_beside_child("shelf") && queue.ran_beside_parent("tray"));
+        assert!(!queue.ran_beside_child("tray") && !queue.ran_beside_parent("van"));
     }
 
     #[test]

@@ -45,7 +45,7 @@ pub struct LiveArguments {
     #[arg(long, requires = "live", conflicts_with_all = ["record", "cleanup", "attributes"])]
     quick: bool,
 
-    /// How many requests a resource may spend on trying mapping entries [default: 400; 100 with --quick]
+    /// How many requests a resource may spend on trying mapping entries [default: 400; 60 with --quick]
     #[arg(long, value_name = "COUNT", requires = "live")]
     budget: Option<u32>,
 
