@@ -45,6 +45,7 @@ impl Options {
     pub(crate) fn planner<'a>(&'a self, analysis: &'a Analysis) -> Planner<'a> {
         let mut planner = Planner::new(&analysis.model, &self.overrides, &self.named);
         planner.searched = self.searches.pending();
+        planner.document = Some(analysis);
         planner
     }
 

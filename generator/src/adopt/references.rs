@@ -1,11 +1,11 @@
 //! Replaces the ids in imported configurations by references, where the target is imported too and no cycle results.
 //! A reference has the value that it replaces, so the plan stays as it was checked.
 
-use super::expression::Expression;
+use super::expression::{Expression, Members};
 use super::object::Imported;
 use crate::model::{Attribute, Kind, PlanRule, Presence, Provider};
 use crate::view::hcl::quoted;
-use crate::view::{Evidence, References};
+use crate::view::{Evidence, References, key_attribute};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_testing::Value;
 
@@ -28,6 +28,7 @@ pub fn link(model: &Provider, objects: &mut [Imported]) {
     for is_required in [true, false] {
         for (owner, arguments) in all.iter_mut().enumerate() {
             let attributes = &model.resources[&objects[owner].type_name].attributes;
+            linker.note_pairs(owner, "", arguments);
             for (name, expression) in arguments {
                 let attribute = &attributes[name.as_str()];
                 if (attribute.presence == Presence::Required) == is_required {
@@ -47,6 +48,8 @@ struct Linker<'a> {
     finder: References<'a>,
     /// What the finder says of an argument, by its type and address.
     targets: BTreeMap<(&'a str, String), Option<(Key<'a>, Evidence)>>,
+    /// The targets of the ids being visited whose type a sibling names, by address.
+    pairs: BTreeMap<String, Option<Key<'a>>>,
     indexes: BTreeMap<Key<'a>, Index>,
     distinctive: BTreeMap<String, Vec<(usize, &'a str)>>,
     /// For each object, those that it refers to.
@@ -92,15 +95,42 @@ impl<'a> Linker<'a> {
             objects,
             finder: References::new(model),
             targets: BTreeMap::new(),
+            pairs: BTreeMap::new(),
             indexes: BTreeMap::new(),
             distinctive,
             edges: objects.iter().map(parents).collect(),
         }
     }
 
+    /// Notes which of an object's members are ids whose type another member names. `prefix` starts their addresses.
+    fn note_pairs(&mut self, owner: usize, prefix: &str, members: &Members) {
+        let model = self.model;
+        let attributes = &model.resources[&self.objects[owner].type_name].attributes;
+        for (name, _) in members {
+            let address = format!("{prefix}{name}");
+            let target = References::type_argument(attributes, &address).and_then(|sibling| {
+                let own = sibling.strip_prefix(prefix)?;
+                let kind = match members.iter().find(|(name, _)| name == own) {
+                    Some((_, kind)) => kind.value().as_str()?.to_owned(),
+                    // The configuration leaves out a default.
+                    None => text(&self.objects[owner].state, &sibling)?,
+                };
+                let type_name = self.finder.named_type(&kind)?;
+                let key = key_attribute(
+                    &model.resources[type_name],
+                    "id",
+                    attributes.find(&address)?,
+                )?;
+                Some((type_name, key))
+            });
+            self.pairs.insert(address, target);
+        }
+    }
+
     fn visit(&mut self, owner: usize, address: &str, kind: &Kind, expression: &mut Expression) {
         match (kind, expression) {
             (Kind::Object(attributes), Expression::Object(members)) => {
+                self.note_pairs(owner, &format!("{address}."), members);
                 for (name, member) in members {
                     self.visit(
                         owner,
@@ -151,8 +181,17 @@ impl<'a> Linker<'a> {
     fn found(&mut self, owner: usize, address: &str, literal: &str) -> Option<(usize, &'a str)> {
         let (objects, own) = (self.objects, &self.objects[owner]);
         let target = self.targets.entry((&own.type_name, address.to_owned()));
-        let (key, evidence) =
-            (*target.or_insert_with(|| self.finder.find(&own.type_name, address)))?;
+        let by_name = *target.or_insert_with(|| self.finder.find(&own.type_name, address));
+        let (key, evidence) = match (self.pairs.get(address).copied().flatten(), by_name) {
+            // Beside `role_type = "user"`, `role_id` may be that of a role or of a user.
+            (Some(key), Some((other, evidence)))
+                if evidence > Evidence::Name && other.0 != key.0 =>
+            {
+                return None;
+            }
+            (Some(key), _) => (key, Evidence::Operations),
+            (None, _) => by_name?,
+        };
         // Some object of any type has the number 1, but a `parent` is of the own type.
         if evidence == Evidence::Name
             && key.0 != own.type_name

@@ -6,6 +6,8 @@ mod controls;
 mod cost;
 mod fix;
 pub(crate) mod hazards;
+mod leftovers;
+mod nested_references;
 mod proof;
 mod real;
 mod record;

@@ -145,3 +145,54 @@ fn the_default_of_a_member_of_an_optional_object_is_found() {
     });
     assert_passed(&shop.project.json("van --fix", 0));
 }
+
+#[test]
+fn a_pattern_or_format_beside_an_empty_variant_is_honoured() {
+    let properties = "plate: {oneOf: [{type: string, pattern: '^K-[0-9]{6}$'}, {type: string, maxLength: 0}]}, \
+        driver: {anyOf: [{type: string, enum: ['']}, {type: string, format: email}]}";
+    let shop = vans(properties, &["plate", "driver"], |call| {
+        assert!(
+            call.body["plate"]
+                .as_str()
+                .is_none_or(|text| text.starts_with("K-"))
+        );
+        assert!(
+            call.body["driver"]
+                .as_str()
+                .is_none_or(|text| text.contains('@'))
+        );
+        call.usual()
+    });
+    assert_passed(&shop.project.json("van", 0));
+}
+
+#[test]
+fn a_name_or_an_error_gives_the_format() {
+    let properties = "mac_address: {type: string}, peer: {type: string}, time_zone: {type: string, nullable: true}";
+    let shop = vans(properties, &["peer"], |call| {
+        let lacks = |name: &str, part| {
+            call.body[name]
+                .as_str()
+                .is_some_and(|text| !text.is_empty() && !text.contains(part))
+        };
+        assert!(!lacks("mac_address", "02:"), "{}", call.body);
+        if lacks("peer", "198.") {
+            return (
+                400,
+                json!({"peer": ["Enter a valid IPv4 or IPv6 address."]}),
+            );
+        }
+        if lacks("time_zone", "/") {
+            return (400, json!({"time_zone": ["Unknown."]}));
+        }
+        call.usual()
+    });
+    assert_passed(&shop.project.json("van", 0));
+}
+
+#[test]
+fn a_flag_deep_in_an_object_is_tried() {
+    let cabin = "cabin: {type: object, nullable: true, properties: {seat: {type: object, properties: {heated: {type: boolean}}}}}";
+    let shop = vans(cabin, &[], |call| call.usual());
+    assert_passed(&shop.project.json("van --fix", 0));
+}

@@ -35,12 +35,21 @@ impl Lifecycle<'_> {
             .take_if(|_| self.table.deletion.iter().any(|one| one.after.status < 300));
         let before = Some(self.read().await).filter(|one| !one.is_null());
         // The raw read is better evidence than the provider's warning that the object can still be read.
+        let mut after = None;
         let (result, warning) = match self.fixture.terraform.destroy(&address).await {
             Err(failure) if failure.cause != Cause::ProviderWarning => (Err(failure), Ok(())),
-            warning => (self.expect_destroyed(before.as_ref()).await, warning),
+            warning => {
+                let read = self.expect_destroyed(before.as_ref()).await;
+                after = read.as_ref().ok().cloned();
+                (read.map(drop), warning)
+            }
         };
         let is_destroyed = result.is_ok();
-        let reads = before.zip(self.look().await.found());
+        let after = match after {
+            Some(read) => read,
+            None => self.look().await,
+        };
+        let reads = before.zip(after.found());
         let with_reads = |failure: Box<Failure>| match &reads {
             Some((before, after)) => Box::new(Failure {
                 reads: Some([before.clone(), after.clone()]),
@@ -73,11 +82,12 @@ impl Lifecycle<'_> {
         }
     }
 
-    async fn expect_destroyed(&mut self, before: Option<&Json>) -> Checked {
+    /// Returns the read that shows that the subject is gone.
+    async fn expect_destroyed(&mut self, before: Option<&Json>) -> Checked<Lookup> {
         self.expect_task_awaited().await?;
         let server = &self.context.server;
         let Some(index) = server.latest(&self.subject.marker) else {
-            return Ok(());
+            return Ok(Lookup::Unknown);
         };
         let object = server.object(index);
         let has_deleted = server
@@ -96,7 +106,7 @@ impl Lifecycle<'_> {
         let now = self.look().await;
         if is_gone(&now) || has_deleted && server.is_empty_remnant(&object, &now).await {
             server.mark_gone(index).await;
-            return Ok(());
+            return Ok(now);
         }
         let patience = self
             .context

@@ -23,6 +23,13 @@ impl Lifecycle<'_> {
                 let note = "the server takes a create without the references that have no target, so the mapping may make them `optional`";
                 self.outcome.note(note.to_owned());
             }
+            for [_, id] in &self.test_plan.pairs {
+                if !self.test_plan.is_reference(id)
+                    && let Some(why) = self.test_plan.pair_advice(id)
+                {
+                    self.outcome.note(format!("`{id}` was {why}"));
+                }
+            }
             // The create may have failed because one of these references was missing.
             let untried = self.test_plan.untried.iter();
             return (self.outcome.notes)
@@ -184,6 +191,12 @@ impl Lifecycle<'_> {
             _ if self.fixture.is_withheld(path) => {
                 "an object that was sent its value could not be deleted"
             }
+            _ if probe.is_none()
+                && !test_plan.is_reference(path)
+                && let Some(advice) = test_plan.reference_advice(path) =>
+            {
+                return advice;
+            }
             Some(ArgumentStatus::Unusable(reason)) => reason,
             _ if is_sampled && (value.is_some() || test_plan.is_reference(path)) => {
                 match self.can_recreate() {
@@ -218,13 +231,24 @@ impl Lifecycle<'_> {
         let create = &resource.operations.create;
         let object = || {
             let body = analysis.documented(create)?.body()?.schema.as_ref()?;
-            let wraps = body::as_pointer(&create.wraps);
-            wraps
+            let mut pointer = body::as_pointer(&create.wraps);
+            pointer.extend(
+                resource
+                    .element
+                    .iter()
+                    .map(|element| body::as_pointer(&element.at)),
+            );
+            let schema = pointer
                 .split('/')
                 .skip(1)
                 .try_fold(analysis.api.schema(body), |schema, key| {
                     Some(analysis.api.schema(&schema.property(key)?.schema))
-                })
+                })?;
+            // The request of an element has its whole parent.
+            match resource.element {
+                Some(_) => Some(analysis.api.schema(schema.element()?)),
+                None => Some(schema),
+            }
         };
         let takes_any_property = resource
             .attributes

@@ -1,7 +1,12 @@
 //! Plans the live test of each resource from the model and the `--overrides` file: which parents to create first, which
 //! argument carries the unique name, and why a resource cannot be tested. Nothing here sends a request.
 
+mod constraints;
+mod generated;
+mod ids;
 mod names;
+mod nested;
+mod pairs;
 mod planner;
 mod probes;
 mod references;
@@ -14,18 +19,19 @@ mod values;
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub use planner::{Learned, Planner};
 pub use probes::{DEEPEST, Probe, candidates, unsorted};
-pub use references::{Reference, referring};
+pub use references::Reference;
 pub use risk::is_harmless;
 pub use rules::{Companions, Rule, Rules};
 pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits};
-pub use values::{Adjustments, Sampler, is_setting};
+pub use values::{Adjustments, Format, Sampler, is_setting};
 
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
     Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent,
 };
 use gen_search::tree::Steps;
+use references::referring;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::observe::Codec;
@@ -53,6 +59,9 @@ pub struct TestPlan {
     pub is_named: bool,
     /// The words of the API's paths in the singular, and whether an id follows them.
     nouns: std::rc::Rc<BTreeMap<String, bool>>,
+    nouns_with_uuids: std::rc::Rc<BTreeSet<String>>,
+    /// The paths of each type and id that select an object together.
+    pub pairs: Vec<[String; 2]>,
     /// Built on first use, because building a codec leaks its declaration.
     codec: std::cell::OnceCell<Codec>,
     /// Caches the latest decoded objects, because each argument asks for the same few.
@@ -201,18 +210,22 @@ impl TestPlan {
         self.references.contains_key(path) || self.untried.contains_key(path)
     }
 
-    /// Whether its shape shows a reference, or it is the UUID of an object whose type another argument gives, or it is
+    /// Whether its shape shows a reference, or it is the id of an object whose type another argument gives, or it is
     /// named for the id of one of the API's other collections.
     fn is_surely_reference(&self, path: &str, attribute: &Attribute) -> bool {
         let noun = path
             .strip_suffix("_id")
             .filter(|one| !self.type_name.ends_with(one) && choices(attribute).is_none());
-        let has_type = noun.is_some_and(|one| self.attribute(&format!("{one}_type")).is_some());
+        let has_type =
+            self.pair(path).is_some_and(|[_, id]| id == path) && choices(attribute).is_none();
         gen_emit::view::has_reference_shape(attribute)
-            || has_type && validators::has_form(attribute, gen_model::model::Form::Uuid)
+            || has_type
+                && (attribute.kind == Kind::Integer
+                    || validators::has_form(attribute, gen_model::model::Form::Uuid))
             || noun.is_some_and(|one| self.nouns.get(one) == Some(&true))
             || attribute.presence != Presence::Required
                 && self.nouns.get(path) == Some(&true)
+                && !self.nouns_with_uuids.contains(path)
                 && values::is_object_number(path, attribute)
     }
 

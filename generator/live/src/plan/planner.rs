@@ -1,8 +1,9 @@
 //! Builds each resource's [`TestPlan`], and finds the other types that its test creates.
 
-use super::is_stated;
 use super::{Reference, Rule, Rules, TestPlan, arguments, names, references, referring, values};
+use super::{constraints, ids, is_stated, pairs};
 use crate::body;
+use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Fact, Kind, Presence, Provider, Resource};
 use serde_json::Value as Json;
 use std::cell::RefCell;
@@ -31,6 +32,9 @@ pub struct Planner<'a> {
     /// The types whose operations a search has yet to find.
     pub searched: BTreeSet<String>,
     pub learned: Learned,
+    /// For the constraints on samples that the model lacks.
+    pub document: Option<&'a Analysis>,
+    nouns_with_uuids: Rc<BTreeSet<String>>,
     nouns: Rc<BTreeMap<String, bool>>,
     /// Many types have the same parents.
     plans: RefCell<BTreeMap<String, Option<TestPlan>>>,
@@ -46,6 +50,8 @@ impl<'a> Planner<'a> {
             rules: Rules::parse(overrides).unwrap_or_default(),
             searched: BTreeSet::new(),
             learned: Learned::default(),
+            document: None,
+            nouns_with_uuids: ids::nouns_with_uuids(model).into(),
             nouns: references::nouns(model).into(),
             plans: RefCell::default(),
         }
@@ -72,13 +78,22 @@ impl<'a> Planner<'a> {
             provided: self.provided(resource),
             is_named: self.named.contains(type_name),
             nouns: self.nouns.clone(),
+            nouns_with_uuids: self.nouns_with_uuids.clone(),
+            pairs: Vec::new(),
             codec: Default::default(),
             decoded: Default::default(),
         };
+        if let Some(analysis) = self.document {
+            constraints::add(analysis, &mut plan.resource);
+        }
+        plan.pairs = pairs::of(&plan);
         let mut rules = self.rules.by_argument(self.model, type_name);
         for (path, example) in mapped_examples(&plan) {
             rules.entry(path).or_default().fall_back_to(example);
         }
+        pairs::add_rules(self.model, &mut plan, &mut rules, |target| {
+            self.may_create(target)
+        });
         for (path, rule) in rules {
             self.apply(&mut plan, path, rule);
         }
@@ -86,6 +101,7 @@ impl<'a> Planner<'a> {
         plan.references
             .extend(references::in_overrides(self.model, &plan.overrides));
         plan.name = names::attribute(resource, &plan.references);
+        references::vary_placeholders(&mut plan);
         plan.untried = self.untried(&plan);
         plan.references
             .retain(|path, _| !plan.untried.contains_key(path));
@@ -204,10 +220,10 @@ impl<'a> Planner<'a> {
             let reason = match plan.references.get(&path) {
                 Some(reference) => self.why_untried(plan, &path, reference)?,
                 None if plan.is_overridden(&path) || plan.is_key(&path) => return None,
+                None if !plan.is_surely_reference(&path, attribute) => return None,
                 None => plan
-                    .is_surely_reference(&path, attribute)
-                    .then_some(NO_TARGET)?
-                    .to_owned(),
+                    .pair_advice(&path)
+                    .unwrap_or_else(|| NO_TARGET.to_owned()),
             };
             Some((path, reason))
         };
@@ -217,16 +233,21 @@ impl<'a> Planner<'a> {
             .collect()
     }
 
+    fn may_create(&self, type_name: &str) -> bool {
+        self.named.is_empty()
+            || self.named.contains(type_name)
+            || self.rules.is_fixture(self.model, type_name)
+    }
+
     /// A run with named resources creates no other type unless the document or the overrides require one.
     fn why_untried(&self, plan: &TestPlan, path: &str, reference: &Reference) -> Option<String> {
         if !reference.is_needed && plan.is_skipped(path) {
             return Some("skipped by the overrides".to_owned());
         }
         let target = &reference.type_name;
-        let is_allowed = self.named.is_empty()
-            || self.named.contains(target)
+        let is_allowed = self.may_create(target)
             || *target == plan.type_name
-            || self.rules.is_fixture(self.model, target)
+            || reference.is_placeholder
             || plan
                 .rules
                 .get(path)

@@ -1,20 +1,18 @@
 //! Chooses the arguments that the live test changes, and their values: from the `--overrides` file, or generated where
 //! that cannot affect other objects. Generated strings contain the object's unique *marker*.
 
+use super::generated::{generated, settings};
 use super::risk::{OTHER_OBJECTS, is_harmless, is_safe};
 use super::validators::{choices, has_form};
-use super::values::{command_in, in_days, may_address};
+use super::values::may_address;
 use super::{Sampler, TestPlan, arguments, is_in_create_path};
 use crate::body::{self, normalised};
-use gen_model::model::Validator;
-use gen_model::model::{Attribute, Form, Kind, Literal, Presence, Returned, Sent};
+
+use gen_model::model::{Attribute, Form, Kind, Presence, Returned, Sent};
 use serde_json::{Value as Json, json};
 
 /// The deepest nesting of an argument that is changed.
 pub const DEEPEST: usize = 2;
-
-/// The two samples of a map, as a key and the value's suffix. An update from one to the other must remove a key.
-const KEYS: [(&str, &str); 2] = [("tfacc", "a"), ("tfaccb", "b")];
 
 const AMOUNTS: [Form; 3] = [Form::Decimal, Form::Duration, Form::Quantity];
 
@@ -53,6 +51,8 @@ pub struct Probe {
     pub in_create: bool,
     /// Whether a value near the current one may serve as the second.
     may_vary: bool,
+    /// Values for a setting whose current value shows that it is no free text.
+    alternatives: Vec<Json>,
 }
 
 impl Probe {
@@ -91,7 +91,12 @@ impl Probe {
             .find(|value| is_new(value) && (self.is_given || !is_chosen));
         let Some(value) = new.or(others.next().filter(|_| self.is_given)) else {
             let current = configured.as_str().or(stored.and_then(Json::as_str));
-            return neighbour(current.filter(|_| self.may_vary)?).map(Json::from);
+            if !self.may_vary && self.alternatives.is_empty() {
+                return None;
+            }
+            let current = current?;
+            let alternative = self.alternatives.iter().find(|value| *value != current);
+            return neighbour(current).map(Json::from).or(alternative.cloned());
         };
         Some(self.with_server_elements(value, stored.filter(|_| configured.is_null())))
     }
@@ -181,12 +186,9 @@ impl Class {
 pub fn candidates(test_plan: &TestPlan) -> Vec<String> {
     let resource = &test_plan.resource;
     let mut all = arguments(&resource.attributes, DEEPEST);
-    all.retain(|(path, one)| {
-        // A text deep inside shows whether updates reach the object around it.
-        let is_near = path.matches('.').count() < DEEPEST || Class::of(path, one) == Class::Text;
+    all.retain(|(path, _)| {
         let is_given = test_plan.overrides["update"].get(path).is_some();
         !test_plan.is_skipped(path)
-            && (is_near || is_given)
             && (!test_plan.is_inside_reference(path) || is_given)
             && Some(path) != test_plan.name.as_ref()
             && (!test_plan.is_reference(path) || is_given && test_plan.untried.contains_key(path))
@@ -198,6 +200,8 @@ pub fn candidates(test_plan: &TestPlan) -> Vec<String> {
         let is_plain = one.is_mapped() || !one.replaces && one.returned == Returned::Always;
         let (name, class) = (normalised(path), Class::of(path, one));
         (
+            // The deepest members come last, because only so many arguments are tried.
+            class != Class::Text && path.matches('.').count() == DEEPEST,
             class,
             path.contains('.'),
             !is_plain,
@@ -245,8 +249,14 @@ impl Sampler<'_> {
         let second = second.map(|value| Sampler { marker, ..*self }.expand(value));
         let second = second.filter(|value| !values.contains(value));
         values.extend(second);
+
+        let mut alternatives = Vec::new();
         if let Some(sample) = self.adjustments.samples.get(path) {
             values.push(sample.clone());
+            let others = settings(path, attribute);
+            if others.contains(sample) {
+                values.extend(others);
+            }
         } else if is_given && matches!(class, Class::Flag | Class::Text)
             || !is_given
                 && is_safe(self.test_plan, path, attribute)
@@ -254,8 +264,12 @@ impl Sampler<'_> {
         {
             let made_up = generated(self, path, attribute, class).into_iter();
             values.extend(made_up.filter(|one| {
-                self.test_plan.may_choose(path, one) && command_in(path, attribute, one).is_none()
+                self.test_plan.may_choose(path, one)
+                    && self.check_sample(path, attribute, one).is_ok()
             }));
+            if class == Class::Word {
+                alternatives = settings(path, attribute);
+            }
         }
         // Another type needs another id.
         if let Some([kind, id]) = self.test_plan.generic_reference(path)
@@ -277,6 +291,7 @@ impl Sampler<'_> {
             values,
             class,
             is_given,
+            alternatives,
             in_create: attribute.sent != Sent::OnUpdate,
             may_vary: matches!(class, Class::Word | Class::Formatted)
                 && is_harmless(path)
@@ -293,7 +308,10 @@ impl Sampler<'_> {
             .and_then(|start| start.rsplit(['_', '.']).next());
         path == "name" && self.test_plan.name.is_some()
             || owner.is_some_and(|word| {
-                !self.test_plan.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
+                let is_own = self.test_plan.name.is_some()
+                    && self.test_plan.type_name.rsplit('_').next() == Some(word)
+                    && path == format!("{word}_name");
+                is_own || !self.test_plan.nouns.contains_key(word) && !OTHER_OBJECTS.contains(&word)
             })
     }
 }
@@ -308,99 +326,6 @@ pub fn unsorted(marker: &str) -> Json {
     json!(["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}")))
 }
 
-fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class) -> Vec<Json> {
-    let sample = || sampler.sample(path.rsplit('.').next().unwrap_or(path), attribute);
-    let (marker, options) = (sampler.marker, choices(attribute).unwrap_or_default());
-    let two_samples = || {
-        ["a", "b"].into_iter().filter_map(|end| {
-            let marker = &format!("{marker}{end}");
-            Sampler { marker, ..*sampler }.sample(path.rsplit('.').next()?, attribute)
-        })
-    };
-    match (class, &attribute.kind) {
-        (Class::Text, _) => ["second", "outside"]
-            .iter()
-            .filter_map(|word| sampler.text(path, word))
-            .collect(),
-        (Class::Flag, _) => vec![true.into(), false.into()],
-        (Class::Choice, Kind::Integer | Kind::Number) => {
-            options.iter().filter_map(|one| one.parse().ok()).collect()
-        }
-        (Class::Formatted, _) => sample().into_iter().collect(),
-        (Class::Choice, _) => options
-            .iter()
-            .filter(|one| !one.is_empty())
-            .map(|one| json!(one))
-            .collect(),
-        (Class::Number, _) => {
-            // Zero cannot be told from no value, and a negative minimum is often only that of the server's type.
-            let one = Literal::Number("1".to_owned());
-            let takes_one = attribute
-                .validators
-                .iter()
-                .all(|check| check.refuses(&one).is_none());
-            let first = sample().and_then(|first| match body::is_empty(&first) {
-                true => takes_one.then(|| json!(1)),
-                false if takes_one && attribute.example.is_none() && first.as_f64() < Some(0.0) => {
-                    Some(json!(1))
-                }
-                false => Some(first),
-            });
-            let next = first
-                .as_ref()
-                .and_then(Json::as_i64)
-                .map(|one| json!(one.saturating_add(1)));
-            first.into_iter().chain(next).collect()
-        }
-        (Class::Time, _) if has_form(attribute, Form::Date) => {
-            [8, 9].map(|days| in_days(days)[..10].into()).into()
-        }
-        (Class::Time, _) => [8, 9].map(|days| in_days(days).into()).into(),
-        // The sampler keeps only an example that names nothing.
-        (Class::Word, _) => two_samples()
-            .filter(|value| {
-                body::mentions(value, marker)
-                    || is_example(attribute, value)
-                    || has_strict_format(path, attribute)
-            })
-            .collect(),
-        (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => KEYS
-            .map(|(key, end)| json!({key: format!("{marker}{end}")}))
-            .into(),
-        (_, Kind::Map(element)) if **element == Kind::Json && attribute.validators.is_empty() => {
-            KEYS.map(|(key, end)| json!({key: format!("\"{marker}{end}\"")}))
-                .into()
-        }
-        // In descending order, which shows a server that sorts.
-        (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_)) if options.len() > 1 => {
-            vec![json!([options[1], options[0]]), json!([options[0]])]
-        }
-        (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_))
-            if attribute.validators.is_empty() && attribute.example.is_none() =>
-        {
-            vec![unsorted(marker), json!([format!("{marker}c")])]
-        }
-        (_, Kind::String) if attribute.sensitive => two_samples().collect(),
-        (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
-        (_, Kind::List(element) | Kind::Set(element))
-            if **element == Kind::Integer && options.is_empty() =>
-        {
-            let first = sample();
-            let next = first
-                .as_ref()
-                .and_then(|all| all[0].as_i64())
-                .map(|one| json!([one.saturating_add(1)]));
-            first.into_iter().chain(next).collect()
-        }
-        (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => KEYS
-            .map(|(key, end)| json!({key: format!("{marker}{end}")}).to_string().into())
-            .into(),
-        _ => two_samples()
-            .filter(|one| !has_empty_element(one))
-            .collect(),
-    }
-}
-
 /// A string that differs in its last digit from an amount, a range or a colour: `30d`, `1-4094`, `#ffffff`.
 fn neighbour(text: &str) -> Option<String> {
     let digits = text.trim_start_matches('#');
@@ -413,25 +338,4 @@ fn neighbour(text: &str) -> Option<String> {
     let at = text.rfind(|c: char| is_colour || c.is_ascii_digit())?;
     let other = if &text[at..=at] == "1" { '2' } else { '1' };
     Some(format!("{}{other}{}", &text[..at], &text[at + 1..]))
-}
-
-/// Whether its values may have no room for the marker, although they name neither an object nor a host.
-fn has_strict_format(path: &str, attribute: &Attribute) -> bool {
-    let has_pattern = attribute
-        .validators
-        .iter()
-        .any(|one| matches!(one, Validator::Pattern(_)));
-    has_pattern && !may_address(path, attribute)
-}
-
-fn is_example(attribute: &Attribute, value: &Json) -> bool {
-    matches!(&attribute.example, Some(Literal::String(example)) if value == example)
-}
-
-/// Whether it is a placeholder such as `[{}]`, which proves nothing.
-fn has_empty_element(collection: &Json) -> bool {
-    let first = collection
-        .get(0)
-        .or_else(|| collection.as_object()?.values().next());
-    first == Some(&json!({}))
 }

@@ -2,7 +2,7 @@
 //! live test can create those objects first.
 
 use super::values::placeholders;
-use super::{TestPlan, arguments, own_parameter};
+use super::{TestPlan, arguments, nested, own_parameter};
 use crate::body;
 use gen_emit::view::{Evidence, Parents, References, id_member, key_attribute};
 use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Resource};
@@ -20,11 +20,25 @@ pub struct Reference {
     pub is_parent: bool,
     /// Whether the document's paths or the overrides show its type, and not only a similar name.
     pub is_certain: bool,
+    /// Whether a placeholder in the overrides gives it. All placeholders of a type share their first object.
+    pub is_placeholder: bool,
+    pub embedding: Embedding,
+}
+
+/// How an argument holds the key of its target.
+#[derive(Clone, Debug)]
+pub enum Embedding {
+    /// As its value, or as the id or the natural key of a nested object.
+    Direct,
+    /// At this path in an entry whose other members are samples.
+    Member(String),
+    /// In the placeholders of this value of the overrides.
+    Template(Json),
 }
 
 impl Reference {
     /// The reference of the argument at `path`, which `resource` has.
-    fn new(
+    pub(super) fn new(
         resource: &Resource,
         path: &str,
         (type_name, key): (&str, &str),
@@ -37,7 +51,11 @@ impl Reference {
             .chain([&operations.create])
             .any(|one| fills(one, path));
         let is_required = |one: &Attribute| {
-            one.presence == Presence::Required && !path.contains('.') || one.is(Fact::Needed)
+            let mut around =
+                body::parents(path).filter_map(|outer| resource.attributes.find(outer));
+            one.presence == Presence::Required
+                && around.all(|outer| outer.presence == Presence::Required)
+                || one.is(Fact::Needed)
         };
         Self {
             type_name: type_name.to_owned(),
@@ -45,6 +63,8 @@ impl Reference {
             is_needed: is_parent || resource.attributes.find(path).is_some_and(is_required),
             is_parent,
             is_certain,
+            is_placeholder: false,
+            embedding: Embedding::Direct,
         }
     }
 
@@ -55,6 +75,9 @@ impl Reference {
         path: &str,
         (type_name, key): (&str, Option<&str>),
     ) -> Option<Self> {
+        if let Some(reference) = nested::stated(model, resource, path, (type_name, key)) {
+            return Some(reference);
+        }
         let address = key_address(path, resource.attributes.find(path)?);
         let (name, argument) = (
             address.rsplit('.').next()?,
@@ -75,6 +98,8 @@ impl Reference {
             is_needed: true,
             is_parent: true,
             is_certain: true,
+            is_placeholder: true,
+            embedding: Embedding::Direct,
         }
     }
 }
@@ -95,6 +120,10 @@ pub fn referring(argument: &Attribute, state: &Json, key: &str) -> Json {
         (Kind::Object(members), _) if let Some(name) = id_member(argument) => {
             json!({name: referring(&members[name], state, key)})
         }
+        (Kind::Object(members), _) if !value.is_object() => nested::natural_key(members)
+            .into_iter()
+            .map(|name| (name, referring(&members[name], state, name)))
+            .collect(),
         (Kind::String | Kind::Scalar(_), Some(text)) => text.into(),
         (Kind::Json, _) => value.to_string().into(),
         (Kind::Integer | Kind::Number, Some(text)) => text
@@ -125,7 +154,11 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
     let parent = found.values().next_back().cloned();
     for (path, attribute) in arguments(&resource.attributes, 1) {
         let is_own = Some(path.as_str()) == own_parameter(resource);
-        if found.contains_key(body::root(&path)) || is_own && !is_association(resource, &path) {
+        if found.contains_key(body::root(&path))
+            || is_own
+                && !is_association(resource, &path)
+                && !is_foreign_key(type_name, resource, &path)
+        {
             continue;
         }
         let reference = finder
@@ -133,6 +166,7 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
             .map(|(target, evidence)| {
                 Reference::new(resource, &path, target, evidence > Evidence::Name)
             })
+            .or_else(|| nested::find(model, &finder, type_name, &path))
             .filter(|one| one.type_name != type_name || !one.is_needed);
         // The read may have another name for the create's parent: `{owner}` for `{org}`.
         let is_alias = !is_own
@@ -186,6 +220,15 @@ fn is_association(resource: &Resource, own: &str) -> bool {
     is_nested && !stem.is_empty() && !has_body
 }
 
+/// Whether a child is addressed by the id of another type that its create sends, as a stock level is by `location_id`.
+fn is_foreign_key(type_name: &str, resource: &Resource, own: &str) -> bool {
+    let create = &resource.operations.create;
+    own.strip_suffix("_id")
+        .is_some_and(|noun| !type_name.ends_with(noun))
+        && !create.path_parameters.is_empty()
+        && !fills(create, own)
+}
+
 /// References in placeholders such as `{acme_project.id}`. The key is the attribute if the placeholder is its only
 /// value, and else the placeholder.
 pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Reference> {
@@ -217,18 +260,52 @@ pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Refe
     whole.chain(embedded).collect()
 }
 
-impl TestPlan {
-    /// The arguments `owner_type` and `owner_id` if `path` is one of them, and the user gives the id. Either alone could
-    /// point at somebody else's object.
-    pub fn generic_reference(&self, path: &str) -> Option<[String; 2]> {
-        let noun = path.strip_suffix("_type").or(path.strip_suffix("_id"))?;
-        let (kind, id) = (format!("{noun}_type"), format!("{noun}_id"));
-        let is_given = self.is_overridden(&id) && !self.is_skipped(&id)
-            || self
-                .rules
-                .get(&id)
-                .is_some_and(|one| one.reference.is_some());
-        let is_argument = |path| self.attribute(path).is_some_and(super::is_argument);
-        (is_given && is_argument(&kind) && is_argument(&id)).then_some([kind, id])
+/// Lets the update point at a second object where the overrides give it no other placeholder than the create.
+pub fn vary_placeholders(plan: &mut TestPlan) {
+    let given = plan.overrides["create"].as_object().cloned();
+    for (path, value) in given.unwrap_or_default() {
+        let has_other = plan.overrides["update"]
+            .get(&path)
+            .is_some_and(|update| *update != value);
+        if has_other || !plan.is_updated(&path) || plan.is_key(&path) {
+            continue;
+        }
+        let Some(reference) = placeholder_reference(plan, &path, value) else {
+            continue;
+        };
+        if let Some(Json::Object(update)) = plan.overrides.get_mut("update") {
+            update.remove(&path);
+        }
+        plan.references.insert(path, reference);
     }
+}
+
+/// The reference for a value whose placeholders all name one type.
+fn placeholder_reference(plan: &TestPlan, path: &str, value: Json) -> Option<Reference> {
+    let texts = body::texts(&value);
+    let names = Vec::from_iter(
+        texts
+            .iter()
+            .flat_map(|text| placeholders(text))
+            .map(|name| format!("{{{name}}}")),
+    );
+    let mut reference = plan.references.get(names.first()?)?.clone();
+    let is_alike = |name| {
+        plan.references
+            .get(name)
+            .is_some_and(|other: &Reference| other.type_name == reference.type_name)
+    };
+    // The other members of an object are tested one by one.
+    let attribute = plan.attribute(path)?;
+    let has_own_members =
+        matches!(attribute.kind, Kind::Object(_)) && id_member(attribute).is_none();
+    if has_own_members || !names.iter().all(is_alike) {
+        return None;
+    }
+    reference.is_parent = false;
+    if value != json!(names[0]) && value != json!([names[0]]) {
+        reference.is_needed = false;
+        reference.embedding = Embedding::Template(value);
+    }
+    Some(reference)
 }

@@ -167,10 +167,22 @@ fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> b
         && attribute.sent != Sent::Never
         && !attribute.validators.iter().any(Validator::is_relation)
         && !has_word(path, &RISKY)
-        && !(is_risky(path) && may_be_flag(path, attribute))
+        && !(is_risky(path) && may_be_flag(path, attribute) && !ranks_own_children(test_plan, path))
         && (!takes_known_values(path) || is_known)
         && !path.starts_with("timeouts")
         && path != test_plan.resource.protected_by
+}
+
+/// Whether a flag such as `is_default` only ranks the children of a parent that the run has created.
+fn ranks_own_children(test_plan: &TestPlan, path: &str) -> bool {
+    let mut parameters = test_plan
+        .resource
+        .operations
+        .create
+        .path_parameters
+        .values();
+    let has_own_parent = parameters.any(|name| test_plan.references.contains_key(name));
+    has_own_parent && !has_word(path, &["global", "master", "public"])
 }
 
 /// Whether an id such as `part_id` is a text that the user chooses: it has a length, and no format.

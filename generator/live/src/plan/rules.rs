@@ -142,6 +142,10 @@ impl Rule {
         (self.reference, self.skip) = (other.reference, other.skip);
     }
 
+    pub fn has_source(&self) -> bool {
+        self.source_count() > 0
+    }
+
     pub fn fall_back_to(&mut self, value: Json) {
         if self.source_count() == 0 {
             self.values.push(value);

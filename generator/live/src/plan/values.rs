@@ -1,15 +1,18 @@
 //! Builds the first configuration of a live test's object: the smallest valid one that cannot affect existing objects.
 //! It contains a *marker*, the unique text by which the test recognises the object.
 
+mod formats;
 mod meaning;
 mod overrides;
 mod samples;
 
-pub use meaning::{is_command, is_object_number, is_setting, may_address};
+pub use formats::Format;
+pub use meaning::{is_command, is_id, is_numeric_key, is_object_number, is_setting, may_address};
 pub(super) use overrides::for_resource;
 
-use super::names;
+use super::references::Embedding;
 use super::validators::{choices, conflicting_attributes, fits, has_form};
+use super::{Reference, ids, names, referring};
 use super::{TestPlan, candidates, is_argument};
 use crate::body;
 use gen_emit::view;
@@ -32,6 +35,8 @@ pub struct Adjustments {
     pub values: BTreeMap<String, Json>,
     /// The same for updates.
     pub samples: BTreeMap<String, Json>,
+    /// The formats that the server asked for, by argument.
+    pub formats: BTreeMap<String, Format>,
     /// Whether the smallest configuration has optional texts too.
     pub needs_texts: bool,
     /// Whether optional texts are left out of every create.
@@ -138,14 +143,74 @@ impl Sampler<'_> {
         let mut config = view::configuration(&attributes)
             .ok_or("no valid value was found for a required argument")?;
         self.make_unique(&attributes, &mut config, given);
-        let command = attributes
-            .iter()
-            .find_map(|(name, one)| command_in(name, one, &config[name]));
-        match command {
-            Some(path) => Err(format!(
+        // The fixture fills in the references that are members of an object.
+        for path in test_plan
+            .references
+            .keys()
+            .filter(|path| test_plan.references[*path].is_needed)
+        {
+            body::set(&mut config, path, Json::Null);
+        }
+        for (name, attribute) in &attributes {
+            self.check_sample(name, attribute, &config[name])?;
+        }
+        Ok(config)
+    }
+
+    /// Refuses a made-up value that has a command, or may have another object's id.
+    pub(super) fn check_sample(
+        &self,
+        path: &str,
+        attribute: &Attribute,
+        value: &Json,
+    ) -> Result<(), String> {
+        if let Some(path) = command_in(path, attribute, value) {
+            return Err(format!(
                 "the server may run `{path}`, so the test makes up no value for it"
-            )),
-            None => Ok(config),
+            ));
+        }
+        match self.test_plan.invented_id(path, attribute, value) {
+            Some(path) => Err(ids::advice(&path)),
+            None => Ok(()),
+        }
+    }
+
+    /// The value by which the argument at `path` refers to the object with this `state`.
+    ///
+    /// # Errors
+    /// The value needs other members, for which there is no safe sample.
+    pub fn referring(
+        &self,
+        path: &str,
+        reference: &Reference,
+        state: &Json,
+    ) -> Result<Json, String> {
+        let missing = || format!("no valid value was found for `{path}`");
+        let argument = self.test_plan.attribute(path).ok_or_else(missing)?;
+        match &reference.embedding {
+            Embedding::Direct => Ok(referring(argument, state, &reference.attribute)),
+            Embedding::Template(value) => {
+                let parents = &BTreeMap::from([(reference.type_name.clone(), state.clone())]);
+                Ok(Sampler { parents, ..*self }.expand(value))
+            }
+            Embedding::Member(member) => {
+                let key = self
+                    .test_plan
+                    .attribute(&format!("{path}.{member}"))
+                    .ok_or_else(missing)?;
+                let mut entry = self
+                    .sample("entries", argument)
+                    .and_then(|list| list.get(0).cloned())
+                    .ok_or_else(missing)?;
+                body::set(&mut entry, member, Json::Null);
+                self.check_sample(path, argument, &serde_json::json!([entry]))?;
+                body::set(
+                    &mut entry,
+                    member,
+                    referring(key, state, &reference.attribute),
+                );
+                Ok(serde_json::json!([entry]))
+            }
         }
     }
 
@@ -289,7 +354,7 @@ pub fn documented(name: &str, attribute: &Attribute) -> Option<Json> {
 }
 
 /// The path of a free string in the argument's `value` that a server may run.
-pub fn command_in(path: &str, attribute: &Attribute, value: &Json) -> Option<String> {
+fn command_in(path: &str, attribute: &Attribute, value: &Json) -> Option<String> {
     let Some(members) = attribute.kind.object() else {
         let is_free = choices(attribute).is_none() && !body::texts(value).is_empty();
         return (is_free && is_command(path)).then(|| path.to_owned());

@@ -315,7 +315,8 @@ impl Writer<'_> {
     }
 
     fn request(&self, exchange: &Exchange) -> String {
-        self.with_body(&exchange.line(), &exchange.sent, LONGEST_BODY)
+        let line = self.context.server.show_request(exchange);
+        self.with_body(&line, &exchange.sent, LONGEST_BODY)
     }
 
     fn response(&self, exchange: &Exchange) -> String {

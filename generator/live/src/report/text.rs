@@ -58,7 +58,7 @@ impl Report {
         text += &match self.journaled {
             Some(count) => format!(
                 "{} of {count} journaled objects are gone\n",
-                count - self.leftovers.len()
+                count.saturating_sub(self.leftovers.len())
             ),
             None if self.replayed => format!(
                 "\n{} entries follow from the log; nothing was tested\n",

@@ -27,8 +27,8 @@ fn is_deleting(object: &Json) -> bool {
 
 impl Object {
     fn why_not_deleted(&self) -> &'static str {
-        match &self.creation {
-            Some(creation) if self.existed(&creation.body) => {
+        match () {
+            () if self.has_returned_existing() => {
                 "its create returned an object that existed before, and may have changed that object"
             }
             _ if self.ids.is_empty() => "no read or list identifies it",
@@ -36,6 +36,30 @@ impl Object {
                 "no read proves that the object with its id is still this run's; check it, then delete it or the journal"
             }
         }
+    }
+
+    /// The paths below which its children are created. Without a read, only its delete shows one.
+    fn own_paths(&self) -> Vec<String> {
+        if self.is_singleton() {
+            return Vec::new();
+        }
+        let deletes = self.delete.iter().filter(|route| {
+            route.path.trim_end_matches('/').ends_with('}') && route.path != self.create.path
+        });
+        let requests = deletes.filter_map(|route| route.request(self.ids.last()?));
+        self.paths()
+            .chain(requests.map(|request| request.path))
+            .collect()
+    }
+
+    /// Whether nothing rules out that an element of the list is this object.
+    fn may_be(&self, element: &Json) -> bool {
+        let has_id = self
+            .own_key()
+            .and_then(|key| Some(self.has_key(element, key, self.ids.last()?.get(key)?)));
+        let is_possible =
+            has_id.unwrap_or(self.name.is_none()) || crate::marks::is_marked(element, &self.marker);
+        is_possible && !self.existed(element)
     }
 
     /// Whether `found`, its current representation, shows that it was deleted.
@@ -80,7 +104,7 @@ impl Server {
     /// Marks the object as gone, and the objects below its URL unless they can still be read.
     pub async fn mark_gone(&self, index: usize) {
         let object = self.object(index);
-        let paths: Vec<_> = object.paths().filter(|_| !object.is_singleton()).collect();
+        let paths = object.own_paths();
         for other in self.remaining().into_iter().filter(|other| *other > index) {
             let child = self.object(other);
             let is_child = child.type_name != object.type_name
@@ -89,6 +113,7 @@ impl Server {
                 self.update(other, |child| child.stage = Stage::Gone);
             }
         }
+        self.journal_renamed_copies(&object).await;
         self.update(index, |object| object.stage = Stage::Gone);
     }
 
@@ -146,6 +171,7 @@ impl Server {
                 self.delete(index, &created.unwrap_or_default(), patience)
                     .await?;
             }
+            _ if self.has_left_list(index).await => {}
             _ => return Err(self.with_failed_read(&object, object.why_not_deleted())),
         }
         self.mark_gone(index).await;
@@ -159,64 +185,48 @@ impl Server {
         };
         match self.traffic().into_iter().rfind(is_its) {
             Some(read) if read.status >= 400 => {
-                format!("{} returned {}, so {reason}", read.line(), read.status)
+                format!(
+                    "{} returned {}, so {reason}",
+                    self.show_request(&read),
+                    read.status
+                )
             }
             _ => reason.to_owned(),
         }
     }
 
-    /// Journals a copy of the object for each value that its writes had for one of `parameters`, the optional query
-    /// parameters of its delete. A write by name may have stored it in that namespace, where its own routes do not look.
-    pub fn journal_copies(&self, index: usize, parameters: &[&str]) {
+    /// Whether an object that no read finds has gone despite an error, or with another object: the complete list lacks it.
+    async fn has_left_list(&self, index: usize) -> bool {
         let object = self.object(index);
-        let Some(creation) = object
-            .creation
-            .as_ref()
-            .filter(|one| one.is_success() && object.is_named_by(object.id()))
-        else {
-            return;
-        };
-        // A search has found and deleted it at its own URL, and has sent it no update.
-        if object.is_searched && !object.is_alive() && object.history.accepted.is_none() {
-            return;
-        }
-        let created = super::history::strings(&creation.sent);
-        for pair in created
-            .union(&object.history.strings)
-            .filter(|(name, _)| parameters.contains(&name.as_str()))
-        {
-            let scoped =
-                |route: &Option<super::Route>| route.as_ref()?.with_query(&pair.0, &pair.1);
-            let Some((read, delete)) = scoped(&object.read).zip(scoped(&object.delete)) else {
-                continue;
-            };
-            let mut copy = object.clone();
-            (copy.read, copy.delete, copy.list) = (Some(read), Some(delete), None);
-            (copy.stage, copy.history) = (Stage::Created, Default::default());
-            // If no read has found the object, the copy takes its place, and is reported unless it is found.
-            let has_moved = created.contains(pair) && !object.history.has_seen();
-            copy.creation.take_if(|_| !has_moved);
-            self.state().objects.push(copy);
-            self.update(index, |object| {
-                if has_moved {
-                    object.stage = Stage::Gone;
-                }
-            });
-        }
-    }
-
-    /// Whether a new element of the list may be this object, which has no name and whose create got no response.
-    async fn may_be_listed(&self, object: &Object) -> bool {
-        let is_answered = object.creation.as_ref().is_some_and(|one| one.is_success());
-        if is_answered
-            || object.name.is_some()
-            || !object.ids.is_empty()
-            || object.existing_objects.is_none()
-        {
+        let has_lost_target = object
+            .references
+            .iter()
+            .any(|target| self.object(*target).stage == Stage::Gone);
+        let has_cause = object.history.has_tried_delete || has_lost_target;
+        let was_found = object.history.was_listed || object.history.has_seen();
+        if !(has_cause && was_found) {
             return false;
         }
+        let Some((listed, true)) = self.list(&object).await else {
+            return false;
+        };
+        !listed.iter().any(|element| object.may_be(element))
+    }
+
+    /// Whether the list has an element that may be this object, although nothing proves that: its create was not confirmed,
+    /// or the evidence was lost with a killed run.
+    async fn may_be_listed(&self, object: &Object) -> bool {
+        let is_confirmed = object
+            .creation
+            .as_ref()
+            .is_some_and(|creation| creation.is_success());
+        let is_read_by_id = object.read.is_some() && !object.ids.is_empty();
+        if is_confirmed || is_read_by_id || object.name.is_some() {
+            return false;
+        }
+        self.allow_reuse();
         let (listed, _) = self.list(object).await.unwrap_or_default();
-        (listed.iter()).any(|one| !object.existed(one) && !body::mentions(one, &self.token))
+        listed.iter().any(|element| object.may_be(element))
     }
 
     /// Whether the list still has an object that is missing at its id, although nothing has deleted it.
@@ -241,6 +251,7 @@ impl Server {
 
     /// Also finds an object that appears late, or that an unconfirmed rename has moved.
     async fn look_everywhere(&self, index: usize) -> Lookup {
+        self.allow_reuse();
         let object = self.object(index);
         let mut found = self.look_up(index).await;
         let deadline = Instant::now() + APPEARANCE;
@@ -254,22 +265,7 @@ impl Server {
         if matches!(found, Lookup::Found(_)) || object.ids.is_empty() {
             return found;
         }
-        let name = |id: &super::Parameters| {
-            let renamed = |value: &String| {
-                value.replace(&object.marker, &crate::plan::renamed(&object.marker))
-            };
-            id.iter()
-                .map(|(name, value)| (name.clone(), renamed(value)))
-                .collect::<super::Parameters>()
-        };
-        let mut others: Vec<_> = object
-            .ids
-            .iter()
-            .cloned()
-            .chain(object.ids.first().map(name))
-            .collect();
-        others.retain(|id| id != object.id());
-        for id in others {
+        for id in object.other_ids() {
             if let found @ Lookup::Found(_) = self.read(index, &id).await {
                 return found;
             }
@@ -348,7 +344,9 @@ impl Server {
             match found {
                 Lookup::Found(found) if object.is_soft_deleted(&found) => return Ok(()),
                 Lookup::Missing => return Ok(()),
-                Lookup::Unknown if deleted.is_success() => return Ok(()),
+                Lookup::Unknown if deleted.is_success() || self.has_left_list(index).await => {
+                    return Ok(());
+                }
                 _ if deleted.is_success() && object.is_singleton() => return Ok(()),
 
                 found if started.elapsed() < patience(&found) => sleep(pause).await,
@@ -358,7 +356,7 @@ impl Server {
                     }
                     return Err(format!(
                         "{} returned {}, and it is still there",
-                        deleted.line(),
+                        self.show_request(&deleted),
                         deleted.status
                     ));
                 }

@@ -62,8 +62,7 @@ impl Server {
     fn has_hit_existing(&self, type_name: &str) -> bool {
         self.state().objects.iter().any(|one| {
             let is_unfound = one.type_name == type_name && one.is_alive() && one.ids.is_empty();
-            let creation = one.creation.as_ref().filter(|_| is_unfound);
-            creation.is_some_and(|creation| creation.status != 202 && one.existed(&creation.body))
+            is_unfound && one.has_returned_existing()
         })
     }
 
@@ -206,6 +205,9 @@ impl Server {
             object.existing_objects = Some(existing_objects);
             return None;
         }
+        if may_be_old {
+            self.allow_reuse();
+        }
         let (elements, is_complete) = self.list(object).await?;
         let mut foreign = elements.clone();
         {
@@ -254,11 +256,14 @@ impl Server {
             object.creation = Some(exchange.clone());
             object.stage = match exchange.status {
                 400..500 => Stage::Rejected,
-                _ if is_repeated => Stage::Gone,
+                _ if is_repeated && !object.is_parent(&exchange.body) => Stage::Gone,
                 _ if object.stage == Stage::Borrowed => Stage::Borrowed,
                 200..300 if exchange.status != 202 => Stage::Created,
                 _ => Stage::Uncertain,
             };
+            object.may_remain = object.stage == Stage::Rejected
+                && !matches!(exchange.status, 401 | 429)
+                && !object.is_singleton();
             if object.is_created_in_place() && exchange.is_success() {
                 object.ids.push(object.parents.clone());
             }

@@ -21,6 +21,15 @@ pub struct History {
     /// The accepted delete.
     #[serde(skip)]
     pub deletion: Option<Exchange>,
+    /// Whether a delete was sent, whatever its response.
+    #[serde(skip)]
+    pub has_tried_delete: bool,
+    /// Whether a list has shown the object, so that its absence there means something.
+    #[serde(skip)]
+    pub was_listed: bool,
+    /// The response bodies of the updates that sent another name.
+    #[serde(skip)]
+    pub renames: Vec<Json>,
     /// The latest update that the server has accepted.
     #[serde(skip)]
     pub accepted: Option<Exchange>,

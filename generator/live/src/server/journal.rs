@@ -1,6 +1,6 @@
 //! Saves the live test's objects to a file after each change, so that `--cleanup` can delete them if the run is killed.
 
-use super::{Object, Server};
+use super::{Object, Server, Stage};
 use serde::{Deserialize, Serialize};
 
 /// Replaces the journal's file durably; `None` removes it.
@@ -42,8 +42,13 @@ impl Journal {
 
 impl Server {
     pub(super) fn save(&self) -> Result<(), String> {
-        let remaining = self.remaining().into_iter().rev();
-        let objects: Vec<_> = remaining.map(|index| self.record_of(index)).collect();
+        let mut indexes = [self.remaining(), self.unverified_rejections()].concat();
+        indexes.sort_unstable();
+        indexes.dedup();
+        let objects: Vec<_> = indexes
+            .into_iter()
+            .map(|index| self.record_of(index))
+            .collect();
         if objects.is_empty() {
             return (self.run.store)(None);
         }
@@ -59,6 +64,9 @@ impl Server {
     /// The object as it is journaled, without secrets. If its id is a secret, it is found again by its marker.
     fn record_of(&self, index: usize) -> Object {
         let mut object = self.object(index);
+        if object.stage == Stage::Rejected {
+            object.stage = Stage::Uncertain;
+        }
         // A proven id needs no protection from the objects that existed before.
         object.existing_objects.take_if(|_| !object.ids.is_empty());
         (object.ids).retain(|id| id.values().all(|value| self.mask(value) == *value));

@@ -5,10 +5,9 @@ use super::route::split_link;
 use super::{Exchange, Object, Parameters, Route, Server, Stage, decoded};
 use crate::body::{self, elements, members};
 use crate::marks;
-use gen_model::model::Told;
+
 use serde_json::Value as Json;
 use tfsdk_conventions::absence::OF_TEST_OBJECTS;
-use tfsdk_rest::observe::HttpRequest;
 
 const MOST_GUESSES: usize = 10;
 const MOST_PAGES: usize = 50;
@@ -54,12 +53,17 @@ impl Server {
     pub async fn verify_id(&self, index: usize, id: Parameters) -> bool {
         let object = self.object(index);
         if object.read.is_some() {
-            return self.read(index, &id).await.found().is_some();
+            let is_found = self.read(index, &id).await.found().is_some();
+            if is_found {
+                self.allow_reuse();
+            }
+            return is_found;
         }
         let is_proved = object.list.is_none() && object.is_named_by(&id)
             || self.verify_without_read(index, &id).await;
         if is_proved {
             self.remember(index, &id, None);
+            self.allow_reuse();
         }
         is_proved
     }
@@ -80,6 +84,7 @@ impl Server {
     pub(super) async fn look_in_list(&self, index: usize) -> Lookup {
         let found = self.find_listed(&self.object(index)).await;
         let object = &mut self.state().objects[index];
+        object.history.was_listed |= matches!(found, Lookup::Found(_));
         match &found {
             _ if object.read.is_some() || object.history.deletion.is_some() => {}
             Lookup::Found(element) => object.see(element),
@@ -116,38 +121,7 @@ impl Server {
 
     pub(super) async fn read_raw(&self, object: &Object, id: &Parameters) -> Option<Exchange> {
         let request = object.read.as_ref()?.request(id)?;
-        match self.take_providers_read(&request) {
-            Some(read) => Some(read),
-            None => self.fetch(&request).await,
-        }
-    }
-
-    /// The response that the provider has just got for the same `GET`. It is as raw as a new one, and serves once.
-    fn take_providers_read(&self, request: &HttpRequest) -> Option<Exchange> {
-        let last = self.worker().traffic.last()?.clone();
-        let parts = |one: &HttpRequest| {
-            (
-                one.method,
-                one.path.clone(),
-                one.query.clone(),
-                one.server.clone(),
-            )
-        };
-        if last.is_raw
-            || last.is_write()
-            || !matches!(last.status, 200 | 404)
-            || parts(&last.request) != parts(request)
-            || last.request.body != request.body
-        {
-            return None;
-        }
-        let read = Exchange {
-            is_raw: true,
-            ..last
-        };
-        self.follow_wait(&read);
-        self.worker().traffic.push(read.clone());
-        Some(read)
+        self.fetch(&request).await
     }
 
     /// Tries the ids that the create and the list suggest.
@@ -156,17 +130,6 @@ impl Server {
         let Some(read) = &object.read else {
             return Lookup::Unknown;
         };
-        let created = object.creation.iter().flat_map(|one| {
-            let stated = match &object.id_source {
-                Some(Told::Answer(pointer)) => one.body.pointer(pointer).cloned(),
-                Some(Told::Header(name)) => one.header(name).map(Json::from),
-                None => None,
-            };
-            stated
-                .into_iter()
-                .chain(one.header("location").map(Json::from))
-                .chain([one.body.clone(), one.sent.clone()])
-        });
         let mut by_name = Lookup::Unknown;
         if let Some(id) = object.id_by_name() {
             by_name = self.read(index, &id).await;
@@ -174,11 +137,10 @@ impl Server {
                 return by_name;
             }
         }
-        let sources = created.chain([object.task.clone()]).collect();
-        if let Some(found) = self.first_proved(index, read, sources).await {
+        if let Some(found) = self.first_proved(index, read, object.id_sources()).await {
             return found;
         }
-        match self.find_listed(&object).await {
+        match self.look_in_list(index).await {
             Lookup::Found(element) => self
                 .first_proved(index, read, vec![element])
                 .await
@@ -355,9 +317,10 @@ impl Server {
                     .collect::<Vec<_>>(),
             );
             let count = all.len() - known;
-            let is_found = all[known..]
-                .iter()
-                .any(|one| body::is_marked(one, &object.marker));
+            let is_found = all[known..].iter().any(|element| {
+                body::is_marked(element, &object.marker)
+                    || is_expected && object.is_listed_as(element) == Some(true)
+            });
             is_short = match number {
                 2 => {
                     count < SMALLEST_PAGE && !has_more(&page, count) && next_query(&page).is_none()

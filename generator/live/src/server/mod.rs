@@ -3,13 +3,18 @@
 //! `guard` lets a write through only if it creates a test object or targets one. It passes a create to `creation`,
 //! which asks `vacancy` whether the name is free, and any other write to `ownership`. That decides by the evidence in
 //! `object`: its *marker* (a unique text in its values), the `existing_objects` before it, and its `history`. `locate`
-//! finds objects, `journal` persists them, and `cleanup` deletes them.
+//! finds objects, `journal` persists them, and `cleanup` deletes them, also their `copies` and what a `failed_create`
+//! has left.
 
+mod access;
 mod cleanup;
 mod collision;
+mod copies;
+mod create_response;
 mod creation;
 mod exchange;
 mod existing_objects;
+mod failed_create;
 mod form;
 mod guard;
 mod history;
@@ -21,6 +26,7 @@ mod object;
 mod ownership;
 mod reroute;
 mod restore;
+mod reuse;
 mod route;
 mod secrets;
 mod vacancy;
@@ -44,10 +50,6 @@ use std::time::Duration;
 use tfsdk_rest::Client;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
 use tokio::sync::RwLock;
-
-/// So many denials without an accepted write in between mean bad credentials. A 403 counts once for each path,
-/// because some servers return it for a body that they dislike.
-const MOST_DENIALS: usize = 3;
 
 /// The server as one worker sees it. A worker runs one test at a time, concurrently with other workers.
 pub struct Server {
@@ -101,6 +103,10 @@ struct Worker {
     /// Operations that read although their method is not `GET`.
     searches: Vec<Route>,
     traffic: Vec<Exchange>,
+    /// The latest exchange, which outlasts `traffic`.
+    latest: Option<Exchange>,
+    /// Whether `latest` may serve as the response to the next raw read.
+    may_reuse: bool,
     wait: Option<lag::Wait>,
     has_waited_without_change: bool,
     is_cleaning: bool,
@@ -307,6 +313,19 @@ impl Server {
         self.mask(&redacted.to_string())
     }
 
+    /// `GET /pets?name=rex`, without secrets.
+    pub fn show_request(&self, exchange: &Exchange) -> String {
+        let pair = |(name, value): &(String, String)| {
+            let name = decoded(name);
+            let plain = serde_json::json!({&name: decoded(value)});
+            let shown = self.state().secrets.redact(&plain, &self.token);
+            format!("{name}={}", shown[&name].as_str().unwrap_or(MASK))
+        };
+        let query = Vec::from_iter(exchange.request.query.iter().map(pair)).join("&");
+        let separator = if query.is_empty() { "" } else { "?" };
+        self.mask(&format!("{}{separator}{query}", exchange.line()))
+    }
+
     /// Sends a request of the test's own, which passes the same guard as the provider's.
     pub async fn send(&self, request: &HttpRequest) -> Result<Exchange, String> {
         self.admit(request).await?;
@@ -320,12 +339,14 @@ impl Server {
     async fn admit(&self, request: &HttpRequest) -> Result<(), String> {
         // A request that timed out has no response to wait for.
         self.worker().creating = None;
+        self.worker().may_reuse = false;
         self.worker().target = None;
         self.worker().write_lock = None;
         self.count()?;
         let write_lock = self.lock_for_write(request).await;
         Box::pin(self.authorise(request)).await?;
         self.worker().write_lock = write_lock;
+        self.worker().latest = None;
         Ok(())
     }
 
@@ -351,7 +372,13 @@ impl Server {
 
     /// Sends a read.
     async fn fetch(&self, request: &HttpRequest) -> Option<Exchange> {
-        self.count().ok().filter(|()| self.is_read(request))?;
+        if !self.is_read(request) {
+            return None;
+        }
+        if let Some(read) = self.reused(request) {
+            return Some(read);
+        }
+        self.count().ok()?;
         self.send_unguarded(request).await.ok()
     }
 
@@ -407,53 +434,9 @@ impl Server {
         let mut worker = self.worker();
         worker.requests += 1;
         worker.proof = None;
+        worker.may_reuse = false;
+        worker.latest = Some(exchange.clone());
         worker.traffic.push(exchange);
-    }
-}
-
-impl State {
-    /// Why the run cannot go on after this exchange.
-    fn access_failure(&mut self, exchange: &Exchange) -> Option<String> {
-        let had_response = self.has_response;
-        self.has_response |= exchange.status != 0;
-        if exchange.is_success() && exchange.is_write() {
-            (self.has_written, self.denials) = (true, Vec::new());
-        }
-        let names_credentials = || {
-            [
-                "invalid token",
-                "invalid api",
-                "credential",
-                "authenticat",
-                "expired",
-            ]
-            .iter()
-            .any(|word| crate::body::mentions(&exchange.body, word))
-        };
-        let is_denied = match exchange.status {
-            0 if !had_response => {
-                return exchange
-                    .body
-                    .as_str()
-                    .map(|why| why.trim_end_matches('.').to_owned());
-            }
-            401 => true,
-            403 => !self.has_written && (exchange.is_write() || names_credentials()),
-            _ => false,
-        };
-        let path = &exchange.request.path;
-        if is_denied && (exchange.status == 401 || !self.denials.contains(path)) {
-            self.denials.push(path.clone());
-        }
-        let is_certain = !self.has_written && (exchange.status == 401 || names_credentials());
-        (is_denied && (is_certain || self.denials.len() >= MOST_DENIALS)).then(|| {
-            format!(
-                "the server rejects the credentials: {} returned {}; correct the provider's \
-                 environment variables and run again",
-                exchange.line(),
-                exchange.status
-            )
-        })
     }
 }
 

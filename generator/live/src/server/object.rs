@@ -8,7 +8,7 @@ use super::history::History;
 use super::keys::is_id;
 use super::restore::Original;
 use super::route::{Parameters, Route};
-use crate::body::{self, covers, members};
+use crate::body::{self, members};
 use crate::marks::{has_mark, is_mark, is_marked};
 use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete, Told};
 use serde::{Deserialize, Serialize};
@@ -84,6 +84,9 @@ pub struct Object {
     /// Whether this process checked its create. An object from a journal is trusted less.
     #[serde(skip)]
     pub was_checked: bool,
+    /// Whether its create was rejected, and nothing has looked for it since.
+    #[serde(skip)]
+    pub may_remain: bool,
     /// A name without the marker that addresses it, and was free just before the create.
     #[serde(skip)]
     pub free_name: Option<String>,
@@ -171,6 +174,7 @@ impl Object {
             history: History::default(),
             references: Vec::new(),
             was_checked: false,
+            may_remain: false,
             free_name: None,
             is_read_guessed: false,
             original: None,
@@ -314,7 +318,7 @@ impl Object {
     pub fn is_listed_as(&self, element: &Json) -> Option<bool> {
         let key = self
             .own_key()
-            .filter(|_| self.read.is_none() && self.history.has_seen())?;
+            .filter(|_| self.read.is_none() && (self.history.has_seen() || !self.was_checked))?;
         let is_same = self.history.proves(element) || self.history.is_remnant(element);
         Some(self.has_key(element, key, self.ids.last()?.get(key)?) && is_same)
     }
@@ -441,35 +445,9 @@ impl Object {
 
     /// Whether the complete list lacked `found` before the create. A 201 proves nothing: a get-or-create returns it for
     /// somebody else's object too.
-    fn is_new(&self, found: &Json) -> bool {
+    pub(super) fn is_new(&self, found: &Json) -> bool {
         (self.existing_objects.as_ref())
             .is_some_and(|one| one.is_complete && !one.contains_object(found))
-    }
-
-    /// Whether `found` has the id that the create returned, or else the values that it sent.
-    fn agrees_with_create(&self, found: &Json) -> bool {
-        let Some(creation) = self.creation.as_ref().filter(|one| one.is_success()) else {
-            return false;
-        };
-        let found = members(found);
-        let mut ids = members(&creation.body);
-        ids.retain(|one| one.key().ends_with("id") || is_id(&one.key()));
-        let only = ids.first().filter(|_| ids.len() == 1);
-        let id = ids.iter().find(|one| is_id(&one.key())).or(only).cloned();
-        let id = id.filter(|_| creation.status != 202);
-        let compare = |one: &body::Member| {
-            let other = found.iter().find(|other| other.key() == one.key())?;
-            body::text(one.value).map(|_| covers(other.value, one.value))
-        };
-        let sent = members(&creation.sent);
-        let contradicts_marker = sent
-            .iter()
-            .any(|one| has_mark(one.value, &self.marker) && compare(one) == Some(false));
-        let verdicts: Vec<_> = sent.iter().filter_map(compare).collect();
-        match id.as_ref().and_then(compare) {
-            Some(is_same) => is_same && !contradicts_marker,
-            None => !verdicts.is_empty() && !verdicts.contains(&false),
-        }
     }
 
     /// The delete request, if it can address nothing but this object.

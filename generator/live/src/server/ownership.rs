@@ -116,6 +116,8 @@ impl Server {
             own.all(|(name, value)| object.has_key(found, name, value))
         };
         if object.list.is_some() {
+            // Like a read, a list is proof until the next request.
+            self.allow_reuse();
             let found = self.look_in_list(index).await.found().filter(has_id);
             return found.is_some_and(|one| {
                 object.history.deletion.is_none() || is_marked(&one, &object.marker)
@@ -172,6 +174,10 @@ impl Server {
     pub(super) fn note_write(&self, target: &Target, write: &Exchange) {
         let mut state = self.state();
         let object = &mut state.objects[target.index];
+        object.history.has_tried_delete |= target.is_deleted;
+        if !target.is_deleted {
+            object.note_rename(write);
+        }
         // The target may be another object with a name of the run.
         if object.history.has_seen() && object.read.is_some() && !object.ids.contains(&target.id) {
             return;

@@ -1,10 +1,12 @@
 //! Finds the resource that an argument such as `team_id` refers to, for pages, tests and `gen import`.
 //!
 //! `parents` goes by the paths of operations. For other arguments the schema of the referenced object decides, then a
-//! collection of that name beside or above the argument's own. `distant` looks in the rest of the API.
+//! collection of that name beside or above the argument's own. `distant` looks in the rest of the API. `typed` reads
+//! the target from the value of another argument.
 
 mod distant;
 pub mod parents;
+mod typed;
 
 use crate::model::{Attribute, Fact, Form, Kind, Literal, Presence, Provider, Resource, Validator};
 use crate::naming;
@@ -101,7 +103,14 @@ impl<'a> References<'a> {
             .by_schema(owner, site)
             .map(|one| (one, Evidence::Schema));
         let (type_name, evidence) = by_schema.or_else(nearby).or_else(|| argument.target())?;
-        let key = key_attribute(&self.provider.resources[type_name], name, attribute)?;
+        let target = &self.provider.resources[type_name];
+        let key = key_attribute(target, name, attribute)?;
+        if type_name != owner
+            && evidence != Evidence::Schema
+            && is_quantity(name, attribute, target, key)
+        {
+            return None;
+        }
         Some(((type_name, key), evidence))
     }
 
@@ -254,6 +263,19 @@ impl<'a> References<'a> {
         };
         (!self.provider.resources.iter().any(is_nearer)).then_some(best)
     }
+}
+
+/// Whether a number is only named like `target`, whose keys it cannot hold.
+fn is_quantity(name: &str, argument: &Attribute, target: &Resource, key: &str) -> bool {
+    let is_number = |kind: &Kind| matches!(element(kind), Kind::Integer | Kind::Number);
+    let is_bounded = is_amount(name) || !argument.validators.is_empty();
+    let mut keys = [key, "id"]
+        .into_iter()
+        .filter_map(|key| target.attributes.find(key));
+    is_number(&argument.kind)
+        && !is_id(name, argument)
+        && !is_in_path(argument)
+        && keys.all(|key| is_uuid(key) || is_bounded && key.kind == Kind::String)
 }
 
 fn may_hold_key(attribute: &Attribute) -> bool {

@@ -1,7 +1,7 @@
 //! Replaces sample values that may address an existing object or another host with values that are unique to the live
 //! test's run. Most are built from the *marker*, the random text that identifies one test object.
 
-use super::{Sampler, choices, fits, has_form, in_days, is_deadline, meaning};
+use super::{Format, Sampler, choices, fits, has_form, in_days, is_deadline, meaning};
 use crate::body;
 use crate::marks;
 use crate::plan::names::{self, random_letters};
@@ -59,7 +59,8 @@ impl Sampler<'_> {
             }
             (Kind::Map(element), Json::Object(all)) => {
                 for (key, one) in all {
-                    self.make_value_unique(key, attribute, element, one);
+                    let name = if one.is_number() { name } else { key };
+                    self.make_value_unique(name, attribute, element, one);
                 }
             }
             _ if choices(attribute).is_some() => {}
@@ -128,6 +129,10 @@ impl Sampler<'_> {
         let plain = Attribute::default();
         let snake_case = gen_model::naming::attribute(name).unwrap_or_default();
         let is_key = meaning::is_id(&snake_case, &plain)
+            || self
+                .test_plan
+                .named_collection(&snake_case, &plain)
+                .is_some()
             || may_refer && (id::is_name(name) || meaning::number_may_refer(&snake_case, &plain));
         match value {
             Json::Array(all) => all
@@ -137,15 +142,9 @@ impl Sampler<'_> {
                 .iter_mut()
                 .for_each(|(key, one)| self.replace_ids(key, may_refer, one)),
             Json::Number(_) if is_key => *value = UNUSED_IDS.into(),
-            Json::String(_) if is_key => *value = self.marker.into(),
+            Json::String(text) if is_key || text == "example" => *value = self.marker.into(),
             _ => {}
         }
-    }
-
-    /// Whether an argument is called like one of the API's collections.
-    fn names_objects(&self, name: &str) -> bool {
-        let last = name.rsplit(['_', '.']).next().unwrap_or(name);
-        self.test_plan.nouns.get(last) == Some(&true) && !gen_emit::view::is_amount(name)
     }
 
     /// A replacement for a number that may be an id or a key; `None` if the sample can stay.
@@ -153,14 +152,10 @@ impl Sampler<'_> {
         let is_own = self.test_plan.resource.import.iter().any(|one| one == name);
         let range = match () {
             () if attribute.default.is_some() => return None,
+            () if meaning::is_id(name, attribute) => (UNUSED_IDS, 100_000_000),
             () if meaning::is_numeric_key(name) && name.contains("port") => (20_000, 10_000),
             () if meaning::is_numeric_key(name) => (2_000, 2_000),
-            () if is_own
-                || meaning::number_may_refer(name, attribute)
-                || self.names_objects(name) =>
-            {
-                (UNUSED_IDS, 100_000_000)
-            }
+            () if is_own || meaning::number_may_refer(name, attribute) => (UNUSED_IDS, 100_000_000),
             () => return None,
         };
         let highest = attribute.validators.iter().find_map(|check| match check {
@@ -182,6 +177,9 @@ impl Sampler<'_> {
 
     /// A replacement for a string that may be a URL, an address, a password or a name; `None` if the sample can stay.
     fn replacement(&self, name: &str, attribute: &Attribute, sample: &str) -> Option<String> {
+        if let Some(text) = self.formatted(name, attribute, sample) {
+            return Some(text);
+        }
         if let Some(address) = self.address(name, attribute, sample) {
             return Some(address);
         }
@@ -238,6 +236,18 @@ impl Sampler<'_> {
         Some(marked.unwrap_or_else(|| names::scrambled(attribute, sample)))
     }
 
+    /// A value in the format that the server has asked for, or an address where the document has no sample.
+    fn formatted(&self, name: &str, attribute: &Attribute, sample: &str) -> Option<String> {
+        let format = match self.adjustments.formats.get(name) {
+            Some(format) => *format,
+            None if sample.starts_with("example") => {
+                Format::of(name, attribute).filter(|format| format.is_address())?
+            }
+            None => return None,
+        };
+        Some(format.sample(self.marker)).filter(|text| fits(attribute, text))
+    }
+
     /// A UUID or a network address that is derived from the marker.
     fn address(&self, name: &str, attribute: &Attribute, sample: &str) -> Option<String> {
         let (marker, has_lengths) = (self.marker, |separator, lengths: &[usize]| {
@@ -247,7 +257,7 @@ impl Sampler<'_> {
                 .eq(lengths.iter().copied())
         });
         let (host, prefix) = sample.split_once('/').unwrap_or((sample, ""));
-        let is_guess = sample.starts_with("example");
+
         let last = name.rsplit('_').next().unwrap_or(name);
         Some(match (host.parse(), prefix) {
             _ if has_form(attribute, Form::Uuid) || has_lengths('-', &[8, 4, 4, 4, 12]) => {
@@ -261,8 +271,7 @@ impl Sampler<'_> {
             (Ok(IpAddr::V6(_)), "") => marks::ipv6(marker, 1),
             (Ok(IpAddr::V6(_)), "128") => marks::ipv6(marker, 1) + "/128",
             (Ok(IpAddr::V6(_)), _) => marks::ipv6(marker, 0) + "/64",
-            _ if is_guess && last == "ip" => marks::ipv4(marker),
-            _ if is_guess && last == "cidr" => marks::ipv4_network(marker),
+
             _ => return None,
         })
     }

@@ -1,0 +1,114 @@
+//! Plans a pair of arguments such as `owner_type` and `owner_id`. Either alone could point at somebody else's object.
+
+use super::{Rule, TestPlan, arguments, choices, is_argument};
+use crate::body;
+use gen_emit::view::References;
+use gen_model::model::{Literal, Provider};
+use std::collections::BTreeMap;
+
+impl TestPlan {
+    /// The paths of the type and the id, if `path` is one of them.
+    pub fn pair(&self, path: &str) -> Option<&[String; 2]> {
+        self.pairs
+            .iter()
+            .find(|pair| pair.iter().any(|own| own == path))
+    }
+
+    /// The [`Self::pair`], if its id has a value or a target.
+    pub fn generic_reference(&self, path: &str) -> Option<[String; 2]> {
+        let pair @ [_, id] = self.pair(path)?;
+        let is_given =
+            !self.overrides["create"][id].is_null() || !self.overrides["update"][id].is_null();
+        let has_target = self
+            .rules
+            .get(id)
+            .is_some_and(|rule| rule.reference.is_some());
+        (is_given && !self.is_skipped(id) || has_target).then(|| pair.clone())
+    }
+
+    /// What the user must give, if `path` belongs to a pair without a target.
+    pub fn pair_advice(&self, path: &str) -> Option<String> {
+        let [kind, id] = self.pair(path)?;
+        if self.generic_reference(path).is_some() || self.references.contains_key(id) {
+            return None;
+        }
+        Some(format!(
+            "not tried: `{kind}` and `{id}` select another object; give `{kind}` its `values` and `{id}` a `reference` \
+             under `rules` in the `--overrides` file"
+        ))
+    }
+}
+
+/// The pairs among the plan's arguments.
+pub fn of(plan: &TestPlan) -> Vec<[String; 2]> {
+    let attributes = &plan.resource.attributes;
+    let pair = |(id, _): (String, _)| {
+        let kind = References::type_argument(attributes, &id)?;
+        let is_pair = is_argument(attributes.find(&kind)?) && !plan.is_inside_reference(&id);
+        is_pair.then_some([kind, id])
+    };
+    arguments(attributes, 1)
+        .into_iter()
+        .filter_map(pair)
+        .collect()
+}
+
+/// Adds the rules that point each pair at an object of the run, where a value of its type names a resource.
+pub fn add_rules(
+    model: &Provider,
+    plan: &mut TestPlan,
+    rules: &mut BTreeMap<String, Rule>,
+    may_create: impl Fn(&str) -> bool,
+) {
+    for [kind, id] in plan.pairs.clone() {
+        if plan.is_overridden(&id)
+            || plan.is_key(&id)
+            || rules.get(&id).is_some_and(Rule::has_source)
+        {
+            continue;
+        }
+        let finder = References::new(model);
+        let values = known_types(plan, rules.get(&kind), &kind).into_iter();
+        let mut targets =
+            Vec::from_iter(values.filter_map(|value| Some((finder.named_type(&value)?, value))));
+        // The type of a `role_id` that surely names a role only describes it.
+        let is_plain = plan.references.get(&id).is_some_and(|own| {
+            own.is_certain && targets.iter().all(|(target, _)| *target != own.type_name)
+        });
+        if is_plain || targets.is_empty() {
+            continue;
+        }
+        plan.references.remove(&id);
+        targets.retain(|(target, _)| {
+            *target != plan.type_name
+                && may_create(target)
+                && model.resources[*target].operations.delete.is_some()
+        });
+        if let Some((target, value)) = targets.into_iter().next() {
+            rules.entry(kind).or_default().fall_back_to(value.into());
+            rules.entry(id).or_default().reference = Some(target.to_owned());
+        }
+    }
+}
+
+/// The user's first value of the argument, or else those of the document.
+fn known_types(plan: &TestPlan, rule: Option<&Rule>, path: &str) -> Vec<String> {
+    if plan.is_overridden(path) {
+        return Vec::from_iter(
+            ["create", "update"]
+                .iter()
+                .find_map(|step| body::text(&plan.overrides[step][path])),
+        );
+    }
+    if let Some(rule) = rule.filter(|rule| rule.has_source()) {
+        return Vec::from_iter(rule.values.first().and_then(body::text));
+    }
+    let Some(attribute) = plan.attribute(path) else {
+        return Vec::new();
+    };
+    match (choices(attribute), &attribute.example) {
+        (Some(all), _) => all.to_vec(),
+        (None, Some(Literal::String(example))) => vec![example.clone()],
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,118 @@
+//! Interprets the response to a create of the live test, which may hold the new object, its parent or an error.
+
+use super::keys::is_id;
+use super::{Object, Stage};
+use crate::body::{self, Member, covers, members};
+use crate::marks::{has_mark, is_marked};
+use gen_model::model::Told;
+use serde_json::Value as Json;
+
+/// Objects of two types do not share an id of this length by chance.
+const DISTINCTIVE: usize = 9;
+
+fn returned_id(response: &Json) -> Option<Member<'_>> {
+    let mut ids = members(response);
+    ids.retain(|member| member.key().ends_with("id") || is_id(&member.key()));
+    if ids.len() == 1 {
+        return ids.pop();
+    }
+    ids.into_iter().find(|member| is_id(&member.key()))
+}
+
+/// For each scalar of `sent` that `found` has too, whether they agree.
+fn comparisons<'a>(sent: impl IntoIterator<Item = Member<'a>>, found: &Json) -> Vec<bool> {
+    let found = members(found);
+    let scalars = sent
+        .into_iter()
+        .filter(|member| body::text(member.value).is_some());
+    let compare = |member: Member| {
+        let other = found.iter().find(|other| other.key() == member.key())?;
+        Some(covers(other.value, member.value))
+    };
+    scalars.filter_map(compare).collect()
+}
+
+impl Object {
+    /// Whether the response to its create is its parent, and so has another object's id.
+    pub(super) fn is_parent(&self, response: &Json) -> bool {
+        let id = returned_id(response).and_then(|member| body::text(member.value));
+        let is_in_path = id.is_some_and(|id| {
+            (self.owner.is_some() || id.len() >= DISTINCTIVE)
+                && self.parents.values().any(|value| *value == id)
+        });
+        let mut properties = response.as_object().into_iter().flatten();
+        let has_owners_name = self.owner.as_ref().is_some_and(|owner| {
+            properties
+                .any(|(key, value)| tfsdk_conventions::id::is_name(key) && has_mark(value, owner))
+        });
+        (is_in_path || has_owners_name) && !is_marked(response, &self.marker)
+    }
+
+    /// The values that may hold its id, the likeliest first.
+    pub(super) fn id_sources(&self) -> Vec<Json> {
+        let Some(creation) = &self.creation else {
+            return Vec::new();
+        };
+        let mut sources = Vec::from_iter(match &self.id_source {
+            Some(Told::Answer(pointer)) => creation.body.pointer(pointer).cloned(),
+            Some(Told::Header(name)) => creation.header(name).map(Json::from),
+            None => None,
+        });
+        sources.extend(creation.header("location").map(Json::from));
+        if self.is_parent(&creation.body) {
+            let mut children = body::elements(&creation.body);
+            if children.iter().any(|child| is_marked(child, &self.marker)) {
+                children.retain(|child| is_marked(child, &self.marker));
+            }
+            sources.extend(children.into_iter().rev().cloned());
+        }
+        sources.push(creation.body.clone());
+        // One list is cheaper than a read for each value of a rejected request.
+        if self.stage != Stage::Rejected || self.existing_objects.is_none() {
+            sources.push(creation.sent.clone());
+        }
+        sources.push(self.task.clone());
+        sources
+    }
+
+    /// Whether `found` has the id that the create returned, or else the values that it sent.
+    pub(super) fn agrees_with_create(&self, found: &Json) -> bool {
+        let Some(creation) = &self.creation else {
+            return false;
+        };
+        // After an error, equal values may be somebody else's, except below an object of the run.
+        if !creation.is_success() {
+            return self.owner.is_some() && self.has_sent_values(found);
+        }
+        if creation.status == 202 {
+            return self.has_sent_values(found);
+        }
+        match comparisons(returned_id(&creation.body), found)[..] {
+            [true] => {
+                let mut marked = members(&creation.sent);
+                marked.retain(|member| has_mark(member.value, &self.marker));
+                !comparisons(marked, found).contains(&false)
+            }
+            [false] if !self.is_parent(&creation.body) => false,
+            _ => self.has_sent_values(found),
+        }
+    }
+
+    pub(super) fn has_sent_values(&self, found: &Json) -> bool {
+        let sent = self
+            .creation
+            .iter()
+            .flat_map(|creation| members(&creation.sent));
+        let verdicts = comparisons(sent, found);
+        !verdicts.is_empty() && !verdicts.contains(&false)
+    }
+
+    /// Whether its create has returned an object that the list had before.
+    pub(super) fn has_returned_existing(&self) -> bool {
+        self.creation.as_ref().is_some_and(|creation| {
+            creation.status != 202
+                && !self.is_parent(&creation.body)
+                && self.existed(&creation.body)
+        })
+    }
+}

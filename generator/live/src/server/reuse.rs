@@ -1,0 +1,39 @@
+//! Saves a raw read of the live test if the worker's latest request was the same read.
+
+use super::{Exchange, Server};
+use tfsdk_rest::observe::HttpRequest;
+
+impl Server {
+    /// Lets the latest response serve the next raw read. It serves once, so that a poll sees changes.
+    pub(super) fn allow_reuse(&self) {
+        self.worker().may_reuse = true;
+    }
+
+    /// The latest response, if it may serve `request`. One that the provider got in this step is as raw as a new one.
+    pub(super) fn reused(&self, request: &HttpRequest) -> Option<Exchange> {
+        let mut worker = self.worker();
+        let is_allowed = std::mem::take(&mut worker.may_reuse);
+        let is_providers = worker.traffic.last().is_some_and(|last| !last.is_raw);
+        let latest = worker.latest.as_ref()?;
+        let is_usable = matches!(latest.status, 200 | 404) && is_same(&latest.request, request);
+        if !(is_usable && (is_allowed || is_providers)) {
+            return None;
+        }
+        let read = Exchange {
+            is_raw: true,
+            ..latest.clone()
+        };
+        worker.traffic.push(read.clone());
+        drop(worker);
+        self.follow_wait(&read);
+        Some(read)
+    }
+}
+
+fn is_same(first: &HttpRequest, second: &HttpRequest) -> bool {
+    first.method == second.method
+        && first.path == second.path
+        && first.query == second.query
+        && first.server == second.server
+        && first.body == second.body
+}
