@@ -130,6 +130,9 @@ fn add_variant(api: &Api, position: &Position, attribute: &mut Attribute) {
     }
     checks.retain(|check| !attribute.validators.contains(check));
     attribute.validators.extend(checks);
+    attribute
+        .example
+        .take_if(|example| *example == Literal::String(String::new()));
     if let Some(format) = Format::mentioned_in(&variant.format) {
         attribute
             .example

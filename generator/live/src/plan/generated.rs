@@ -112,7 +112,7 @@ pub fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Cl
 }
 
 /// Whether its values may have no room for the marker, although they name neither an object nor a host.
-fn has_strict_format(path: &str, attribute: &Attribute) -> bool {
+pub fn has_strict_format(path: &str, attribute: &Attribute) -> bool {
     let has_pattern = attribute
         .validators
         .iter()

@@ -121,7 +121,8 @@ impl<'a> Planner<'a> {
                 return true;
             }
             reference.is_needed = false;
-            reference.is_certain
+            // Nothing else gives a list of names a second value.
+            (reference.is_certain || plan.overrides["create"][path].is_array())
                 && !reference.is_parent
                 && !plan.overrides["create"][path].is_null()
                 && plan.overrides["update"].get(path).is_none()

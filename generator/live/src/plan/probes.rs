@@ -1,7 +1,7 @@
 //! Chooses the arguments that the live test changes, and their values: from the `--overrides` file, or generated where
 //! that cannot affect other objects. Generated strings contain the object's unique *marker*.
 
-use super::generated::{generated, settings};
+use super::generated::{generated, has_strict_format, settings};
 use super::risk::{OTHER_OBJECTS, is_harmless, is_safe};
 use super::validators::{choices, has_form};
 use super::values::may_address;
@@ -51,6 +51,8 @@ pub struct Probe {
     pub in_create: bool,
     /// Whether a value near the current one may serve as the second.
     may_vary: bool,
+    /// Whether a pattern or the server has given the format of its values.
+    has_format: bool,
     /// Values for a setting whose current value shows that it is no free text.
     alternatives: Vec<Json>,
 }
@@ -76,7 +78,8 @@ impl Probe {
         // If the server or the document chose the current string, it is probably from a fixed set, or generated.
         let is_chosen = self.class == Class::Word
             && stored.is_some_and(|one| !body::is_empty(one) && !body::mentions(one, marker))
-            && !body::mentions(configured, marker);
+            && !crate::marks::has_mark(configured, marker)
+            && (configured.is_null() || !self.has_format);
         let is_new = |value: &Json| !body::covers(stored.unwrap_or(&Json::Null), value);
         let is_same = |value: &Json| {
             value == configured
@@ -269,6 +272,7 @@ impl Sampler<'_> {
             }));
             if class == Class::Word {
                 alternatives = settings(path, attribute);
+                alternatives.retain(|value| self.check_sample(path, attribute, value).is_ok());
             }
         }
         // Another type needs another id.
@@ -292,6 +296,8 @@ impl Sampler<'_> {
             class,
             is_given,
             alternatives,
+            has_format: has_strict_format(path, attribute)
+                || self.adjustments.formats.contains_key(path),
             in_create: attribute.sent != Sent::OnUpdate,
             may_vary: matches!(class, Class::Word | Class::Formatted)
                 && is_harmless(path)

@@ -202,9 +202,9 @@ impl Server {
             .references
             .iter()
             .any(|target| self.object(*target).stage == Stage::Gone);
-        let has_cause = object.history.has_tried_delete || has_lost_target;
+        let was_deleted = self.state().sent_deletes.contains(&index);
         let was_found = object.history.was_listed || object.history.has_seen();
-        if !(has_cause && was_found) {
+        if !(was_deleted || has_lost_target && was_found) {
             return false;
         }
         let Some((listed, true)) = self.list(&object).await else {

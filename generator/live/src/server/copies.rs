@@ -8,14 +8,14 @@ use serde_json::Value as Json;
 
 impl Object {
     /// The name of its create and that of its rename, in lower case.
-    fn names(&self) -> Option<[String; 2]> {
+    fn both_names(&self) -> Option<[String; 2]> {
         let first = self.name.as_ref()?.1.to_lowercase();
         let second = first.replace(&self.marker, &renamed(&self.marker));
         Some([first, second])
     }
 
     pub(super) fn note_rename(&mut self, write: &Exchange) {
-        if let Some([_, second]) = self.names()
+        if let Some([_, second]) = self.both_names()
             && (body::mentions(&write.sent, &second) || write.request.path.contains(&second))
         {
             self.history.renames.push(write.body.clone());
@@ -24,7 +24,7 @@ impl Object {
 
     /// Whether `found` itself has one of its names, and not an object inside it.
     fn shares_name_with(&self, found: &Json) -> bool {
-        let Some(((path, _), names)) = self.name.as_ref().zip(self.names()) else {
+        let Some(((path, _), names)) = self.name.as_ref().zip(self.both_names()) else {
             return false;
         };
         let key = body::normalised(path.rsplit('.').next().unwrap_or(path));

@@ -21,9 +21,6 @@ pub struct History {
     /// The accepted delete.
     #[serde(skip)]
     pub deletion: Option<Exchange>,
-    /// Whether a delete was sent, whatever its response.
-    #[serde(skip)]
-    pub has_tried_delete: bool,
     /// Whether a list has shown the object, so that its absence there means something.
     #[serde(skip)]
     pub was_listed: bool,

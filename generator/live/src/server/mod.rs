@@ -76,6 +76,8 @@ struct State {
     working: BTreeMap<String, Resource>,
     /// The types of which a deleted object has outlasted the timeout.
     lingering: BTreeSet<String>,
+    /// The objects whose delete was sent, whatever the response. A search may reset their history.
+    sent_deletes: BTreeSet<usize>,
     secrets: Secrets,
     workers: usize,
     requests: u32,

@@ -173,8 +173,11 @@ impl Server {
     /// Adds a write to the history of its target.
     pub(super) fn note_write(&self, target: &Target, write: &Exchange) {
         let mut state = self.state();
+        if target.is_deleted {
+            state.sent_deletes.insert(target.index);
+        }
         let object = &mut state.objects[target.index];
-        object.history.has_tried_delete |= target.is_deleted;
+
         if !target.is_deleted {
             object.note_rename(write);
         }

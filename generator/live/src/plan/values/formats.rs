@@ -16,10 +16,11 @@ pub enum Format {
     Language,
     Cron,
     Phone,
+    Time,
 }
 
 /// The words that name each format. Of two in one text, the earlier here applies.
-const WORDS: [(&str, Format); 12] = [
+const WORDS: [(&str, Format); 13] = [
     ("mac macaddress macaddr hwaddr", Format::Mac),
     ("cidr", Format::Network),
     ("ipv4 ip4", Format::Ipv4),
@@ -32,6 +33,7 @@ const WORDS: [(&str, Format); 12] = [
     ("language locale", Format::Language),
     ("cron crontab", Format::Cron),
     ("phone", Format::Phone),
+    ("datetime timestamp rfc3339 expiry expiration", Format::Time),
 ];
 
 impl Format {
@@ -73,7 +75,7 @@ impl Format {
     pub fn is_setting(self) -> bool {
         matches!(
             self,
-            Self::Colour | Self::TimeZone | Self::Language | Self::Cron | Self::Phone
+            Self::Colour | Self::TimeZone | Self::Language | Self::Cron | Self::Phone | Self::Time
         )
     }
 
@@ -90,6 +92,7 @@ impl Format {
             Self::Colour => ["#112233", "#445566"][index].to_owned(),
             Self::TimeZone => ["Europe/Paris", "Asia/Tokyo"][index].to_owned(),
             Self::Language => ["de", "fr"][index].to_owned(),
+            Self::Time => super::in_days([8, 9][index]),
             // Once in four years, so that nothing runs during the test.
             Self::Cron => format!("{index} 0 29 2 *"),
             // These numbers are reserved for fiction.
