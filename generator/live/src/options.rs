@@ -69,6 +69,7 @@ impl Options {
     pub(crate) fn planner_of<'a>(&'a self, model: &'a Provider) -> Planner<'a> {
         let mut planner = Planner::new(model, &self.overrides, &self.named);
         planner.searched = self.searches.pending();
+        planner.document = Some(analysis);
         planner
     }
 

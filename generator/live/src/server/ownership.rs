@@ -116,6 +116,8 @@ impl Server {
             own.all(|(name, value)| object.has_key(found, name, value))
         };
         if object.list.is_some() {
+            // Like a read, a list is proof until the next request.
+            self.allow_reuse();
             let found = self.look_in_list(index).await.found().filter(has_id);
             return found.is_some_and(|one| {
                 object.history.deletion.is_none() || is_marked(&one, &object.marker)
@@ -171,7 +173,14 @@ impl Server {
     /// Adds a write to the history of its target.
     pub(super) fn note_write(&self, target: &Target, write: &Exchange) {
         let mut state = self.state();
+        if target.is_deleted {
+            state.sent_deletes.insert(target.index);
+        }
         let object = &mut state.objects[target.index];
+
+        if !target.is_deleted {
+            object.note_rename(write);
+        }
         // The target may be another object with a name of the run.
         if object.history.has_seen() && object.read.is_some() && !object.ids.contains(&target.id) {
             return;
