@@ -33,7 +33,9 @@ pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String
             Observed::Experiment(table) => {
                 fixer.note_measured(resource, table);
                 if !log.has_trials() {
-                    let mut derived = fixer.derive(resource, table, &[], fixer.analysis.clone());
+                    let mut table = table.clone();
+                    table.is_of_format_1 = true;
+                    let mut derived = fixer.derive(resource, &table, &[], fixer.analysis.clone());
                     derived.fixes.extend(derived.refresh);
                     fixer.accept(resource, &derived.fixes);
                 }

@@ -292,11 +292,12 @@ fn id_source(facts: &Facts, created: &Created) -> Option<Need> {
         .zip(facts.test_plan.name.as_ref());
     if let Some((list, name)) = listed.filter(|_| fixes.is_empty()) {
         let find = json!({"list": list.call(), "where": {facts.test_plan.wire_keys(name).join("."): name}});
-        fixes.push(Fix::new(
+        let fix = Fix::new(
             &["find"],
             find,
             "the create returns no id, and the list has the object",
-        ));
+        );
+        fixes.push(super::with_full_find(fix, facts.table, facts.test_plan));
     }
     Some(Need([fixes, last].concat()))
 }

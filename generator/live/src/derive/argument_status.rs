@@ -2,9 +2,10 @@
 //! which arguments to try in a group, alone, or not at all.
 
 use super::Facts;
+use super::counters::differs_in_twin;
 use super::location::{is_listed_for_others, sighting};
 use super::side_effects::side_effects;
-use super::update::{in_create, in_update, updates_anything};
+use super::update::{in_create, in_update, is_ignored_by_update, updates_anything};
 use super::values::{usual_removal, working_removals};
 use crate::plan::TestPlan;
 use crate::table::trace::Trace;
@@ -52,6 +53,14 @@ fn argument_status<'a>(
     let is_stored = |trace: &Option<Trace>| trace.as_ref().is_some_and(Trace::is_stored);
     if !is_stored(&updated) && !is_stored(&created) {
         return status_if_not_stored(facts, path, argument, updated.or(created));
+    }
+    let is_position = argument.value.is_number()
+        && !facts.test_plan.is_reference(path)
+        && differs_in_twin(facts, path);
+    if is_position && !attribute.replaces && is_ignored_by_update(facts, path, argument) {
+        let reason =
+            "an update ignores its sample, and the valid values may depend on other objects";
+        return Some(ArgumentStatus::Unusable(reason.to_owned()));
     }
     let sighting = sighting(facts, path)?;
     if matches!(sighting.trace, Trace::Altered(_)) && side_effects(facts).contains(path) {

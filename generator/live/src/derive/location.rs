@@ -285,6 +285,7 @@ fn unreturned(facts: &Facts, sighting: &Sighting) -> Option<Fix> {
         && !attribute.sensitive
         && is_created
         && is_valid
+        && !facts.table.selection.paths.contains(path)
         && !is_listed_for_others(facts, path);
     let is_address = facts.resource.import.contains(path)
         || facts

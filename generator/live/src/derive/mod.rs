@@ -8,9 +8,13 @@
 mod absence;
 mod address;
 mod argument_status;
+mod counters;
+mod find;
 mod location;
 mod overlay;
+mod plain_word;
 mod refresh;
+mod selection;
 mod side_effects;
 mod similar;
 mod spelling;
@@ -22,8 +26,12 @@ mod waits;
 
 pub use crate::plan::is_stated;
 pub use argument_status::{ArgumentStatus, statuses};
+pub use counters::counters;
+pub use find::{distinguishing_arguments, with_full_find};
 pub use location::relocations;
 pub use refresh::{note_on_refresh, refresh};
+pub use selection::selection;
+pub use update::doubtful_replacements;
 pub use values::setting;
 
 use crate::draft::ACTIONS;

@@ -151,14 +151,19 @@ fn a_shuffled_list_ignores_its_order_also_beside_an_element_of_the_server() {
 }
 
 #[test]
-fn a_value_that_only_a_create_stores_forces_a_replacement() {
+fn an_ignored_update_forces_a_replacement_only_in_a_log_of_format_1() {
     let argument = json!({
         "value": "xqzaaaa",
         "update": write(json!({"colour": null}), json!({"colour": null})),
         "create": write(json!({}), json!({"colour": "xqzaaaa"})),
     });
+    let changes = json!({"arguments/colour": argument});
+    assert_eq!(derived(changes.clone()), json!({}));
+    let mut table = table(changes);
+    table.is_of_format_1 = true;
+    let analysis = Offline.analyse(&[]).ok().expect("a model");
     assert_eq!(
-        derived(json!({"arguments/colour": argument})),
+        entry(&derive(&table, Rc::new(analysis), &Offline).fixes),
         json!({"attributes": {"colour": {"replace": true}}})
     );
 }

@@ -4,9 +4,11 @@
 
 use super::{Facts, Fix, Need};
 use crate::body;
+use crate::plan::TestPlan;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, select};
-use crate::table::{Argument, Response, Style};
+use crate::table::{Argument, Response, Style, Table};
+use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Body, IfMatch, Method, Operation, Presence, Sent};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -219,7 +221,7 @@ fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
         })
 }
 
-/// Proposes `replace` for arguments that only a create stores, and `required` for those that a create needs.
+/// Proposes `replace` for arguments that a create stores and an update refuses, and `required` for those that a create needs.
 pub fn replacements(facts: &Facts) -> Vec<Need> {
     let operations = &facts.resource.operations;
     // An update that is the same operation as the create is known to work.
@@ -244,7 +246,9 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
                 "an update of it returns {}, and a create takes it",
                 rejected.status
             ),
-            None if in_update(facts, path, argument)?.is_stored() => return None,
+            None if !facts.table.is_of_format_1 || !is_ignored_by_update(facts, path, argument) => {
+                return None;
+            }
             None => "an update does not change it, and a create does".to_owned(),
         };
         Some(Fix::attribute(path, "replace", true, &evidence).into())
@@ -269,6 +273,31 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
         .iter()
         .filter_map(replacement)
         .chain(demanded)
+        .collect()
+}
+
+/// Whether a create stored the tracer, and an update was accepted without storing it.
+pub(super) fn is_ignored_by_update<'a>(
+    facts: &Facts<'a>,
+    path: &str,
+    argument: &'a Argument,
+) -> bool {
+    matches!(in_create(facts, path, argument), Some(Trace::At(_)))
+        && in_update(facts, path, argument).is_some_and(|trace| !trace.is_stored())
+}
+
+/// `replace` for the arguments that an update ignores. That has other causes too, so only the user may add these.
+pub fn doubtful_replacements(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
+    let facts = Facts::new(table, analysis, test_plan);
+    let evidence = "a create stores it, and an update is accepted but does not; first rule out that the server limits the value, \
+        applies it later, or needs another argument or operation for it";
+    let ignored = table.arguments.iter().filter(|(path, argument)| {
+        !test_plan.replaces(path)
+            && !argument.takes_twins_value
+            && is_ignored_by_update(&facts, path, argument)
+    });
+    ignored
+        .map(|(path, _)| Fix::attribute(path, "replace", true, evidence))
         .collect()
 }
 

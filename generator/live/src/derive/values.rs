@@ -2,6 +2,7 @@
 //! configured, or was removed. The input is the responses that the live test recorded.
 
 use super::location::sighting;
+use super::plain_word::{is_particular, is_plain_word};
 use super::side_effects::side_effects;
 use super::update::in_update;
 use super::{Facts, Fix, Need, is_stated};
@@ -44,6 +45,10 @@ struct OptionalArgument<'a> {
     has_writable_member: bool,
     /// Whether the server stored a generated text in it, which shows that it is not a reference.
     is_free_text: bool,
+    /// Whether `initial` is a keyword that identifies nothing.
+    is_plain_word: bool,
+    /// Whether `initial` is a host, a region, an id or a time.
+    is_particular: bool,
     /// Whether `initial` is the setting of an existing singleton, and so not a default.
     is_existing_singleton: bool,
 }
@@ -70,8 +75,14 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
             &mut all,
         );
     }
+    all.retain(|(path, attribute, _)| is_left_open(facts, path, attribute));
     let optional = |(path, attribute, [configured, initial, other]): Unconfigured<'_>| {
+        let has_new_rules = !facts.table.is_of_format_1;
         OptionalArgument {
+            is_plain_word: has_new_rules
+                && !facts.test_plan.is_reference(&path)
+                && is_plain_word(&path, attribute, initial),
+            is_particular: has_new_rules && is_particular(&path, initial),
             initial: configured.is_null().then(|| match initial {
                 Json::Null if path.contains('.') => before_tracer(facts, &path),
                 _ => initial.clone(),
@@ -99,6 +110,15 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
         .collect()
 }
 
+/// Whether the mapping leaves the argument's default and clearing open.
+fn is_left_open(facts: &Facts, path: &str, attribute: &Attribute) -> bool {
+    let mut keys = CLEARING_KEYS.to_vec();
+    if facts.table.made_optional.iter().any(|own| own == path) {
+        keys.retain(|key| *key != "optional");
+    }
+    !is_stated(attribute, &keys)
+}
+
 /// The value that two new objects had for the argument, unless it may be a reference, a name or a time.
 pub fn setting(
     table: &Table,
@@ -110,8 +130,9 @@ pub fn setting(
     let [first, twin] = [table.first_read()?, table.twin.as_ref()?]
         .map(|read| body::get(&facts.decoded(read), path).clone());
     let is_unset = body::get(facts.config(), path).is_null() && !test_plan.is_reference(path);
-    (is_unset && first == twin && is_setting(path, test_plan.attribute(path)?, &first))
-        .then_some(first)
+    let attribute = test_plan.attribute(path)?;
+    let is_plain = is_setting(path, attribute, &first) || is_plain_word(path, attribute, &first);
+    (is_unset && first == twin && is_plain && !is_particular(path, &first)).then_some(first)
 }
 
 /// The lists of objects that only an update set, each with its first element as sent and as read.
@@ -131,7 +152,7 @@ fn traced_lists<'a>(facts: &Facts<'a>) -> Vec<(&'a String, &'a AttributeMap, [Js
 /// An optional argument with its values in the configuration and in two new objects.
 type Unconfigured<'a> = (String, &'a Attribute, [&'a Json; 3]);
 
-/// Adds to `all` each optional argument, at any depth, whose default and clearing the mapping leaves open. `objects`
+/// Adds to `all` each optional argument, at any depth, that has no default. `objects`
 /// are the configuration and the reads of two new objects.
 fn collect<'a>(
     attributes: &'a AttributeMap,
@@ -159,11 +180,7 @@ fn collect<'a>(
             && !attribute.whole
             && !attribute.sensitive
             && attribute.sent != Sent::Never;
-        if attribute.presence != Presence::Required
-            && is_plain
-            && attribute.default.is_none()
-            && !is_stated(attribute, &CLEARING_KEYS)
-        {
+        if attribute.presence != Presence::Required && is_plain && attribute.default.is_none() {
             all.push((path, attribute, values));
         }
     }
@@ -226,10 +243,14 @@ pub fn working_removals(facts: &Facts, path: &str) -> Option<BTreeSet<Removal>> 
     let initial = body::get(facts.config(), path)
         .is_null()
         .then(|| select(before, keys));
+    let attribute = facts.attribute(path)?;
     let working = argument
         .removals
         .iter()
-        .filter(|(_, write)| write.restores(keys, initial.as_ref()));
+        .filter(|(_, write)| write.restores(keys, initial.as_ref()))
+        .filter(|(_, write)| {
+            facts.table.is_of_format_1 || !argument.keeps_keys(attribute, keys, write)
+        });
     Some(working.map(|(removal, _)| *removal).collect())
 }
 
@@ -314,7 +335,11 @@ impl OptionalArgument<'_> {
             Json::Bool(_) => true,
             Json::Number(_) => !self.path.ends_with("id"),
             Json::String(text) => {
-                (is_choice || self.is_free_text || is_setting(&self.path, self.attribute, initial))
+                !self.is_particular
+                    && (is_choice
+                        || self.is_plain_word
+                        || self.is_free_text
+                        || is_setting(&self.path, self.attribute, initial))
                     && text != "server"
             }
             _ => false,
@@ -383,7 +408,9 @@ impl OptionalArgument<'_> {
         // Where no removal could be tried, only the value itself is sure to restore it.
         let needs_value = attribute.kind == Kind::Boolean
             || self.works(Removal::Initial) && !removal_resets
-            || self.working.is_none() && is_setting(&self.path, attribute, initial);
+            || self.working.is_none()
+                && (is_setting(&self.path, attribute, initial)
+                    || self.is_plain_word && !is_computed);
         match self.default(initial).filter(|_| needs_value) {
             _ if attribute.is_enforced() && is_computed => None,
             Some(fix) => Some(fix),

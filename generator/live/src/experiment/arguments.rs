@@ -119,6 +119,12 @@ impl Experiment<'_> {
                 self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
             argument.call = self.unmodelled_call(operation.as_ref());
             argument.control = self.control(path, &write).await;
+            if !is_stored && write.reads().is_some() {
+                self.select(&self.subject.clone(), path, &argument.value)
+                    .await;
+                argument.takes_twins_value =
+                    configured.is_null() && self.takes_twins_value(path).await;
+            }
             argument.update = Some(write);
             argument.companions = self.fixture.companions(path).paths().cloned().collect();
             if is_stored {
@@ -150,6 +156,28 @@ impl Experiment<'_> {
         }
         self.table.arguments.insert(path.to_owned(), argument);
         Some(())
+    }
+
+    /// Whether an update stores the number that the server gave the second object. Unlike a sample, that is valid.
+    async fn takes_twins_value(&mut self, path: &str) -> bool {
+        let Some((first, twin)) = self.table.twin_reads() else {
+            return false;
+        };
+        let [first, twin] =
+            [first, twin].map(|read| self.requests.decoded(&Json::Null, read, &self.table.token));
+        let value = body::get(&twin, path);
+        if !value.is_number()
+            || value == body::get(&first, path)
+            || self.test_plan.is_reference(path)
+        {
+            return false;
+        }
+        let write = self.update(&self.variant(), path, value).await;
+        body::set(&mut self.subject.instance.config, path, Json::Null);
+        matches!(
+            self.tracer(path, value).in_update(&write),
+            Some(Trace::At(_))
+        )
     }
 
     /// Sets the object without this member first, which shows the member's default.

@@ -1,5 +1,5 @@
 //! Creates the objects of the live test's experiment by raw requests. It finds a body that the server accepts and the
-//! new object's id. Further objects show generated values, and arguments that only a create stores.
+//! new object's id. Further objects show generated values.
 //!
 //! The *subject* is the main test object, and a *tracer* a value that is sent in order to find it in responses.
 
@@ -11,11 +11,9 @@ use crate::fixture::{self, Adjustment, Fixture, Instance};
 use crate::plan::candidates;
 use crate::server::{Exchange, Lookup, Parameters, Stage};
 use crate::table::blame::named_arguments;
-use crate::table::trace::Trace;
-use crate::table::{Created, Response, Write};
-use gen_model::model::{Sent, Told};
+use crate::table::{Created, Response};
+use gen_model::model::Told;
 use serde_json::Value as Json;
-use std::collections::BTreeSet;
 use std::time::Duration;
 use tfsdk_conventions::{envelope, id};
 use tokio::time::Instant;
@@ -24,8 +22,6 @@ use tokio::time::Instant;
 const LONGEST_LAG: Duration = Duration::from_secs(30);
 /// The same, if no response shows for certain that it is missing.
 const UNCERTAIN_LAG: Duration = Duration::from_secs(3);
-/// Creates are costly on some servers.
-const MOST_TRACED_CREATES: usize = 6;
 
 impl Experiment<'_> {
     /// Creates the subject with only the required arguments; `None` if that fails.
@@ -359,128 +355,9 @@ impl Experiment<'_> {
         Some(true)
     }
 
-    /// The tracers that no update has stored, and that a create may still store.
-    pub(super) fn pending_tracers(&self) -> Vec<(String, Json)> {
-        let pending = self.table.arguments.iter().filter(|(path, one)| {
-            let in_create = self
-                .test_plan
-                .attribute(path)
-                .is_some_and(|own| own.sent != Sent::OnUpdate);
-            in_create
-                && !(one.trace(&self.tracer(path, &one.value)))
-                    .is_some_and(|trace| trace.is_stored())
-        });
-        let mut pending: Vec<_> = pending
-            .map(|(path, one)| (path.clone(), one.value.clone()))
-            .collect();
-        // A tracer has the subject's marker, and the cleanup finds a new object only by its own.
-        let Instance { config, marker, .. } = &self.subject.instance;
-        let mut rest = config.clone();
-        for (path, _) in &pending {
-            body::set(&mut rest, path, Json::Null);
-        }
-        if !body::mentions(&rest, marker) {
-            pending.retain(|(path, _)| !body::mentions(body::get(config, path), marker));
-        }
-        [self.members_of_unset_objects(&pending), pending].concat()
-    }
-
-    /// Creates objects with these tracers. A rejected group is split.
-    pub(super) async fn create_with_tracers(&mut self, pending: Vec<(String, Json)>) {
-        let mut groups = std::collections::VecDeque::from([pending]);
-        for _ in 0..MOST_TRACED_CREATES {
-            for group in &mut groups {
-                group.retain(|(path, _)| !self.fixture.is_withheld(path));
-            }
-            groups.retain(|group| !group.is_empty());
-            let Some(group) = groups.pop_front() else {
-                return;
-            };
-            match self.traced_create(&group).await {
-                Some(Write::Rejected(rejected)) if group.len() > 1 => {
-                    groups.extend(self.split(group, &rejected))
-                }
-                Some(write) => self.note_created(&group, &write).await,
-                None => return,
-            }
-        }
-    }
-
-    /// Creates an object with the tracers, and deletes it again.
-    async fn traced_create(&mut self, group: &[(String, Json)]) -> Option<Write> {
-        let other = match self.create_another(group).await {
-            Ok(other) => other,
-            Err(rejected) => return rejected.map(Write::Rejected),
-        };
-        self.compare_with_list(&other, false).await;
-        self.fixture.discard(&other.instance).await;
-        self.fixture.delete_without_waiting(other.index).await;
-        Some(Write::Accepted {
-            before: self.table.first_read().cloned().unwrap_or_default(),
-            after: other.read,
-        })
-    }
-
-    /// Records the create for each tracer. If it stored one that an update did not, the update may only have lacked
-    /// another of the group, as a width lacks its unit. So a create with that tracer alone decides.
-    async fn note_created(&mut self, group: &[(String, Json)], write: &Write) {
-        for tracer @ (path, value) in group {
-            let update = self
-                .table
-                .arguments
-                .get(path)
-                .and_then(|one| one.update.as_ref());
-            let needs_control = group.len() > 1
-                && update.is_some_and(|one| !self.is_stored(path, value, one))
-                && matches!(
-                    self.tracer(path, value).in_create(write),
-                    Some(Trace::At(_))
-                );
-            let create = match needs_control {
-                true if self.fixture.is_withheld(path) => None,
-                true => self.traced_create(std::slice::from_ref(tracer)).await,
-                false => Some(write.clone()),
-            };
-            self.table.arguments.entry(path.clone()).or_default().create = create;
-        }
-    }
-
-    /// One member of each nested object that no create has set, because a create may fill in the other members.
-    fn members_of_unset_objects(&self, pending: &[(String, Json)]) -> Vec<(String, Json)> {
-        let first = self.table.first_config();
-        let root = |path: &str| body::root(path).to_owned();
-        let mut known: BTreeSet<_> = pending.iter().map(|(path, _)| root(path)).collect();
-        let members = self.table.arguments.iter().filter(|(path, one)| {
-            let in_create = |path: &str| {
-                self.test_plan
-                    .attribute(path)
-                    .is_some_and(|own| own.sent == Sent::Always)
-            };
-            let is_text = one.value.is_string() && body::mentions(&one.value, &self.table.token);
-            let is_in_unset_object = path.contains('.') && first[root(path)].is_null();
-            is_in_unset_object
-                && is_text
-                && in_create(path)
-                && in_create(&root(path))
-                && known.insert(root(path))
-        });
-        members
-            .map(|(path, one)| (path.clone(), one.value.clone()))
-            .collect()
-    }
-
-    /// Splits a rejected group into the arguments that the error does not name and the others, or else into halves.
-    fn split(
-        &self,
-        mut group: Vec<(String, Json)>,
-        rejected: &Response,
-    ) -> [Vec<(String, Json)>; 2] {
-        let named = named_arguments(self.test_plan, &rejected.body);
-        let is_named =
-            |(path, _): &(String, Json)| named.iter().any(|(name, _)| body::root(path) == *name);
-        group.sort_by_key(is_named);
-        let middle = group.iter().position(is_named).filter(|first| *first > 0);
-        let second = group.split_off(middle.unwrap_or(group.len() / 2));
-        [group, second]
+    /// Deletes a further object.
+    pub(super) async fn discard(&mut self, object: &Subject) {
+        self.fixture.discard(&object.instance).await;
+        self.fixture.delete_without_waiting(object.index).await;
     }
 }

@@ -7,7 +7,7 @@ use crate::body;
 use crate::searches::writes_at;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, holds, select};
-use crate::table::{Dialect, Style, Write};
+use crate::table::{Dialect, Response, Style, Write};
 use gen_model::model::{Body, Kind, Method, Operation, Sent, Then};
 use serde_json::Value as Json;
 
@@ -32,6 +32,9 @@ impl Experiment<'_> {
             let write = self.update(&own, path, value).await;
             if self.has_worked(&config, path, value, &write) {
                 return Some((write, carrier));
+            }
+            if carrier.is_none() && self.style() == Some(Style::Changed) {
+                self.table.erases_omitted |= self.erased(&config, path, &write).is_some();
             }
             first = Some(write);
         }
@@ -167,6 +170,14 @@ impl Experiment<'_> {
             (Some(rejected), _) if matches!(rejected.status, 0 | 401 | 403 | 404 | 405 | 429) => {
                 return Vec::new();
             }
+            // The update works, and another body would have the same value.
+            (Some(rejected), _)
+                if matches!(rejected.status, 400 | 422)
+                    && self.has_updated()
+                    && self.blames_only(path, rejected) =>
+            {
+                return Vec::new();
+            }
             (Some(rejected), _) => format!("returns {}", rejected.status),
             (None, Some(_)) => "erases other values".to_owned(),
             // A value that no response has may well be stored.
@@ -224,6 +235,11 @@ impl Experiment<'_> {
             ..base.clone()
         }));
         all
+    }
+
+    /// Whether the error names this top-level argument, and no other.
+    pub(super) fn blames_only(&self, path: &str, rejected: &Response) -> bool {
+        matches!(named_arguments(self.test_plan, &rejected.body)[..], [(name, _)] if name == path)
     }
 
     /// The body style of the updates so far; `None` for a fixed body in the mapping.

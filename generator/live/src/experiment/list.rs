@@ -120,9 +120,14 @@ impl Experiment<'_> {
     }
 
     /// Excludes each boolean that exactly one other object has set ("base currency"): setting it may unset theirs.
-    pub(super) async fn exclude_exclusive_flags(&self) -> Option<()> {
+    /// Also records the subject's own element.
+    pub(super) async fn exclude_exclusive_flags(&mut self) -> Option<()> {
         let server = &self.context.server;
         let (mut others, _) = server.list(&server.object(self.subject.index)).await?;
+        let own = others
+            .iter()
+            .find(|element| body::is_marked(element, &self.subject.instance.marker));
+        self.table.element = own.cloned().unwrap_or_default();
         others.retain(|one| !body::mentions(one, &server.token));
         let is_exclusive = |path: &String| {
             let tracer = self.tracer(path, &Json::Null);

@@ -10,9 +10,12 @@ mod create;
 mod delete;
 mod dialect;
 mod list;
+mod omission;
 mod put_fallback;
 mod removal;
 mod requests;
+mod selection;
+mod traced_create;
 mod update;
 
 use crate::context::Context;
@@ -67,6 +70,7 @@ pub async fn run(
     analysis: &Analysis,
     test_plans: &[TestPlan],
     may_fix: bool,
+    omits_required: bool,
     recorded: &Recorded,
 ) -> Result<Table, String> {
     let fixture = Fixture::start(context, analysis, test_plans).await?;
@@ -86,7 +90,7 @@ pub async fn run(
             ..Table::default()
         },
     };
-    experiment.measure().await;
+    experiment.measure(omits_required).await;
     experiment.instances.reverse();
     experiment.fixture.tear_down(experiment.instances).await;
     Ok(experiment.table)
@@ -95,7 +99,7 @@ pub async fn run(
 impl Experiment<'_> {
     /// Sends the whole series and fills `self.table`: create, list, a second object, an update of each argument, rename
     /// and delete. Last come creates with the tracers that no update stored.
-    async fn measure(&mut self) {
+    async fn measure(&mut self, omits_required: bool) {
         let resource = &self.test_plan.resource;
         // An element is written as a part of its parent.
         if resource.operations.read.is_none() || resource.element.is_some() {
@@ -112,6 +116,13 @@ impl Experiment<'_> {
         self.compare_with_list(&self.subject.clone(), false).await;
         self.exclude_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;
+        self.select_configured().await;
+        if omits_required && can_delete == Some(true) {
+            self.omit_required().await;
+            if !self.table.needless.is_empty() {
+                return;
+            }
+        }
         self.update_arguments().await;
         self.write_invalid().await;
         let pending = self.pending_tracers();

@@ -74,7 +74,8 @@ impl Experiment<'_> {
                 None => self.update(&variant, path, &value).await,
             };
             tried.push((request.body, write.clone()));
-            let is_restored = write.restores(keys, initial.as_ref());
+            let is_restored = write.restores(keys, initial.as_ref())
+                && !argument.keeps_keys(attribute, keys, &write);
             argument.removals.insert(removal, write);
             if is_restored || self.subject.read.is_null() {
                 break;

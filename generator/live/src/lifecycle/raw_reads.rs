@@ -5,6 +5,7 @@ use super::Lifecycle;
 use crate::body::{self, covers};
 use crate::derive::is_stated;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use crate::table::Style;
 use crate::table::trace::{Trace, Tracer, select};
 use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
@@ -202,15 +203,38 @@ impl Lifecycle<'_> {
                 .iter()
                 .all(|one| response.pointer(&one.pointer()).is_some())
         };
-        match writes.next() {
-            Some(first)
-                if writes.any(|one| one.line() == first.line())
-                    && has_all_properties(&first.body) =>
-            {
-                self.expect_none_erased(changed, [before, &first.body])
-            }
-            _ => Ok(()),
+        let Some(first) = writes.next() else {
+            return Ok(());
+        };
+        let Some(second) = writes.find(|write| write.line() == first.line()) else {
+            return Ok(());
+        };
+        if has_all_properties(&first.body) {
+            return self.expect_none_erased(changed, [before, &first.body]);
         }
+        self.expect_none_resent(changed, [&first.sent, &second.sent])
+    }
+
+    /// Where the response does not show what a partial update has erased, the body of the provider's second request does.
+    fn expect_none_resent(&self, changed: &[&str], [first, second]: [&Json; 2]) -> Checked {
+        let update = self.test_plan.resource.operations.update.as_ref();
+        if !self.table.erases_omitted || update.and_then(Style::of) != Some(Style::Changed) {
+            return Ok(());
+        }
+        let resent = self.configured_rows("").into_iter().find(|path| {
+            let tracer = self.tracer(path, &Json::Null);
+            body::get(&self.base, path).is_null()
+                && !changed.iter().any(|own| body::is_within(path, own))
+                && tracer.own_keys(first).is_none()
+                && tracer.own_keys(second).is_some()
+        });
+        let Some(path) = resent else {
+            return Ok(());
+        };
+        let message = format!(
+            "the update erases arguments that it omits, so the provider had to send `{path}` again"
+        );
+        Err(Failure::new(Cause::Overwritten, message).of(&path))
     }
 
     fn expect_none_erased(&self, changed: &[&str], [before, after]: [&Json; 2]) -> Checked {

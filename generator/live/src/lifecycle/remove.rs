@@ -8,6 +8,7 @@ use super::update::with_advice;
 use crate::body::{self, covers};
 use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use crate::table::leaves_keys;
 use crate::table::trace::select;
 use gen_model::model::{Equality, Fact, Kind, Presence};
 use serde_json::Value as Json;
@@ -192,6 +193,27 @@ impl Lifecycle<'_> {
         reads.is_some_and(|(one, other)| self.decoded(one, path) != self.decoded(other, path))
     }
 
+    /// The failure for a free-form object that has lost its values and kept their keys, which the provider does not show.
+    fn leftover_keys(&self, sample: &Sample, read: &Json) -> Option<Box<Failure>> {
+        let Sample { path, value, .. } = sample;
+        let keys = self.tracer(path, value).own_keys(read)?;
+        let now = select(read, &keys);
+        if !leaves_keys(
+            self.test_plan.attribute(path)?,
+            value,
+            &select(&self.initial, &keys),
+            &now,
+        ) {
+            return None;
+        }
+        let message = "its keys stay on the server, without values, when it is removed";
+        Some(
+            Failure::new(Cause::NotRemoved, message)
+                .of(path)
+                .with_values(&Json::Null, &now),
+        )
+    }
+
     /// Compares the argument in `read` with a new object's. `is_silent` means that the provider did not warn.
     fn removal_cell(&self, sample: &Sample, read: &Json, is_silent: bool) -> Checked<Cell> {
         let Sample { path, value, .. } = sample;
@@ -219,7 +241,9 @@ impl Lifecycle<'_> {
             ));
         }
         let Some(attribute) = self.test_plan.attribute(path).filter(|_| !is_restored) else {
-            return Ok(Cell::Proven);
+            return Ok(self
+                .leftover_keys(sample, read)
+                .map_or(Cell::Proven, Cell::Limited));
         };
         let is_choice = crate::plan::choices(attribute).is_some() && attribute.kind == Kind::String;
         let is_kept = attribute.presence == Presence::OptionalComputed

@@ -19,7 +19,7 @@ pub use risk::is_harmless;
 pub use rules::{Companions, Rule, Rules};
 pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits};
-pub use values::{Adjustments, Sampler, is_setting};
+pub use values::{Adjustments, Sampler, is_setting, may_address};
 
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{

@@ -4,7 +4,7 @@
 use super::conclusion::{describe, describe_loss, is_about};
 use super::proposals::Proposals;
 use super::{Attempt, Kind, Line, Repair};
-use crate::derive::Fix;
+use crate::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::outcome::{Cause, Cell, Key, Step, attribute_of};
 use crate::searches::uses;
@@ -57,17 +57,18 @@ impl Repair<'_, '_> {
         };
         let path = fix.attribute_path()?;
         let argument = self.table.arguments.get(path)?;
+        let test_plan = self.test_plan()?;
         let trace = argument.trace(&Tracer::new(
-            &self.test_plan()?,
+            &test_plan,
             path,
             &argument.value,
             &self.table.token,
         ))?;
+        let write = argument.removals.get(&removal)?;
+        let keys = trace.keys()?;
         Some(
-            !argument
-                .removals
-                .get(&removal)?
-                .restores(trace.keys()?, None),
+            !write.restores(keys, None)
+                || argument.keeps_keys(test_plan.attribute(path)?, keys, write),
         )
     }
 
@@ -108,6 +109,8 @@ impl Repair<'_, '_> {
             outcome: &self.best.outcome,
             family: self.context.options.searches.family(self.type_name),
         };
+        // A replacement ends any failed update, so a trial of these would show nothing.
+        let doubtful = derive::doubtful_replacements(&self.table, &self.best.analysis, &test_plan);
         let mut cells = Vec::from_iter(&self.best.outcome.cells);
         let accepted = self.accept_stated(&mut self.best.outcome.clone());
         cells.retain(|(key, cell)| !(accepted.contains(key) && matches!(cell, Cell::Failed(_))));
@@ -130,7 +133,7 @@ impl Repair<'_, '_> {
             let line = spare.cloned().chain(proposed).find(|Line { fix, .. }| {
                 let is_same = |other: &Fix| other.entries == fix.entries;
                 !seen
-                    .iter()
+                    .iter().chain(&doubtful)
                     .chain(self.tried.iter().map(|one| &one.fix))
                     .any(is_same)
                     && !self.best.lines.iter().any(|one| is_same(&one.fix))
@@ -146,13 +149,15 @@ impl Repair<'_, '_> {
     /// Repeats the cell with the line, and returns whether that has helped. `None` if the line gives no other provider.
     async fn try_candidate(&mut self, key: &Key, line: &Line) -> Option<bool> {
         let mut lines = self.best.lines.clone();
-        lines.retain(|one| !one.fix.overlaps(&line.fix));
+        lines.retain(|one| one.kind == Kind::Observed || !one.fix.overlaps(&line.fix));
         // The line may make others needless.
         for other in lines
             .iter_mut()
             .filter(|one| one.fix.attribute_path() == line.fix.attribute_path())
         {
-            other.proof.take_if(|_| line.fix.attribute_path().is_some());
+            if line.fix.attribute_path().is_some() && other.kind != Kind::Observed {
+                other.proof = None;
+            }
         }
         lines.push(line.clone());
         // It takes two arguments for one update to erase the other.

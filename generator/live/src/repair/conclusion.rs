@@ -78,6 +78,7 @@ impl Repair<'_, '_> {
     /// Hands the writable lines of the best attempt to the fixer, and builds the resource's result. If some lines
     /// cannot be written, it reruns the lifecycle without them, so that the result describes the mapping as it is.
     pub(super) async fn conclude(mut self) -> Tested {
+        self.check_observed().await;
         self.check_routes().await;
         let best = self.best.clone();
         let may_write = self.fixer.borrow().may_write();
@@ -110,7 +111,8 @@ impl Repair<'_, '_> {
             .add_to_log(self.type_name, || Observed::written(&fixes));
         self.fixer.borrow_mut().accept(self.type_name, &fixes);
         let mut outcome = self.best.outcome.clone();
-        let remedies = self.remedies(&best, &mut outcome);
+        let mut remedies = self.remedies(&best, &mut outcome);
+        self.report_unwritten(&mut outcome, &mut remedies);
         self.flag_unproven_replacements(&mut outcome);
         self.flag_missing_delete(&mut outcome);
         let analysis = &self.best.analysis;

@@ -9,9 +9,11 @@
 
 mod candidates;
 mod conclusion;
+mod observed;
 mod proposals;
 mod prune;
 mod unused;
+mod unwritten;
 
 pub use conclusion::{Tested, Tried};
 
@@ -43,6 +45,8 @@ enum Kind {
     Advice,
     /// It repairs nothing, and must only do no harm.
     Optimisation,
+    /// Raw requests have proven it, so it needs no trial.
+    Observed,
 }
 
 /// A proposed mapping line.
@@ -59,7 +63,7 @@ impl Line {
         Self {
             fix,
             kind,
-            proof: None,
+            proof: (kind == Kind::Observed).then(String::new),
         }
     }
 }
@@ -90,6 +94,8 @@ struct Repair<'a, 'f> {
     /// The arguments for which another update was tried: its operation, or `None` if it has failed.
     updates: BTreeMap<String, Option<String>>,
     notes: Vec<String>,
+    /// The required arguments that a create does not need, each with the reason to report if it stays required.
+    needless: BTreeMap<String, String>,
     /// The lifecycles that have run into the timeout.
     timeouts: std::cell::Cell<usize>,
 }
@@ -121,6 +127,7 @@ pub async fn run(
         tried: Vec::new(),
         updates: BTreeMap::new(),
         notes: Vec::new(),
+        needless: BTreeMap::new(),
         timeouts: 0.into(),
     };
     let result = Box::pin(repair.improve()).await;
@@ -264,7 +271,7 @@ impl Repair<'_, '_> {
     }
 
     /// Runs the experiment, which replaces `table`.
-    async fn run_experiment(&mut self) -> Result<(), String> {
+    async fn measure(&mut self, omits_required: bool) -> Result<(), String> {
         let (analysis, may_fix) = (self.best.analysis.clone(), self.fixer.borrow().may_write());
         let test_plans = self.context.test_plans(&analysis, self.type_name)?;
         let is_searched = self.table.is_searched;
@@ -273,6 +280,7 @@ impl Repair<'_, '_> {
             &analysis,
             &test_plans,
             may_fix,
+            omits_required,
             &self.recorded,
         ))
         .await?;

@@ -39,6 +39,13 @@ impl Proposals<'_> {
             (Cell::NotTried(_), Step::Import) => return self.unread_property(path),
             _ => return Vec::new(),
         };
+        // The provider's own advice would be to stop reading the value.
+        if self.table.selection.paths.contains(path) {
+            if self.test_plan.is_singleton() {
+                return Vec::new();
+            }
+            return Vec::from_iter(derive::selection(self.table, self.analysis, self.test_plan));
+        }
         let mut all = Vec::new();
         if let Some(keys) = &failure.place {
             all.extend(self.envelope_by_name(keys));
@@ -67,7 +74,8 @@ impl Proposals<'_> {
             Step::Destroy | Step::Disappears => all.extend(self.signs_of_absence(failure)),
             _ => {}
         }
-        all.extend(failure.advice.iter().map(fix_from_advice));
+        let advice = failure.advice.iter().map(fix_from_advice);
+        all.extend(advice.map(|fix| derive::with_full_find(fix, self.table, self.test_plan)));
         if (failure.cause, *step) == (Cause::Rejected, Step::Update) {
             all.extend(self.without_offender(path, failure));
         }

@@ -9,9 +9,11 @@ pub mod status;
 pub mod trace;
 mod wire_form;
 
+pub use removal::leaves_keys;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -21,6 +23,23 @@ pub struct Table {
     /// Whether the model has the structure that a search has found.
     #[serde(skip)]
     pub is_searched: bool,
+    /// Whether it comes from a log of format 1, which must give the entries that it gave when it was saved.
+    #[serde(skip)]
+    pub is_of_format_1: bool,
+    /// Required arguments without which the server accepted a create. The experiment ends when it finds any.
+    #[serde(skip)]
+    pub needless: Vec<String>,
+    /// The arguments whose `optional` is from this run, and so leaves their default and clearing open.
+    #[serde(skip)]
+    pub made_optional: Vec<String>,
+    #[serde(skip)]
+    pub selection: Selection,
+    /// The first object as its list showed it; null if it did not.
+    #[serde(skip)]
+    pub element: Json,
+    /// Whether a partial update has erased an argument that it omitted.
+    #[serde(skip)]
+    pub erases_omitted: bool,
     /// Optional arguments without which the server rejected the create, whatever else it had.
     pub demanded: Vec<String>,
     /// An id argument that had to be left out for the create to succeed.
@@ -77,6 +96,29 @@ pub struct Created {
     pub read: Json,
     /// How many seconds passed before a read found it.
     pub lag: u64,
+}
+
+impl Created {
+    /// Whether the server assigned an id, and the response does not have it.
+    pub fn lacks_id(&self) -> bool {
+        let Some(id) = &self.id else { return false };
+        let leaves = [&self.response.body, &self.config]
+            .map(gen_search::tree::leaves)
+            .concat();
+        let texts = leaves
+            .iter()
+            .filter_map(|(_, value)| crate::body::text(value));
+        let mut texts = texts.chain(self.headers.values().cloned());
+        !texts.any(|text| text == *id || text.split('/').any(|segment| segment == id))
+    }
+}
+
+/// A query with which the read returns properties that it otherwise omits.
+#[derive(Clone, Debug, Default)]
+pub struct Selection {
+    pub query: BTreeMap<String, String>,
+    /// The arguments that it has shown.
+    pub paths: BTreeSet<String>,
 }
 
 /// A task that a write has started.
@@ -148,6 +190,9 @@ pub struct Argument {
     /// The other arguments that its updates changed on purpose.
     #[serde(skip)]
     pub companions: Vec<String>,
+    /// Whether an update ignored the tracer, but stored the value that the server had given the second object.
+    #[serde(skip)]
+    pub takes_twins_value: bool,
     /// The operation of `update`, if the model's own did not store the tracer and this one did.
     pub call: Option<String>,
     /// A create with the tracer. Its `before` is the object with only what is required.

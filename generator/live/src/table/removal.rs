@@ -4,8 +4,8 @@
 use crate::body;
 use crate::plan::{TestPlan, fits};
 use crate::table::trace::select;
-use crate::table::{Removal, Style, Write};
-use gen_model::model::{Clear, Kind, Presence};
+use crate::table::{Argument, Removal, Style, Write};
+use gen_model::model::{Attribute, Clear, Kind, Presence};
 use serde_json::Value as Json;
 
 impl Removal {
@@ -59,4 +59,34 @@ impl Write {
             Some(initial) => now == *initial || body::is_blank(&now) && body::is_blank(initial),
         }
     }
+}
+
+impl Argument {
+    /// Whether `removal` has left keys of the tracer in the property at `keys`.
+    pub fn keeps_keys(&self, attribute: &Attribute, keys: &[String], removal: &Write) -> bool {
+        let reads = self
+            .update
+            .as_ref()
+            .and_then(Write::reads)
+            .zip(removal.reads());
+        reads.is_some_and(|((initial, _), (_, after))| {
+            leaves_keys(
+                attribute,
+                &self.value,
+                &select(initial, keys),
+                &select(after, keys),
+            )
+        })
+    }
+}
+
+/// Whether a removed free-form object still has a key that was `sent`, with an empty value, unlike the `initial` one.
+pub fn leaves_keys(attribute: &Attribute, sent: &Json, initial: &Json, now: &Json) -> bool {
+    let sent = match (&attribute.kind, sent) {
+        (Kind::Json, Json::String(text)) => serde_json::from_str(text).unwrap_or_default(),
+        (Kind::Json | Kind::Map(_), _) => sent.clone(),
+        _ => return false,
+    };
+    let mut members = sent.as_object().into_iter().flatten();
+    members.any(|(key, _)| now.get(key).is_some_and(body::is_blank) && initial.get(key).is_none())
 }

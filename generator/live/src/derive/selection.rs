@@ -1,0 +1,31 @@
+//! Derives the `query` that makes responses include the properties which they omit by default.
+
+use super::Fix;
+use crate::plan::TestPlan;
+use crate::table::Table;
+use gen_input::openapi::Location;
+use gen_lower::report::Analysis;
+
+/// The query that the experiment has found, for the read and for each list that takes it too.
+pub fn selection(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Option<Fix> {
+    let paths = Vec::from_iter(table.selection.paths.iter().map(String::as_str));
+    let mut fix = Fix {
+        entries: Vec::new(),
+        evidence: format!("responses have `{}` only on request", paths.join("`, `")),
+    };
+    let resource = &test_plan.resource;
+    for (key, operation) in [
+        ("read", &resource.operations.read),
+        ("list", &resource.operations.list),
+    ] {
+        let documented = operation
+            .iter()
+            .filter_map(|operation| analysis.documented(operation));
+        for parameter in documented.flat_map(|operation| operation.parameters_in(Location::Query)) {
+            if let Some(value) = table.selection.query.get(&parameter.name) {
+                fix = fix.and(&[key, "query", &parameter.name], value.as_str());
+            }
+        }
+    }
+    (!fix.entries.is_empty()).then_some(fix)
+}

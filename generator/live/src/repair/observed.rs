@@ -1,0 +1,209 @@
+//! Adds the lines that the experiment's raw requests prove by themselves: a query for omitted properties, `optional`
+//! and `computed`. They come before the first lifecycle, and a lifecycle without them runs only if they may do harm.
+
+use super::conclusion::describe;
+use super::{Kind, Line, Repair};
+use crate::body;
+use crate::derive::{self, Fix};
+use crate::lifecycle::Scope;
+use crate::outcome::{Cell, Key, attribute_of};
+use crate::plan::TestPlan;
+use crate::table::Table;
+
+/// The first experiment ends early for `optional`, the second may find a query, and the third has both.
+const MOST_REPEATS: usize = 2;
+
+impl Repair<'_, '_> {
+    /// Runs the experiment, which replaces `table`, and repeats it with the lines that let it see more.
+    pub(super) async fn run_experiment(&mut self) -> Result<(), String> {
+        let is_first = self.table.created.is_none();
+        let may_write = self.fixer.borrow().may_write();
+        self.measure(may_write && is_first).await?;
+        for _ in 0..MOST_REPEATS {
+            let has_selected = self.add_selection();
+            if !has_selected && self.table.needless.is_empty() {
+                break;
+            }
+            self.add_optional();
+            self.measure(false).await?;
+        }
+        let optional = self.best.lines.iter().filter(|line| makes_optional(line));
+        self.table.made_optional = optional
+            .filter_map(|line| line.fix.attribute_path())
+            .map(str::to_owned)
+            .collect();
+        self.add_computed();
+        self.complete_find();
+        Ok(())
+    }
+
+    /// Adds the lines that can be written, in place of earlier ones for the same keys. Returns whether there are any.
+    fn add_observed(&mut self, mut fixes: Vec<Fix>) -> bool {
+        let fixer = self.fixer.borrow();
+        fixes.retain(|fix| fixer.may_write() && fixer.can_add(self.type_name, fix));
+        if fixes.is_empty() {
+            return false;
+        }
+        let mut lines = self.best.lines.clone();
+        lines.retain(|line| !fixes.iter().any(|fix| fix.overlaps(&line.fix)));
+        lines.extend(fixes.into_iter().map(|fix| Line::new(fix, Kind::Observed)));
+        self.set_lines(lines)
+    }
+
+    /// Makes these lines the best attempt, without an outcome. Returns whether they give a provider.
+    fn set_lines(&mut self, lines: Vec<Line>) -> bool {
+        let Some(analysis) = self.draft(&lines) else {
+            return false;
+        };
+        self.best.lines = lines;
+        self.best.analysis = analysis;
+        self.best.outcome = Default::default();
+        true
+    }
+
+    fn add_selection(&mut self) -> bool {
+        // With a query, the test would no longer recognise a singleton.
+        let Some(test_plan) = self.test_plan().filter(|plan| !plan.is_singleton()) else {
+            return false;
+        };
+        let fix = derive::selection(&self.table, &self.best.analysis, &test_plan);
+        self.add_observed(Vec::from_iter(fix))
+    }
+
+    fn add_optional(&mut self) {
+        let Some(test_plan) = self.test_plan() else {
+            return;
+        };
+        let mut fixes = Vec::new();
+        for path in self.table.needless.clone() {
+            let obstacle = why_still_required(&self.table, &test_plan, &path);
+            if obstacle.is_none() {
+                fixes.push(Fix::attribute(
+                    &path,
+                    "optional",
+                    true,
+                    "the server accepts a create without it",
+                ));
+            }
+            let reason = obstacle.unwrap_or("`optional` could not be added to the mapping");
+            self.needless.insert(path, reason.to_owned());
+        }
+        self.add_observed(fixes);
+    }
+
+    fn add_computed(&mut self) {
+        let Some(test_plan) = self.test_plan() else {
+            return;
+        };
+        let mut counters = derive::counters(&self.table, &self.best.analysis, &test_plan);
+        counters.retain(|counter| counter.doubt.is_none());
+        self.add_observed(counters.into_iter().map(|counter| counter.fix).collect());
+    }
+
+    /// The search proposes a `find` by one value, and only the experiment shows the others.
+    fn complete_find(&mut self) {
+        let Some(test_plan) = self.test_plan() else {
+            return;
+        };
+        let mut lines = self.best.lines.clone();
+        for line in &mut lines {
+            line.fix = derive::with_full_find(line.fix.clone(), &self.table, &test_plan);
+        }
+        if super::fixes(&lines) != super::fixes(&self.best.lines) {
+            self.set_lines(lines);
+        }
+    }
+
+    /// Takes back `optional` where the argument's checks suffer, and all observed lines if they make requests fail.
+    pub(super) async fn check_observed(&mut self) {
+        let mut suspects = self.best.lines.clone();
+        suspects.retain(|line| makes_optional(line) && self.unproven_check(&line.fix).is_some());
+        self.withdraw_if_better(&suspects).await;
+
+        let is_broken =
+            self.best.outcome.failures().any(|(key, failure)| {
+                attribute_of(key).is_none() || !failure.cause.is_about_value()
+            });
+        if is_broken {
+            let mut suspects = self.best.lines.clone();
+            suspects.retain(|line| line.kind == Kind::Observed);
+            self.withdraw_if_better(&suspects).await;
+        }
+    }
+
+    fn unproven_check(&self, fix: &Fix) -> Option<&Key> {
+        let path = fix.attribute_path()?;
+        let mut cells = self.best.outcome.cells.iter();
+        let (key, _) = cells.find(|(key, cell)| {
+            body::is_within(&key.1, path) && (cell.is_open() || matches!(cell, Cell::Failed(_)))
+        })?;
+        Some(key)
+    }
+
+    async fn withdraw_if_better(&mut self, suspects: &[Line]) {
+        if suspects.is_empty() {
+            return;
+        }
+        let mut lines = self.best.lines.clone();
+        lines.retain(|line| {
+            !suspects
+                .iter()
+                .any(|suspect| suspect.fix.overlaps(&line.fix))
+        });
+        let Some(without) = self
+            .attempt(lines, Scope::Whole, "without the observed lines")
+            .await
+        else {
+            return;
+        };
+        let Some(gain) = without
+            .outcome
+            .gains(&self.best.outcome)
+            .first()
+            .copied()
+            .cloned()
+        else {
+            return;
+        };
+        for line in suspects {
+            let result = describe(
+                &self.best.outcome,
+                self.unproven_check(&line.fix).unwrap_or(&gain),
+            );
+            if makes_optional(line)
+                && let Some(path) = line.fix.attribute_path()
+            {
+                self.needless
+                    .insert(path.to_owned(), format!("with `optional`, {result}"));
+            }
+            self.discard(line, result);
+        }
+        self.best = without;
+    }
+}
+
+fn makes_optional(line: &Line) -> bool {
+    let mut keys = line.fix.entries.iter().filter_map(|(keys, _)| keys.last());
+    line.kind == Kind::Observed && keys.any(|key| key == "optional")
+}
+
+fn why_still_required(table: &Table, test_plan: &TestPlan, path: &str) -> Option<&'static str> {
+    let resource = &test_plan.resource;
+    let lookups = resource.find.iter().chain(&resource.operations.read);
+    let mut compared = Vec::from_iter(lookups.flat_map(|lookup| lookup.among.values().cloned()));
+    if table.task.is_none()
+        && table
+            .created
+            .as_ref()
+            .is_some_and(|created| created.lacks_id())
+    {
+        compared.extend(derive::distinguishing_arguments(test_plan));
+    }
+    if compared.iter().any(|own| body::is_within(own, path)) {
+        Some("the provider finds the object by its required values")
+    } else if test_plan.has_variants() {
+        Some(super::unwritten::ONE_VARIANT)
+    } else {
+        None
+    }
+}

@@ -1,0 +1,113 @@
+//! Reports the lines that the experiment suggests and `--fix` does not write, each with the reason.
+
+use super::Repair;
+use crate::derive::{self, Fix};
+use crate::draft::Addition;
+use crate::outcome::{Key, Outcome, Step};
+use crate::plan::TestPlan;
+use gen_model::model::Presence;
+use std::collections::BTreeMap;
+
+pub(super) const ONE_VARIANT: &str = "the test has tried only one variant of the resource";
+
+impl Repair<'_, '_> {
+    /// Adds each line to the `remedies` of the failure that it would end, or else to the notes.
+    pub(super) fn report_unwritten(
+        &self,
+        outcome: &mut Outcome,
+        remedies: &mut BTreeMap<Key, Vec<Addition>>,
+    ) {
+        let Some(test_plan) = self.test_plan() else {
+            return;
+        };
+        let analysis = &self.best.analysis;
+        for fix in derive::doubtful_replacements(&self.table, analysis, &test_plan) {
+            let path = fix.attribute_path().unwrap_or_default();
+            if outcome.has_failed(Step::Update, path) {
+                let lines = remedies.entry((Step::Update, path.to_owned())).or_default();
+                if lines.is_empty() {
+                    *lines = self.fixer.borrow().additions_for(self.type_name, &fix);
+                }
+            } else if !outcome.is_proven(Step::Update, path) {
+                outcome.note(self.suggestion(&fix));
+            }
+        }
+        for mut counter in derive::counters(&self.table, analysis, &test_plan) {
+            let path = counter.fix.attribute_path().unwrap_or_default();
+            if outcome.is_proven(Step::Create, path) || outcome.is_proven(Step::Update, path) {
+                continue;
+            }
+            if let Some(doubt) = counter.doubt {
+                counter.fix.evidence += &format!(", but {doubt}");
+            }
+            outcome.note(self.suggestion(&counter.fix));
+        }
+        if let Some(fix) = derive::selection(&self.table, analysis, &test_plan) {
+            outcome.note(self.suggestion(&fix));
+        }
+        if self.fixer.borrow().may_write() {
+            outcome.notes.extend(self.notes_on_needless(&test_plan));
+            outcome.notes.extend(self.notes_on_demanded(&test_plan));
+            outcome.notes.extend(self.note_on_find(&test_plan));
+        }
+    }
+
+    fn suggestion(&self, fix: &Fix) -> String {
+        format!("consider {}  # {}", self.line_text(fix), fix.evidence)
+    }
+
+    fn notes_on_needless(&self, test_plan: &TestPlan) -> Vec<String> {
+        let mut by_reason = BTreeMap::<&str, Vec<&str>>::new();
+        for (path, reason) in &self.needless {
+            if is_required(test_plan, path) {
+                by_reason.entry(reason).or_default().push(path);
+            }
+        }
+        let note = |(reason, paths): (&str, Vec<&str>)| {
+            let paths = paths.join("`, `");
+            format!(
+                "still required, although the server accepts a create without `{paths}`: {reason}"
+            )
+        };
+        by_reason.into_iter().map(note).collect()
+    }
+
+    fn notes_on_demanded(&self, test_plan: &TestPlan) -> Vec<String> {
+        let mut added = self.context.adjustments(self.type_name).added;
+        added.retain(|path| !is_required(test_plan, path));
+        let note = |path: &String| {
+            let reason = if test_plan.has_variants() {
+                ONE_VARIANT
+            } else if !self.table.demanded.contains(path) {
+                "the error does not show that every create needs it"
+            } else {
+                "the mapping has other settings for it, or `required` did not help"
+            };
+            format!(
+                "still optional, although the server rejects a create without `{path}`: {reason}"
+            )
+        };
+        added.iter().map(note).collect()
+    }
+
+    /// Names the arguments that a new `find` cannot compare.
+    fn note_on_find(&self, test_plan: &TestPlan) -> Option<String> {
+        let find = test_plan.resource.find.as_ref()?;
+        let mut entries = self.best.lines.iter().flat_map(|line| &line.fix.entries);
+        let mut paths = derive::distinguishing_arguments(test_plan);
+        paths.retain(|path| find.among.values().all(|compared| compared != path));
+        if paths.is_empty() || !entries.any(|(keys, _)| *keys == ["find"]) {
+            return None;
+        }
+        let paths = paths.join("`, `");
+        Some(format!(
+            "`find` cannot distinguish objects that differ only in `{paths}`: it compares the required values that the list returns"
+        ))
+    }
+}
+
+fn is_required(test_plan: &TestPlan, path: &str) -> bool {
+    test_plan
+        .attribute(path)
+        .is_some_and(|attribute| attribute.presence == Presence::Required)
+}
