@@ -20,6 +20,21 @@ fn assert_fixed(expected: &str, behaviour: impl FnMut(&mut Call) -> Response + S
     assert_eq!(project.read("mapping.yaml"), mapping);
 }
 
+/// `--fix` only prints `expected`, with what else may explain the failure, and the run passes with that line.
+#[track_caller]
+fn assert_advised(expected: &str, behaviour: impl FnMut(&mut Call) -> Response + Send + 'static) {
+    let shop = Shop::start(behaviour);
+    let report = shop.project.json("shelf --fix", 1);
+    assert!(!report["fixes"].to_string().contains("replace"), "{report}");
+    let text = report["resources"].to_string();
+    assert!(
+        text.contains(expected) && text.contains("limits the value"),
+        "{report}"
+    );
+    crate::advice::live::follow(&shop.project, &report);
+    shop.project.json("shelf", 0);
+}
+
 fn enveloped(call: &mut Call) -> Response {
     match call.usual() {
         (status @ (200 | 201), body) => (status, json!({"result": body})),
@@ -77,7 +92,7 @@ fn an_update_that_erases_what_it_lacks() {
 
 #[test]
 fn a_create_only_argument() {
-    assert_fixed("name: {replace: true}", |call| {
+    assert_advised("name: {replace: true}", |call| {
         if let ("PATCH", Some(body)) = (call.method, call.body.as_object_mut()) {
             body.remove("name");
         }
@@ -107,7 +122,7 @@ fn a_value_that_is_never_returned() {
 
 #[test]
 fn a_create_only_argument_that_responses_omit_while_it_is_unset() {
-    assert_fixed("admin: {replace: true}", |call| {
+    assert_advised("admin: {replace: true}", |call| {
         if let ("PATCH", Some(body)) = (call.method, call.body.as_object_mut()) {
             body.remove("admin");
         }

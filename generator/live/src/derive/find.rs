@@ -41,7 +41,10 @@ pub fn with_full_find(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix 
 fn add_query_of_list(find: &mut Json, test_plan: &TestPlan) {
     let operations = &test_plan.resource.operations;
     let mut lists = operations.read.iter().chain(&operations.list);
-    let Some(list) = lists.find(|list| find["list"] == list.call()) else {
+    // The entry may name the path's parameters differently.
+    let literals = |call: &str| String::from_iter(call.split(['{', '}']).step_by(2));
+    let own = literals(find["list"].as_str().unwrap_or_default());
+    let Some(list) = lists.find(|list| literals(&list.call()) == own) else {
         return;
     };
     for (name, argument) in &list.query {

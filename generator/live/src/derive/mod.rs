@@ -8,6 +8,7 @@
 mod absence;
 mod address;
 mod argument_status;
+mod clearing;
 mod counters;
 mod find;
 mod location;
@@ -26,12 +27,13 @@ mod waits;
 
 pub use crate::plan::is_stated;
 pub use argument_status::{ArgumentStatus, statuses};
+pub use clearing::free_form_clearings;
 pub use counters::counters;
 pub use find::{distinguishing_arguments, with_full_find};
 pub use location::relocations;
 pub use refresh::{note_on_refresh, refresh};
 pub use selection::selection;
-pub use update::doubtful_replacements;
+pub use update::{doubtful_replacements, with_full_template};
 pub use values::setting;
 
 use crate::draft::ACTIONS;
@@ -81,7 +83,7 @@ const STAGES: [&[Rule]; 5] = [
         spelling::types,
         spelling::spellings,
         update::replacements,
-        values::arguments,
+        clearing::arguments,
         side_effects::volatile_attributes,
     ],
     &[similar::accepting_lines],

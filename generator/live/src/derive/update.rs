@@ -7,7 +7,7 @@ use crate::body;
 use crate::plan::TestPlan;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, select};
-use crate::table::{Argument, Response, Style, Table};
+use crate::table::{Argument, Response, Style, Table, full_template};
 use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Body, IfMatch, Method, Operation, Presence, Sent};
 use serde_json::{Value as Json, json};
@@ -69,6 +69,9 @@ pub fn dialect(facts: &Facts) -> Vec<Need> {
         (Some(other), _) => {
             with_name(facts, update, other).map(|body| (body, "the name in another property"))
         }
+        (_, Some(Style::Full)) if matches!(update.body, Body::Fixed(_)) => {
+            full_template(facts.resource).map(|body| (body, "all arguments"))
+        }
         (_, Some(Style::Full)) => Some(("full".into(), "all arguments")),
         (_, Some(Style::Changed)) => Some(("changed".into(), "only the changes")),
         (_, Some(Style::Echo)) => Some(("echo".into(), "the whole object as it was read")),
@@ -82,6 +85,24 @@ pub fn dialect(facts: &Facts) -> Vec<Need> {
         )
     }));
     fixes.into_iter().map(Need::from).collect()
+}
+
+/// Spells out the arguments in the fix's template for the update, if that erases those which it omits.
+pub fn with_full_template(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix {
+    if !table.erases_omitted || table.dialect.style != Some(Style::Full) {
+        return fix;
+    }
+    for (keys, value) in &mut fix.entries {
+        let body = match &keys[..] {
+            [step] if step == "update" => value.get_mut("body"),
+            [step, key] if step == "update" && key == "body" => Some(value),
+            _ => None,
+        };
+        if let Some((body, template)) = body.zip(full_template(&test_plan.resource)) {
+            *body = template;
+        }
+    }
+    fix
 }
 
 fn is_in_update(attribute: &Attribute) -> bool {

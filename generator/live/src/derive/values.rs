@@ -49,6 +49,8 @@ struct OptionalArgument<'a> {
     is_plain_word: bool,
     /// Whether `initial` is a host, a region, an id or a time.
     is_particular: bool,
+    /// Whether the server made `initial` from another argument, as a slug from the name.
+    is_copied: bool,
     /// Whether `initial` is the setting of an existing singleton, and so not a default.
     is_existing_singleton: bool,
 }
@@ -82,6 +84,9 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
             is_plain_word: has_new_rules
                 && !facts.test_plan.is_reference(&path)
                 && is_plain_word(&path, attribute, initial),
+            is_copied: has_new_rules
+                && initial.is_string()
+                && body::mentions(initial, &facts.table.token),
             is_particular: has_new_rules && is_particular(&path, initial),
             initial: configured.is_null().then(|| match initial {
                 Json::Null if path.contains('.') => before_tracer(facts, &path),
@@ -411,10 +416,14 @@ impl OptionalArgument<'_> {
             || self.working.is_none()
                 && (is_setting(&self.path, attribute, initial)
                     || self.is_plain_word && !is_computed);
+        let resets_in_vain =
+            self.is_copied && self.usual.is_some() && self.working.is_some() && !removal_resets;
         match self.default(initial).filter(|_| needs_value) {
             _ if attribute.is_enforced() && is_computed => None,
             Some(fix) => Some(fix),
-            None if is_computed && (self.usual.is_some() || !removal_resets) => None,
+            None if is_computed && (self.usual.is_some() || !removal_resets) && !resets_in_vain => {
+                None
+            }
             None if attribute.kind == Kind::Boolean => {
                 Some(self.entry("default", "server", evidence))
             }

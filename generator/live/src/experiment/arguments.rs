@@ -7,7 +7,7 @@ use crate::body;
 use crate::fixture::asked_for;
 use crate::plan::{candidates, choices, is_harmless, renamed, unsorted};
 use crate::table::trace::{Trace, select};
-use crate::table::{Argument, Style, Write};
+use crate::table::{Argument, Write};
 use gen_model::model::{Kind, Operation};
 use serde_json::Value as Json;
 
@@ -144,7 +144,7 @@ impl Experiment<'_> {
                     .await;
                 if configured.is_null() {
                     self.remove_by_put(path, &argument).await;
-                } else {
+                } else if !self.may_keep_tracer(path, &argument) {
                     self.update(&variant, path, &configured).await;
                 }
             }
@@ -156,6 +156,18 @@ impl Experiment<'_> {
         }
         self.table.arguments.insert(path.to_owned(), argument);
         Some(())
+    }
+
+    /// Whether the tracer is a made-up string like the one that it has replaced, so that no request need restore that.
+    fn may_keep_tracer(&self, path: &str, argument: &Argument) -> bool {
+        let is_made_up = |value: &Json| {
+            value.is_string() && body::mentions(value, &self.subject.instance.marker)
+        };
+        is_made_up(&argument.value)
+            && is_made_up(body::get(self.table.first_config(), path))
+            && argument.removals.is_empty()
+            && argument.companions.is_empty()
+            && !self.test_plan.is_overridden(path)
     }
 
     /// Whether an update stores the number that the server gave the second object. Unlike a sample, that is valid.
@@ -375,7 +387,7 @@ impl Experiment<'_> {
             .map(|(path, one)| (path.clone(), one.value.clone()))
             .collect();
         stored.sort_by_key(|(_, value)| !body::mentions(value, &self.table.token));
-        if self.style() == Some(Style::Changed) && stored.len() > 1 {
+        if self.is_partial() && stored.len() > 1 {
             for (path, value) in &stored[..2] {
                 self.set(path, value).await;
             }

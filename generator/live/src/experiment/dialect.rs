@@ -7,7 +7,7 @@ use crate::body;
 use crate::searches::writes_at;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, holds, select};
-use crate::table::{Dialect, Response, Style, Write};
+use crate::table::{Dialect, Response, Style, Write, full_template};
 use gen_model::model::{Body, Kind, Method, Operation, Sent, Then};
 use serde_json::Value as Json;
 
@@ -33,7 +33,7 @@ impl Experiment<'_> {
             if self.has_worked(&config, path, value, &write) {
                 return Some((write, carrier));
             }
-            if carrier.is_none() && self.style() == Some(Style::Changed) {
+            if carrier.is_none() && self.is_partial() {
                 self.table.erases_omitted |= self.erased(&config, path, &write).is_some();
             }
             first = Some(write);
@@ -225,7 +225,10 @@ impl Experiment<'_> {
             }));
         }
         let styles = match self.style() {
-            Some(Style::Changed) => &[Style::Full, Style::Echo][..],
+            // Any other style would lose what the template adds, such as the id.
+            None if self.table.erases_omitted => &[Style::Full][..],
+            _ if matches!(update.body, Body::Fixed(_)) && known.name_in.is_none() => &[],
+            Some(Style::Changed) => &[Style::Full, Style::Echo],
             Some(Style::Full) if known.style.is_none() => &[Style::Changed, Style::Echo],
             Some(Style::Full) => &[Style::Echo],
             Some(Style::Echo) | None => &[],
@@ -246,6 +249,14 @@ impl Experiment<'_> {
     pub(super) fn style(&self) -> Option<Style> {
         let update = self.test_plan.resource.operations.update.as_ref()?;
         self.table.dialect.style.or(Style::of(update))
+    }
+
+    /// Whether the updates so far have only the changed arguments.
+    pub(super) fn is_partial(&self) -> bool {
+        match self.style() {
+            Some(style) => style == Style::Changed,
+            None => full_template(&self.test_plan.resource).is_some(),
+        }
     }
 
     pub(super) fn has_updated(&self) -> bool {

@@ -75,7 +75,12 @@ impl Experiment<'_> {
         }
         let server = &self.context.server;
         let requests = server.own_requests();
-        let listed = server.list(&server.object(subject.index)).await;
+        let object = server.object(subject.index);
+        let listed = match object.read {
+            Some(_) => server.list(&object).await,
+            // The read was a request for the list.
+            None => Some((vec![subject.read.clone()], false)),
+        };
         let has_failed = listed.is_none();
         let mut own = listed.map(|(all, _)| all).unwrap_or_default();
         own.retain(|one| body::is_marked(one, &subject.instance.marker));
@@ -91,11 +96,31 @@ impl Experiment<'_> {
         }
         self.compares_list =
             !own.is_empty() && self.test_plan.skipped_and_empty(&subject.read).is_none();
+        if own
+            .iter()
+            .any(|element| self.lacks_value(element, &subject.read))
+        {
+            self.compares_list = false;
+            self.table.is_list_incomparable = true;
+        }
         self.table.listed.push(Listed {
             read: subject.read.clone(),
             element: own.pop().unwrap_or_default(),
             follows_update,
         });
+    }
+
+    /// Whether the list omits a property that the provider reads, which no further comparison can make up for.
+    fn lacks_value(&self, element: &Json, read: &Json) -> bool {
+        let Some(object) = read.pointer(&self.test_plan.envelope()) else {
+            return false;
+        };
+        let mut attributes = self.test_plan.resource.attributes.values();
+        attributes.any(|attribute| {
+            attribute.is_readable()
+                && !body::is_blank(&object[&attribute.wire])
+                && element.get(&attribute.wire).is_none()
+        })
     }
 
     /// Compares the list for the other value of a boolean too, unless an earlier comparison had it.

@@ -70,7 +70,7 @@ pub async fn run(
     analysis: &Analysis,
     test_plans: &[TestPlan],
     may_fix: bool,
-    omits_required: bool,
+    may_end_early: bool,
     recorded: &Recorded,
 ) -> Result<Table, String> {
     let fixture = Fixture::start(context, analysis, test_plans).await?;
@@ -90,7 +90,7 @@ pub async fn run(
             ..Table::default()
         },
     };
-    experiment.measure(omits_required).await;
+    experiment.measure(may_end_early).await;
     experiment.instances.reverse();
     experiment.fixture.tear_down(experiment.instances).await;
     Ok(experiment.table)
@@ -99,7 +99,7 @@ pub async fn run(
 impl Experiment<'_> {
     /// Sends the whole series and fills `self.table`: create, list, a second object, an update of each argument, rename
     /// and delete. Last come creates with the tracers that no update stored.
-    async fn measure(&mut self, omits_required: bool) {
+    async fn measure(&mut self, may_end_early: bool) {
         let resource = &self.test_plan.resource;
         // An element is written as a part of its parent.
         if resource.operations.read.is_none() || resource.element.is_some() {
@@ -117,9 +117,11 @@ impl Experiment<'_> {
         self.exclude_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;
         self.select_configured().await;
-        if omits_required && can_delete == Some(true) {
+        if may_end_early && can_delete == Some(true) {
             self.omit_required().await;
-            if !self.table.needless.is_empty() {
+            self.table.is_unfinished =
+                !self.table.needless.is_empty() || !self.table.selection.paths.is_empty();
+            if self.table.is_unfinished {
                 return;
             }
         }

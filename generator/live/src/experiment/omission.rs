@@ -61,15 +61,16 @@ impl Experiment<'_> {
                 && !self.test_plan.is_overridden(path)
                 && !self.recorded.proven.contains_key(path)
         });
-        let mut rest = config.clone();
-        for path in &paths {
-            body::set(&mut rest, path, Json::Null);
-        }
-        // The cleanup finds an object by its marker.
-        if !body::is_marked(&rest, marker) {
-            let shown = self
-                .requests
-                .decoded(config, &self.subject.read, &self.table.token);
+        let shown = self
+            .requests
+            .decoded(config, &self.subject.read, &self.table.token);
+        let mut kept = config
+            .as_object()
+            .into_iter()
+            .flatten()
+            .filter(|(name, _)| !paths.contains(name));
+        // The cleanup finds an object by the marker in its read.
+        if !kept.any(|(name, _)| body::is_marked(&shown[name], marker)) {
             let Some(at) = paths
                 .iter()
                 .position(|path| body::is_marked(&shown[path], marker))

@@ -5,7 +5,7 @@ use crate::body;
 use crate::plan::{DEEPEST, TestPlan, choices};
 use crate::server::Parameters;
 use crate::table::trace;
-use crate::table::{Dialect, Removal, Style};
+use crate::table::{Dialect, Removal, Style, full_template};
 use gen_declared as declared;
 use gen_model::model::{
     AttributeMap, Body, Clear, Kind, Mask, Operation, PlanRule, Presence, Provider, Resource, Sent,
@@ -135,13 +135,14 @@ impl<'a> Requests<'a> {
 impl Variant {
     fn applied_to(&self, resource: &Resource) -> Resource {
         let mut resource = resource.clone();
+        let template = full_template(&resource);
         let operations = &mut resource.operations;
         if let Some(wrap) = &self.create_wrap {
             operations.create.wraps.clone_from(wrap);
         }
         match (&self.operation, &mut operations.update) {
             (Some(other), update) => *update = Some(other.clone()),
-            (None, Some(update)) => self.dialect.apply_to(update),
+            (None, Some(update)) => self.dialect.apply_to(update, template),
             (None, None) => {}
         }
         for (name, sent) in [
@@ -171,9 +172,12 @@ impl Variant {
 }
 
 impl Dialect {
-    fn apply_to(&self, update: &mut Operation) {
+    fn apply_to(&self, update: &mut Operation, full_template: Option<Json>) {
         match self.style {
-            Some(Style::Full) => update.body = Body::Full,
+            Some(Style::Full) => {
+                update.body =
+                    full_template.map_or(Body::Full, |template| Body::Fixed(template.to_string()))
+            }
             Some(Style::Changed) => update.body = Body::Changed,
             Some(Style::Echo) => update.body = Body::Echo,
             None => {}

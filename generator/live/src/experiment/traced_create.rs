@@ -91,7 +91,15 @@ impl Experiment<'_> {
         };
         self.compare_with_list(&other, false).await;
         for (path, value) in group {
-            self.select(&other, path, value).await;
+            // The update has asked already, and the document gives no reason to expect more.
+            let is_unreturned = self.test_plan.is_updated(path)
+                && self
+                    .test_plan
+                    .attribute(path)
+                    .is_some_and(|attribute| !attribute.is_readable());
+            if !is_unreturned {
+                self.select(&other, path, value).await;
+            }
         }
         self.discard(&other).await;
         Some(Write::Accepted {

@@ -5,8 +5,8 @@ use super::Lifecycle;
 use crate::body::{self, covers};
 use crate::derive::is_stated;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
-use crate::table::Style;
 use crate::table::trace::{Trace, Tracer, select};
+use crate::table::{Style, full_template};
 use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 
@@ -218,7 +218,9 @@ impl Lifecycle<'_> {
     /// Where the response does not show what a partial update has erased, the body of the provider's second request does.
     fn expect_none_resent(&self, changed: &[&str], [first, second]: [&Json; 2]) -> Checked {
         let update = self.test_plan.resource.operations.update.as_ref();
-        if !self.table.erases_omitted || update.and_then(Style::of) != Some(Style::Changed) {
+        let is_partial = update.and_then(Style::of) == Some(Style::Changed)
+            || full_template(&self.test_plan.resource).is_some();
+        if !self.table.erases_omitted || !is_partial {
             return Ok(());
         }
         let resent = self.configured_rows("").into_iter().find(|path| {

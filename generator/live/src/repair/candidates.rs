@@ -2,6 +2,7 @@
 //! those that help.
 
 use super::conclusion::{describe, describe_loss, is_about};
+use super::observed::makes_optional;
 use super::proposals::Proposals;
 use super::{Attempt, Kind, Line, Repair};
 use crate::derive::{self, Fix};
@@ -149,7 +150,7 @@ impl Repair<'_, '_> {
     /// Repeats the cell with the line, and returns whether that has helped. `None` if the line gives no other provider.
     async fn try_candidate(&mut self, key: &Key, line: &Line) -> Option<bool> {
         let mut lines = self.best.lines.clone();
-        lines.retain(|one| one.kind == Kind::Observed || !one.fix.overlaps(&line.fix));
+        lines.retain(|one| makes_optional(one) || !one.fix.overlaps(&line.fix));
         // The line may make others needless.
         for other in lines
             .iter_mut()

@@ -271,7 +271,7 @@ impl Repair<'_, '_> {
     }
 
     /// Runs the experiment, which replaces `table`.
-    async fn measure(&mut self, omits_required: bool) -> Result<(), String> {
+    async fn measure(&mut self, may_end_early: bool) -> Result<(), String> {
         let (analysis, may_fix) = (self.best.analysis.clone(), self.fixer.borrow().may_write());
         let test_plans = self.context.test_plans(&analysis, self.type_name)?;
         let is_searched = self.table.is_searched;
@@ -280,7 +280,7 @@ impl Repair<'_, '_> {
             &analysis,
             &test_plans,
             may_fix,
-            omits_required,
+            may_end_early,
             &self.recorded,
         ))
         .await?;

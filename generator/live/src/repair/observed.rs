@@ -1,5 +1,6 @@
-//! Adds the lines that the experiment's raw requests prove by themselves: a query for omitted properties, `optional`
-//! and `computed`. They come before the first lifecycle, and a lifecycle without them runs only if they may do harm.
+//! Adds the lines that the experiment's raw requests prove by themselves: a query for omitted properties, `optional`,
+//! `computed`, and the `clear` of a free-form object. They come before the first lifecycle, and a lifecycle without them
+//! runs only if they may do harm.
 
 use super::conclusion::describe;
 use super::{Kind, Line, Repair};
@@ -21,7 +22,7 @@ impl Repair<'_, '_> {
         self.measure(may_write && is_first).await?;
         for _ in 0..MOST_REPEATS {
             let has_selected = self.add_selection();
-            if !has_selected && self.table.needless.is_empty() {
+            if !has_selected && !self.table.is_unfinished {
                 break;
             }
             self.add_optional();
@@ -32,8 +33,8 @@ impl Repair<'_, '_> {
             .filter_map(|line| line.fix.attribute_path())
             .map(str::to_owned)
             .collect();
-        self.add_computed();
-        self.complete_find();
+        self.add_for_arguments();
+        self.complete_search_lines();
         Ok(())
     }
 
@@ -45,7 +46,9 @@ impl Repair<'_, '_> {
             return false;
         }
         let mut lines = self.best.lines.clone();
-        lines.retain(|line| !fixes.iter().any(|fix| fix.overlaps(&line.fix)));
+        lines.retain(|line| {
+            makes_optional(line) || !fixes.iter().any(|fix| fix.overlaps(&line.fix))
+        });
         lines.extend(fixes.into_iter().map(|fix| Line::new(fix, Kind::Observed)));
         self.set_lines(lines)
     }
@@ -91,23 +94,26 @@ impl Repair<'_, '_> {
         self.add_observed(fixes);
     }
 
-    fn add_computed(&mut self) {
+    fn add_for_arguments(&mut self) {
         let Some(test_plan) = self.test_plan() else {
             return;
         };
         let mut counters = derive::counters(&self.table, &self.best.analysis, &test_plan);
         counters.retain(|counter| counter.doubt.is_none());
-        self.add_observed(counters.into_iter().map(|counter| counter.fix).collect());
+        let mut fixes = derive::free_form_clearings(&self.table, &self.best.analysis, &test_plan);
+        fixes.extend(counters.into_iter().map(|counter| counter.fix));
+        self.add_observed(fixes);
     }
 
-    /// The search proposes a `find` by one value, and only the experiment shows the others.
-    fn complete_find(&mut self) {
+    /// The search proposes a `find` by one value and a partial update. Only the experiment shows what those lack.
+    fn complete_search_lines(&mut self) {
         let Some(test_plan) = self.test_plan() else {
             return;
         };
         let mut lines = self.best.lines.clone();
         for line in &mut lines {
-            line.fix = derive::with_full_find(line.fix.clone(), &self.table, &test_plan);
+            let fix = derive::with_full_find(line.fix.clone(), &self.table, &test_plan);
+            line.fix = derive::with_full_template(fix, &self.table, &test_plan);
         }
         if super::fixes(&lines) != super::fixes(&self.best.lines) {
             self.set_lines(lines);
@@ -182,7 +188,8 @@ impl Repair<'_, '_> {
     }
 }
 
-fn makes_optional(line: &Line) -> bool {
+/// Such a line stays beside others that decide how its argument is cleared.
+pub(super) fn makes_optional(line: &Line) -> bool {
     let mut keys = line.fix.entries.iter().filter_map(|(keys, _)| keys.last());
     line.kind == Kind::Observed && keys.any(|key| key == "optional")
 }

@@ -69,7 +69,16 @@ impl Repair<'_, '_> {
                 "still required, although the server accepts a create without `{paths}`: {reason}"
             )
         };
-        by_reason.into_iter().map(note).collect()
+        let mut notes = Vec::from_iter(by_reason.into_iter().map(note));
+        if let Some(name) = &test_plan.name
+            && is_required(test_plan, name)
+            && !self.needless.is_empty()
+        {
+            notes.push(format!(
+                "the server may not need `{name}` either, but the test gives every object a name"
+            ));
+        }
+        notes
     }
 
     fn notes_on_demanded(&self, test_plan: &TestPlan) -> Vec<String> {

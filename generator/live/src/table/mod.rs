@@ -6,10 +6,12 @@
 pub mod blame;
 mod removal;
 pub mod status;
+mod template;
 pub mod trace;
 mod wire_form;
 
 pub use removal::leaves_keys;
+pub use template::full_template;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
@@ -26,9 +28,12 @@ pub struct Table {
     /// Whether it comes from a log of format 1, which must give the entries that it gave when it was saved.
     #[serde(skip)]
     pub is_of_format_1: bool,
-    /// Required arguments without which the server accepted a create. The experiment ends when it finds any.
+    /// Required arguments without which the server accepted a create.
     #[serde(skip)]
     pub needless: Vec<String>,
+    /// Whether the experiment has ended early, to be repeated with the lines for `needless` and `selection`.
+    #[serde(skip)]
+    pub is_unfinished: bool,
     /// The arguments whose `optional` is from this run, and so leaves their default and clearing open.
     #[serde(skip)]
     pub made_optional: Vec<String>,

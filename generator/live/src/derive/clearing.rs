@@ -1,0 +1,46 @@
+//! Sorts out the proposed `clear` entries whose trial on the server would show nothing new.
+
+use super::values::{self, usual_removal};
+use super::{Facts, Fix, Need};
+use crate::plan::TestPlan;
+use crate::table::Table;
+use gen_lower::report::Analysis;
+use gen_model::model::Kind;
+
+/// `clear: send_null` for the free-form objects that null clears. The provider's other ways may leave their keys.
+pub fn free_form_clearings(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
+    let facts = Facts::new(table, analysis, test_plan);
+    let fixes = values::arguments(&facts)
+        .into_iter()
+        .flat_map(|need| need.0);
+    fixes
+        .filter(|fix| cleared(&facts, fix, &Kind::Json).is_some())
+        .collect()
+}
+
+/// The needs of [`values::arguments`], without those that the provider meets by its own second request. If that fails,
+/// the failed check proposes the entry.
+pub(super) fn arguments(facts: &Facts) -> Vec<Need> {
+    let is_retried = |fix: &Fix| {
+        let first = cleared(facts, fix, &Kind::String).and_then(|path| {
+            facts
+                .table
+                .arguments
+                .get(path)?
+                .removals
+                .get(&usual_removal(facts, path)?)
+        });
+        first.is_some_and(|write| write.rejection().is_none())
+    };
+    let mut needs = values::arguments(facts);
+    needs.retain(|need| facts.table.is_of_format_1 || !need.0.iter().all(is_retried));
+    needs
+}
+
+/// The top-level argument of this kind, if the fix only specifies what clears it.
+fn cleared<'f>(facts: &Facts, fix: &'f Fix, kind: &Kind) -> Option<&'f str> {
+    let path = fix.attribute_path()?;
+    let is_clear =
+        matches!(&fix.entries[..], [(_, how)] if how == "send_null" || how == "send_empty");
+    (is_clear && facts.resource.attributes.get(path)?.kind == *kind).then_some(path)
+}
