@@ -40,6 +40,9 @@ fn a_patch_that_only_adds_to_a_required_list_gives_way_to_the_put() {
         "doors: {type: array, items: {type: string}}",
         true,
         |call| {
+            if call.method == "POST" && call.body["doors"].is_null() {
+                return (400, json!({"doors": ["required"]}));
+            }
             if let ("PATCH", Some(Json::Array(doors))) = (call.method, call.body.get_mut("doors")) {
                 doors.extend(call.objects[call.path]["doors"].as_array().unwrap().clone());
             }

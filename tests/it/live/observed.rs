@@ -178,3 +178,41 @@ fn an_update_that_erases_and_returns_nothing_gets_a_full_body() {
     let report = shop.project.json("van --fix", 0);
     assert_eq!(entry(&shop, "van")["update"]["body"], "full", "{report}");
 }
+
+#[test]
+fn a_find_requests_and_compares_a_value_that_the_list_omits() {
+    let shop = shop(
+        "street: {type: string}, city: {type: string}",
+        false,
+        |call| match (call.method, call.usual()) {
+            ("GET", (_, Json::Array(mut all))) => {
+                if !call.query.contains("fields=%2Bname") {
+                    for shelf in &mut all {
+                        shelf.as_object_mut().unwrap().remove("name");
+                    }
+                }
+                (200, all.into())
+            }
+            ("GET", _) => (500, json!("broken")),
+            ("POST", _) => (201, json!({"accepted": true})),
+            (_, other) => other,
+        },
+    );
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Shelf"]["required"] = json!(["name", "street", "city"]);
+        document["paths"]["/shelves"]["get"]["parameters"] =
+            json!([{"name": "fields", "in": "query", "schema": {"type": "string"}}]);
+    });
+    let report = shop.project.json("shelf --fix", 0).to_string();
+    let find = &entry(&shop, "shelf")["find"];
+    assert_eq!(
+        find["where"],
+        json!({"name": "name", "street": "street", "city": "city"}),
+        "{report}"
+    );
+    assert_eq!(find["query"], json!({"fields": "+name"}), "{report}");
+    assert!(
+        report.contains("finds the object by its required values"),
+        "{report}"
+    );
+}

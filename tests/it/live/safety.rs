@@ -278,7 +278,7 @@ fn a_fix_never_tries_a_post_that_creates_a_child() {
     let document = include_str!("shop.yaml").replace("{shelf_id}/boxes:", "{id}/copies:");
     let document = document.replace("parameters: [{name: shelf_id,", "parameters: [{name: id,");
     shop.project.write("openapi.yaml", &document);
-    shop.project.json("shelf --fix", 0);
+    shop.project.json("shelf --fix", 1);
     assert!(!shop.writes().iter().any(|line| line.ends_with("/copies")));
     shop.assert_untouched();
 }

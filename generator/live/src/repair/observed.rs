@@ -9,7 +9,7 @@ use crate::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::outcome::{Cell, Key, attribute_of};
 use crate::plan::TestPlan;
-use crate::table::Table;
+use crate::table::Created;
 
 /// The first experiment ends early for `optional`, the second may find a query, and the third has both.
 const MOST_REPEATS: usize = 2;
@@ -26,6 +26,9 @@ impl Repair<'_, '_> {
                 break;
             }
             self.add_optional();
+            self.measure(false).await?;
+        }
+        if is_first && self.withdraw_optional() {
             self.measure(false).await?;
         }
         let optional = self.best.lines.iter().filter(|line| makes_optional(line));
@@ -79,7 +82,7 @@ impl Repair<'_, '_> {
         };
         let mut fixes = Vec::new();
         for path in self.table.needless.clone() {
-            let obstacle = why_still_required(&self.table, &test_plan, &path);
+            let obstacle = why_still_required(&test_plan, &path, self.gets_find());
             if obstacle.is_none() {
                 fixes.push(Fix::attribute(
                     &path,
@@ -92,6 +95,39 @@ impl Repair<'_, '_> {
             self.needless.insert(path, reason.to_owned());
         }
         self.add_observed(fixes);
+    }
+
+    /// Takes back each `optional` that the experiment with it has not confirmed. Returns whether there was any.
+    fn withdraw_optional(&mut self) -> bool {
+        let Some(test_plan) = self.test_plan() else {
+            return false;
+        };
+        let mut kept = Vec::new();
+        for line in &self.best.lines {
+            if makes_optional(line)
+                && let Some(path) = line.fix.attribute_path()
+                && let Some(reason) =
+                    derive::why_not_optional(&self.table, &self.best.analysis, &test_plan, path)
+            {
+                self.needless
+                    .insert(path.to_owned(), format!("with `optional`, {reason}"));
+            } else {
+                kept.push(line.clone());
+            }
+        }
+        kept.len() < self.best.lines.len() && self.set_lines(kept)
+    }
+
+    pub(super) fn has_new_find(&self) -> bool {
+        let mut entries = self.best.lines.iter().flat_map(|line| &line.fix.entries);
+        entries.any(|(keys, _)| *keys == ["find"])
+    }
+
+    /// Whether this run has proposed a `find`, or may still do so.
+    fn gets_find(&self) -> bool {
+        self.has_new_find()
+            || self.table.task.is_none()
+                && self.table.created.as_ref().is_some_and(Created::lacks_id)
     }
 
     fn add_for_arguments(&mut self) {
@@ -194,16 +230,11 @@ pub(super) fn makes_optional(line: &Line) -> bool {
     line.kind == Kind::Observed && keys.any(|key| key == "optional")
 }
 
-fn why_still_required(table: &Table, test_plan: &TestPlan, path: &str) -> Option<&'static str> {
+fn why_still_required(test_plan: &TestPlan, path: &str, gets_find: bool) -> Option<&'static str> {
     let resource = &test_plan.resource;
     let lookups = resource.find.iter().chain(&resource.operations.read);
     let mut compared = Vec::from_iter(lookups.flat_map(|lookup| lookup.among.values().cloned()));
-    if table.task.is_none()
-        && table
-            .created
-            .as_ref()
-            .is_some_and(|created| created.lacks_id())
-    {
+    if gets_find {
         compared.extend(derive::distinguishing_arguments(test_plan));
     }
     if compared.iter().any(|own| body::is_within(own, path)) {

@@ -102,10 +102,9 @@ impl Repair<'_, '_> {
     /// Names the arguments that a new `find` cannot compare.
     fn note_on_find(&self, test_plan: &TestPlan) -> Option<String> {
         let find = test_plan.resource.find.as_ref()?;
-        let mut entries = self.best.lines.iter().flat_map(|line| &line.fix.entries);
         let mut paths = derive::distinguishing_arguments(test_plan);
         paths.retain(|path| find.among.values().all(|compared| compared != path));
-        if paths.is_empty() || !entries.any(|(keys, _)| *keys == ["find"]) {
+        if paths.is_empty() || !self.has_new_find() {
             return None;
         }
         let paths = paths.join("`, `");
