@@ -63,10 +63,14 @@ impl Options {
     }
 
     pub(crate) fn planner<'a>(&'a self, analysis: &'a Analysis) -> Planner<'a> {
-        self.planner_of(&analysis.model)
+        self.planner_of(analysis, &analysis.model)
     }
 
-    pub(crate) fn planner_of<'a>(&'a self, model: &'a Provider) -> Planner<'a> {
+    pub(crate) fn planner_of<'a>(
+        &'a self,
+        analysis: &'a Analysis,
+        model: &'a Provider,
+    ) -> Planner<'a> {
         let mut planner = Planner::new(model, &self.overrides, &self.named);
         planner.searched = self.searches.pending();
         planner.document = Some(analysis);

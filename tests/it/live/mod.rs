@@ -8,6 +8,7 @@ mod fix;
 pub(crate) mod hazards;
 mod leftovers;
 mod nested_references;
+mod observed;
 mod proof;
 mod real;
 mod record;

@@ -151,6 +151,8 @@ impl<'a> Context<'a> {
         self.show_progress("");
     }
 
+    #[rustfmt::skip] // TRACE
+    pub fn trace(&self, n: u32, o: &crate::outcome::Outcome) { if std::env::var_os("TRACE").is_some() { eprintln!("testing TRACE {} {n}..{} {:?} {} F{:?}", self.type_name, self.server.own_requests(), o.scope, self.activity.borrow()[1], Vec::from_iter(o.failures().map(|(k,_)| format!("{}:{}",k.0,k.1)))); } } // TRACE
     pub fn set_purpose(&self, purpose: &str) {
         purpose.clone_into(&mut self.activity.borrow_mut()[1]);
     }
@@ -202,7 +204,7 @@ impl<'a> Context<'a> {
         type_name: &str,
     ) -> Result<Vec<TestPlan>, String> {
         let model = self.parents.lend_to(&analysis.model, type_name);
-        let mut planner = self.options.planner_of(&model);
+        let mut planner = self.options.planner_of(analysis, &model);
         planner.learned = self.learned();
         let test_plans = planner.with_parents(type_name)?;
         match test_plans

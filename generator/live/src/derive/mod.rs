@@ -8,9 +8,15 @@
 mod absence;
 mod address;
 mod argument_status;
+mod clearing;
+mod counters;
+mod find;
 mod location;
+mod optional;
 mod overlay;
+mod plain_word;
 mod refresh;
+mod selection;
 mod side_effects;
 mod similar;
 mod spelling;
@@ -22,8 +28,14 @@ mod waits;
 
 pub use crate::plan::is_stated;
 pub use argument_status::{ArgumentStatus, statuses};
+pub use clearing::free_form_clearings;
+pub use counters::counters;
+pub use find::{distinguishing_arguments, with_full_find};
 pub use location::relocations;
+pub use optional::why_not_optional;
 pub use refresh::{note_on_refresh, refresh};
+pub use selection::selection;
+pub use update::{doubtful_replacements, with_full_template};
 pub use values::setting;
 
 use crate::draft::ACTIONS;
@@ -73,7 +85,7 @@ const STAGES: [&[Rule]; 5] = [
         spelling::types,
         spelling::spellings,
         update::replacements,
-        values::arguments,
+        clearing::arguments,
         side_effects::volatile_attributes,
     ],
     &[similar::accepting_lines],

@@ -4,9 +4,11 @@
 
 use super::{Facts, Fix, Need};
 use crate::body;
+use crate::plan::TestPlan;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, select};
-use crate::table::{Argument, Response, Style};
+use crate::table::{Argument, Response, Style, Table, full_template};
+use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Body, IfMatch, Method, Operation, Presence, Sent};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -67,6 +69,9 @@ pub fn dialect(facts: &Facts) -> Vec<Need> {
         (Some(other), _) => {
             with_name(facts, update, other).map(|body| (body, "the name in another property"))
         }
+        (_, Some(Style::Full)) if matches!(update.body, Body::Fixed(_)) => {
+            full_template(facts.resource).map(|body| (body, "all arguments"))
+        }
         (_, Some(Style::Full)) => Some(("full".into(), "all arguments")),
         (_, Some(Style::Changed)) => Some(("changed".into(), "only the changes")),
         (_, Some(Style::Echo)) => Some(("echo".into(), "the whole object as it was read")),
@@ -80,6 +85,24 @@ pub fn dialect(facts: &Facts) -> Vec<Need> {
         )
     }));
     fixes.into_iter().map(Need::from).collect()
+}
+
+/// Spells out the arguments in the fix's template for the update, if that erases those which it omits.
+pub fn with_full_template(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix {
+    if !table.erases_omitted || table.dialect.style != Some(Style::Full) {
+        return fix;
+    }
+    for (keys, value) in &mut fix.entries {
+        let body = match &keys[..] {
+            [step] if step == "update" => value.get_mut("body"),
+            [step, key] if step == "update" && key == "body" => Some(value),
+            _ => None,
+        };
+        if let Some((body, template)) = body.zip(full_template(&test_plan.resource)) {
+            *body = template;
+        }
+    }
+    fix
 }
 
 fn is_in_update(attribute: &Attribute) -> bool {
@@ -219,7 +242,7 @@ fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
         })
 }
 
-/// Proposes `replace` for arguments that only a create stores, and `required` for those that a create needs.
+/// Proposes `replace` for arguments that a create stores and an update refuses, and `required` for those that a create needs.
 pub fn replacements(facts: &Facts) -> Vec<Need> {
     let operations = &facts.resource.operations;
     // An update that is the same operation as the create is known to work.
@@ -244,7 +267,9 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
                 "an update of it returns {}, and a create takes it",
                 rejected.status
             ),
-            None if in_update(facts, path, argument)?.is_stored() => return None,
+            None if !facts.table.is_of_format_1 || !is_ignored_by_update(facts, path, argument) => {
+                return None;
+            }
             None => "an update does not change it, and a create does".to_owned(),
         };
         Some(Fix::attribute(path, "replace", true, &evidence).into())
@@ -269,6 +294,31 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
         .iter()
         .filter_map(replacement)
         .chain(demanded)
+        .collect()
+}
+
+/// Whether a create stored the tracer, and an update was accepted without storing it.
+pub(super) fn is_ignored_by_update<'a>(
+    facts: &Facts<'a>,
+    path: &str,
+    argument: &'a Argument,
+) -> bool {
+    matches!(in_create(facts, path, argument), Some(Trace::At(_)))
+        && in_update(facts, path, argument).is_some_and(|trace| !trace.is_stored())
+}
+
+/// `replace` for the arguments that an update ignores. That has other causes too, so only the user may add these.
+pub fn doubtful_replacements(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
+    let facts = Facts::new(table, analysis, test_plan);
+    let evidence = "a create stores it, and an update is accepted but does not; first rule out that the server limits the value, \
+        applies it later, or needs another argument or operation for it";
+    let ignored = table.arguments.iter().filter(|(path, argument)| {
+        !test_plan.replaces(path)
+            && !argument.takes_twins_value
+            && is_ignored_by_update(&facts, path, argument)
+    });
+    ignored
+        .map(|(path, _)| Fix::attribute(path, "replace", true, evidence))
         .collect()
 }
 

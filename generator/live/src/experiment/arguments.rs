@@ -7,7 +7,7 @@ use crate::body;
 use crate::fixture::asked_for;
 use crate::plan::{candidates, choices, is_harmless, renamed, unsorted};
 use crate::table::trace::{Trace, select};
-use crate::table::{Argument, Style, Write};
+use crate::table::{Argument, Write};
 use gen_model::model::{Kind, Operation};
 use serde_json::Value as Json;
 
@@ -49,7 +49,8 @@ impl Experiment<'_> {
 
     /// Whether the lifecycle alone tests the argument. Only the experiment finds an update that works, and compares the list.
     fn is_spared(&self, path: &str) -> bool {
-        self.recorded.proven.contains_key(path) && self.has_updated() && !self.compares_list
+        self.recorded.proven.contains_key(path)
+            && (self.context.round.is_quick || self.has_updated() && !self.compares_list)
     }
 
     /// Updates only the free texts and the arguments in the overrides. For an existing singleton, which others rely on.
@@ -119,6 +120,12 @@ impl Experiment<'_> {
                 self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
             argument.call = self.unmodelled_call(operation.as_ref());
             argument.control = self.control(path, &write).await;
+            if !is_stored && write.reads().is_some() {
+                self.select(&self.subject.clone(), path, &argument.value)
+                    .await;
+                argument.takes_twins_value =
+                    configured.is_null() && self.takes_twins_value(path).await;
+            }
             argument.update = Some(write);
             argument.companions = self.fixture.companions(path).paths().cloned().collect();
             if is_stored {
@@ -138,7 +145,7 @@ impl Experiment<'_> {
                     .await;
                 if configured.is_null() {
                     self.remove_by_put(path, &argument).await;
-                } else {
+                } else if !self.may_keep_tracer(path, &argument) {
                     self.update(&variant, path, &configured).await;
                 }
             }
@@ -150,6 +157,40 @@ impl Experiment<'_> {
         }
         self.table.arguments.insert(path.to_owned(), argument);
         Some(())
+    }
+
+    /// Whether the tracer is a made-up string like the one that it has replaced, so that no request need restore that.
+    fn may_keep_tracer(&self, path: &str, argument: &Argument) -> bool {
+        let is_made_up = |value: &Json| {
+            value.is_string() && body::mentions(value, &self.subject.instance.marker)
+        };
+        is_made_up(&argument.value)
+            && is_made_up(body::get(self.table.first_config(), path))
+            && argument.removals.is_empty()
+            && argument.companions.is_empty()
+            && !self.test_plan.is_overridden(path)
+    }
+
+    /// Whether an update stores the number that the server gave the second object. Unlike a sample, that is valid.
+    async fn takes_twins_value(&mut self, path: &str) -> bool {
+        let Some((first, twin)) = self.table.twin_reads() else {
+            return false;
+        };
+        let [first, twin] =
+            [first, twin].map(|read| self.requests.decoded(&Json::Null, read, &self.table.token));
+        let value = body::get(&twin, path);
+        if !value.is_number()
+            || value == body::get(&first, path)
+            || self.test_plan.is_reference(path)
+        {
+            return false;
+        }
+        let write = self.update(&self.variant(), path, value).await;
+        body::set(&mut self.subject.instance.config, path, Json::Null);
+        matches!(
+            self.tracer(path, value).in_update(&write),
+            Some(Trace::At(_))
+        )
     }
 
     /// Sets the object without this member first, which shows the member's default.
@@ -347,7 +388,7 @@ impl Experiment<'_> {
             .map(|(path, one)| (path.clone(), one.value.clone()))
             .collect();
         stored.sort_by_key(|(_, value)| !body::mentions(value, &self.table.token));
-        if self.style() == Some(Style::Changed) && stored.len() > 1 {
+        if self.is_partial() && stored.len() > 1 {
             for (path, value) in &stored[..2] {
                 self.set(path, value).await;
             }

@@ -7,7 +7,7 @@ use crate::body;
 use crate::searches::writes_at;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, holds, select};
-use crate::table::{Dialect, Style, Write};
+use crate::table::{Dialect, Response, Style, Write, full_template};
 use gen_model::model::{Body, Kind, Method, Operation, Sent, Then};
 use serde_json::Value as Json;
 
@@ -32,6 +32,9 @@ impl Experiment<'_> {
             let write = self.update(&own, path, value).await;
             if self.has_worked(&config, path, value, &write) {
                 return Some((write, carrier));
+            }
+            if carrier.is_none() && self.is_partial() {
+                self.table.erases_omitted |= self.erased(&config, path, &write).is_some();
             }
             first = Some(write);
         }
@@ -167,6 +170,14 @@ impl Experiment<'_> {
             (Some(rejected), _) if matches!(rejected.status, 0 | 401 | 403 | 404 | 405 | 429) => {
                 return Vec::new();
             }
+            // The update works, and another body would have the same value.
+            (Some(rejected), _)
+                if matches!(rejected.status, 400 | 422)
+                    && self.has_updated()
+                    && self.blames_only(path, rejected) =>
+            {
+                return Vec::new();
+            }
             (Some(rejected), _) => format!("returns {}", rejected.status),
             (None, Some(_)) => "erases other values".to_owned(),
             // A value that no response has may well be stored.
@@ -214,7 +225,10 @@ impl Experiment<'_> {
             }));
         }
         let styles = match self.style() {
-            Some(Style::Changed) => &[Style::Full, Style::Echo][..],
+            // Any other style would lose what the template adds, such as the id.
+            None if self.table.erases_omitted => &[Style::Full][..],
+            _ if matches!(update.body, Body::Fixed(_)) && known.name_in.is_none() => &[],
+            Some(Style::Changed) => &[Style::Full, Style::Echo],
             Some(Style::Full) if known.style.is_none() => &[Style::Changed, Style::Echo],
             Some(Style::Full) => &[Style::Echo],
             Some(Style::Echo) | None => &[],
@@ -226,10 +240,23 @@ impl Experiment<'_> {
         all
     }
 
+    /// Whether the error names this top-level argument, and no other.
+    pub(super) fn blames_only(&self, path: &str, rejected: &Response) -> bool {
+        matches!(named_arguments(self.test_plan, &rejected.body)[..], [(name, _)] if name == path)
+    }
+
     /// The body style of the updates so far; `None` for a fixed body in the mapping.
     pub(super) fn style(&self) -> Option<Style> {
         let update = self.test_plan.resource.operations.update.as_ref()?;
         self.table.dialect.style.or(Style::of(update))
+    }
+
+    /// Whether the updates so far have only the changed arguments.
+    pub(super) fn is_partial(&self) -> bool {
+        match self.style() {
+            Some(style) => style == Style::Changed,
+            None => full_template(&self.test_plan.resource).is_some(),
+        }
     }
 
     pub(super) fn has_updated(&self) -> bool {

@@ -152,7 +152,11 @@ fn lack(test_plan: &TestPlan, config: &Json, path: &str) -> Option<Lack> {
         return None;
     }
     if body::get(config, path).is_null() {
-        return Some(Lack::Value);
+        return Some(
+            test_plan
+                .reference_advice(path)
+                .map_or(Lack::Value, Lack::Target),
+        );
     }
     let choices = test_plan.attribute(path).and_then(crate::plan::choices);
     let can_change = !test_plan.replaces(path) && choices.is_none_or(|all| all.len() > 1);

@@ -148,25 +148,32 @@ impl Lifecycle<'_> {
             return false;
         }
         self.import().await;
-        self.data_sources().await;
-        self.lists().await;
-        for (path, reason) in &self.context.spared {
-            self.record(Step::Create, path, Cell::not_tried(reason));
-        }
-        let is_quick = self.context.round.is_quick;
-        let has_usable_object = match is_quick {
-            true => self.update_once().await,
-            false => self.change_arguments().await,
-        };
-        if has_usable_object || self.look().await.found().is_some() {
-            self.destroy().await;
-        }
-        if !is_quick {
-            self.create_with_arguments().await;
-            self.update_without_needed().await;
+        if self.context.round.is_quick {
+            let is_usable = self.update_once().await;
+            self.destroy_if_there(is_usable).await;
+        } else {
+            self.check_everything().await;
         }
         self.outcome.is_finished = !self.is_over();
         true
+    }
+
+    async fn check_everything(&mut self) {
+        for (path, reason) in &self.context.spared {
+            self.record(Step::Create, path, Cell::not_tried(reason));
+        }
+        self.data_sources().await;
+        self.lists().await;
+        let is_usable = self.change_arguments().await;
+        self.destroy_if_there(is_usable).await;
+        self.create_with_arguments().await;
+        self.update_without_needed().await;
+    }
+
+    async fn destroy_if_there(&mut self, is_known_to_exist: bool) {
+        if is_known_to_exist || self.look().await.found().is_some() {
+            self.destroy().await;
+        }
     }
 
     async fn create_and_destroy(&mut self) -> bool {

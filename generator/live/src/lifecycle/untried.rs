@@ -97,7 +97,7 @@ impl Lifecycle<'_> {
         let names = Vec::from_iter(names.iter().map(|name| format!("`{name}`"))).join(", ");
         let note = format!("a change of {names} destroys the object and creates another");
         self.outcome
-            .notes
+            .remarks
             .extend((!names.is_empty()).then_some(note));
     }
 

@@ -71,6 +71,9 @@ impl Outcome {
 
     /// This outcome, with the cells that `later` has checked again replaced.
     pub fn updated_by(&self, later: Self) -> Self {
+        if later.scope.is_none() {
+            return later;
+        }
         let mut outcome = self.clone();
         outcome.cells.retain(|key, _| !later.includes(key));
         let cells = later.cells.iter().filter(|(key, _)| later.includes(key));

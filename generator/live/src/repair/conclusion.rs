@@ -9,6 +9,7 @@ use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step, attribute_of};
 use crate::table::Table;
+use gen_model::model::Fact;
 use std::collections::BTreeMap;
 
 /// The result for one resource.
@@ -81,6 +82,7 @@ impl Repair<'_, '_> {
     /// Hands the writable lines of the best attempt to the fixer, and builds the resource's result. If some lines
     /// cannot be written, it reruns the lifecycle without them, so that the result describes the mapping as it is.
     pub(super) async fn conclude(mut self) -> Tested {
+        self.check_observed().await;
         self.check_routes().await;
         let best = self.best.clone();
         let may_write = self.fixer.borrow().may_write();
@@ -113,14 +115,17 @@ impl Repair<'_, '_> {
             .add_to_log(self.type_name, || Observed::written(&fixes));
         self.fixer.borrow_mut().accept(self.type_name, &fixes);
         let mut outcome = self.best.outcome.clone();
-        let remedies = self.remedies(&best, &mut outcome);
+        let mut remedies = self.remedies(&best, &mut outcome);
+        self.report_unwritten(&mut outcome, &mut remedies);
         self.flag_unproven_replacements(&mut outcome);
         self.flag_missing_delete(&mut outcome);
         let analysis = &self.best.analysis;
         if let Some(test_plan) = self.test_plan() {
-            outcome
-                .notes
-                .extend(derive::note_on_refresh(&self.table, analysis, &test_plan));
+            let notes = match Fact::RefreshesFromList.is_among(&test_plan.resource.reasons) {
+                true => &mut outcome.notes,
+                false => &mut outcome.remarks,
+            };
+            notes.extend(derive::note_on_refresh(&self.table, analysis, &test_plan));
         }
         if outcome.has_failures() && remedies.is_empty() {
             outcome.notes.append(&mut self.notes);

@@ -65,7 +65,9 @@ impl Repair<'_, '_> {
         self.known = self.attempt_to_beat(earlier).await;
         if self.baseline.is_none() {
             let mut attempts = self.known.iter().chain([&self.best]);
-            self.baseline = attempts.find(|attempt| attempt.lines.is_empty()).cloned();
+            self.baseline = attempts
+                .find(|attempt| attempt.lines.iter().all(|line| line.kind == Kind::Observed))
+                .cloned();
         }
         let known = self.known.clone();
         if let Some(known) = &known {

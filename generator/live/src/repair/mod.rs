@@ -14,10 +14,12 @@ mod budget;
 mod candidates;
 mod conclusion;
 mod derived;
+mod observed;
 mod proposals;
 mod prune;
 mod rounds;
 mod unused;
+mod unwritten;
 
 pub use beside::recurs;
 pub use conclusion::{Tested, Tried};
@@ -47,6 +49,8 @@ enum Kind {
     Advice,
     /// It repairs nothing, and must only do no harm.
     Optimisation,
+    /// Raw requests have proven it, so it needs no trial.
+    Observed,
 }
 
 /// A proposed mapping line.
@@ -63,7 +67,7 @@ impl Line {
         Self {
             fix,
             kind,
-            proof: None,
+            proof: (kind == Kind::Observed).then(String::new),
         }
     }
 }
@@ -94,6 +98,8 @@ struct Repair<'a, 'f> {
     /// The arguments for which another update was tried: its operation, or `None` if it has failed.
     updates: BTreeMap<String, Option<String>>,
     notes: Vec<String>,
+    /// The required arguments that a create does not need, each with the reason to report if it stays required.
+    needless: BTreeMap<String, String>,
     /// The lifecycles that have run into the timeout.
     timeouts: std::cell::Cell<usize>,
     budget: budget::Budget,
@@ -126,6 +132,7 @@ pub async fn run(
         tried: Vec::new(),
         updates: BTreeMap::new(),
         notes: Vec::new(),
+        needless: BTreeMap::new(),
         timeouts: 0.into(),
         budget: budget::Budget::default(),
     };
@@ -203,7 +210,7 @@ impl Repair<'_, '_> {
     }
 
     /// Runs the experiment, which replaces `table`.
-    async fn run_experiment(&mut self) -> Result<(), String> {
+    async fn measure(&mut self, may_end_early: bool) -> Result<(), String> {
         let analysis = self.best.analysis.clone();
         // A quick run tries too few arguments to trust the list.
         let may_fix = self.fixer.borrow().may_write() && !self.context.round.is_quick;
@@ -214,6 +221,7 @@ impl Repair<'_, '_> {
             &analysis,
             &test_plans,
             may_fix,
+            may_end_early,
             &self.recorded,
         ))
         .await?;
@@ -273,7 +281,9 @@ impl Repair<'_, '_> {
             &self.best.outcome,
             scope,
         );
+        let n0 = self.context.server.own_requests(); // TRACE
         let outcome = Box::pin(run).await?;
+        self.context.trace(n0, &outcome); // TRACE
         if is_whole {
             self.start_budget();
         }

@@ -8,6 +8,8 @@ use crate::plan::candidates;
 
 /// How often the experiment is run. A line for the whole object may let it see more.
 const MOST_ROUNDS: usize = 3;
+/// One object of the search, and one of the lifecycle.
+const MOST_STUCK_QUICKLY: usize = 2;
 
 impl Repair<'_, '_> {
     /// Measures the resource and tries proposed lines, and leaves the best attempt in `self.best`.
@@ -52,9 +54,10 @@ impl Repair<'_, '_> {
 
     /// Runs the experiment, and the lifecycle of the user's own mapping if that is needed. Returns whether to try lines.
     async fn begin(&mut self, is_searched: bool) -> Result<bool, String> {
+        let has_structure = !self.best.lines.is_empty();
         self.run_experiment().await?;
         let is_new = is_searched && self.recorded.checks.is_empty();
-        if !self.best.lines.is_empty() || is_new && self.derives_only_details() {
+        if has_structure || is_new && self.derives_only_details() {
             return Ok(true);
         }
         self.run_baseline().await?;
@@ -83,12 +86,18 @@ impl Repair<'_, '_> {
                 })
             };
             let references = test_plan.references.keys().cloned();
-            let paths = candidates(&test_plan).into_iter().chain(references);
+            let paths = candidates(&test_plan)
+                .into_iter()
+                .chain(references)
+                .chain(test_plan.name.clone());
             // The experiment leaves them out, like proven ones.
             let unaffected = paths.filter(|path| !has_failed(path));
             self.recorded.proven = unaffected.map(|path| (path, Vec::new())).collect();
         }
-        self.run_experiment().await?;
+        // Its objects would only be stuck too.
+        if self.context.stuck_count(self.type_name) < MOST_STUCK_QUICKLY {
+            self.run_experiment().await?;
+        }
         Ok(true)
     }
 
