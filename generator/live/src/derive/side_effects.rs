@@ -53,6 +53,11 @@ fn differences(
             {
                 differences(members, &format!("{path}."), [old, new], all);
             }
+// A server may store a list's entries anew, with other ids and times.
+Kind::List(element) if !is_computed && let Some(members) = element.object() => {
+differences(members, &format!("{path}."), [&old[0], &new[0]], all);
+all.insert(path);
+}
             _ => drop(all.insert(path)),
         }
     }
@@ -63,6 +68,10 @@ pub fn volatile_attributes(facts: &Facts) -> Vec<Need> {
     let id = facts.resource.import.last();
     let mut changed = side_effects(facts);
     changed.retain(|path| Some(path) != id);
+if facts.table.is_of_format_1 {
+let is_list = |path: &str| facts.attribute(path).is_some_and(|outer| matches!(outer.kind, Kind::List(_)));
+changed.retain(|path| !body::parents(path).any(is_list));
+}
     changed.extend(id.filter(|_| facts.table.moves_id).cloned());
     changed.retain(|path| {
         let is_kept = |one: &Attribute| {

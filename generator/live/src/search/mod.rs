@@ -5,6 +5,7 @@
 
 mod host;
 mod lines;
+mod siblings;
 
 use crate::context::Context;
 use crate::derive::Fix;
@@ -12,7 +13,7 @@ use crate::draft::edit;
 use crate::fix::Fixer;
 use crate::fixture::Fixture;
 use crate::log::Observed;
-use gen_search::{Entry, Family, Log, Miss};
+use gen_search::{Entry, Family, Log, Miss, Structure};
 use host::Host;
 use std::cell::RefCell;
 
@@ -31,13 +32,9 @@ pub async fn run(
         .await
         .unwrap_or_else(|why| (Log::default(), Some(why)));
     context.add_to_log(type_name, || Observed::Search(log.entries()));
-    Ok(conclude(
-        context,
-        &fixer.borrow(),
-        type_name,
-        (&family, &log),
-        obstacle,
-    ))
+let mut structure = gen_search::conclude(&family, &log).map_err(|miss| obstacle.unwrap_or_else(|| describe(&miss)));
+if let Ok(structure) = &mut structure { siblings::forget_positions(structure); }
+Ok(conclude(context, &fixer.borrow(), type_name, &family, structure))
 }
 
 /// Returns the entries that follow from a saved search.
@@ -55,7 +52,8 @@ pub fn replay(
         .ok_or_else(|| format!("the log has a search for `{type_name}`, which needs none"))?;
     let log = Log::of(&family, entries)
         .map_err(|call| format!("the log has `{call}`, which is no operation of `{type_name}`"))?;
-    Ok(conclude(context, fixer, type_name, (&family, &log), None).unwrap_or_default())
+let structure = gen_search::conclude(&family, &log).map_err(|miss| describe(&miss));
+Ok(conclude(context, fixer, type_name, &family, structure).unwrap_or_default())
 }
 
 /// Sends the search's requests. Returns their log, and why no object could be created, if so.
@@ -74,18 +72,15 @@ async fn probe(
     Ok((log, host.finish().await))
 }
 
-/// Converts the log of a search to entries. `obstacle` is reported if the search found nothing.
+/// Converts the result of a search to entries.
 fn conclude(
     context: &Context,
     fixer: &Fixer,
     type_name: &str,
-    (family, log): (&Family, &Log),
-    obstacle: Option<String>,
+    family: &Family, structure: Result<Structure, String>,
 ) -> Result<Vec<Fix>, String> {
     let (searches, is_assumed) = (&context.options.searches, fixer.is_assumed(type_name));
     searches.finish(type_name);
-    let structure = gen_search::conclude(family, log)
-        .map_err(|miss| obstacle.unwrap_or_else(|| describe(&miss)));
     let fixes = structure.and_then(|structure| {
         let lines = lines::Lines::new(&structure, &fixer.analysis, type_name, is_assumed);
         let fixes = fixer.structure(type_name, |analysis, is_whole| {
