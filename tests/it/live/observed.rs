@@ -193,13 +193,16 @@ fn a_find_requests_and_compares_a_value_that_the_list_omits() {
                 }
                 (200, all.into())
             }
-            ("GET", _) => (500, json!("broken")),
             ("POST", _) => (201, json!({"accepted": true})),
             (_, other) => other,
         },
     );
     shop.project.edit_document(|document| {
         document["components"]["schemas"]["Shelf"]["required"] = json!(["name", "street", "city"]);
+        document["paths"]["/shelves/{id}"]
+            .as_object_mut()
+            .unwrap()
+            .remove("get");
         document["paths"]["/shelves"]["get"]["parameters"] =
             json!([{"name": "fields", "in": "query", "schema": {"type": "string"}}]);
     });
