@@ -27,5 +27,19 @@ pub fn selection(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Op
             }
         }
     }
-    (!fix.entries.is_empty()).then_some(fix)
+    if fix.entries.is_empty() {
+        return None;
+    }
+    // An entry for a read from a list must name that list.
+    let entry = analysis
+        .mapping
+        .resources
+        .get(analysis.short(&test_plan.type_name));
+    if entry.is_none_or(|entry| entry.read.is_none())
+        && let Some(read) = &resource.operations.read
+        && !read.among.is_empty()
+    {
+        fix = fix.and(&["read", "list"], read.call());
+    }
+    Some(fix)
 }
