@@ -74,8 +74,8 @@ impl Tests<'_> {
     /// The test of one resource, and those of its attributes.
     fn of_resource(self, name: &str, model: &Provider) -> Vec<(String, Report)> {
         let resource = &model.resources[name];
-        if !resource.hooks.is_empty() {
-            let reason = "its hooks need the compiled crate: run `cargo test` there";
+        if gen_declared::lacks_hooks(resource) {
+            let reason = "its hooks need the compiled crate: add `--lock CRATE`";
             return vec![(name.to_owned(), Report::skipped(reason))];
         }
         let target = Target::Declaration(declared::provider(model));

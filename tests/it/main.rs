@@ -13,6 +13,7 @@ mod convergence;
 mod diagnostics;
 mod evolve;
 mod examples;
+mod extending;
 mod golden;
 mod hostile_crate;
 mod inference;

@@ -293,6 +293,7 @@ fn the_examples_of_the_guide_are_valid() {
         "mapping",
         "regeneration",
         "testing",
+        "extending",
         "reference/inference",
         "reference/runtime",
     ];

@@ -5,7 +5,7 @@ mod linked;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-pub use linked::{linked, runtime_library};
+pub use linked::{linked, linked_tests, runtime_library};
 pub use tfsdk_testing::cargo::binary as program;
 
 /// The root of the checkout.

@@ -17,3 +17,9 @@ mod resources;
 fn main() -> std::process::ExitCode {
     tfsdk_rest::serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)
 }
+
+/// Checks the schemas. `gen test --lock` runs the hooks through this test.
+#[test]
+fn schemas_and_hooks() {
+    tfsdk_acceptance::hook_process::check_or_serve(&provider::PROVIDER, &provider::EXTENSIONS);
+}

@@ -87,6 +87,7 @@ fn layout(type_name: &str, resource: &Resource) -> declared::Layout {
     let layout = declared::Layout::of(text(type_name))
         .blocks(slice(blocks))
         .derived(pairs(&state.derived));
+    let layout = super::hooks::add_to_layout(layout, resource);
     match state.takes_over {
         Some(Predecessor::SdkV2) => layout.takes_over(declared::Predecessor::SdkV2),
         Some(_) => layout.takes_over(declared::Predecessor::Framework),

@@ -14,6 +14,7 @@ macro_rules! same_variant {
 mod attribute;
 mod binding;
 mod extensions;
+mod hooks;
 mod operation;
 mod paging;
 mod settings;
@@ -22,6 +23,8 @@ mod types;
 mod waiting;
 
 pub use extensions::{beside, extensions};
+#[doc(hidden)]
+pub use hooks::{hook_layouts, lacks_hooks};
 
 use gen_model::model;
 use std::collections::BTreeMap;
@@ -32,7 +35,15 @@ pub fn provider(model: &model::Provider) -> &'static declared::Provider {
     let objects = &mut attribute::Objects::default();
     leak(declared::Provider {
         resources: each(&model.resources, objects, types::resource),
-        data_sources: each(&model.data_sources, objects, types::data_source),
+        data_sources: each(&model.data_sources, objects, |name, source, objects| {
+            declared::DataSource {
+                hooks: model
+                    .resources
+                    .get(&source.hooks_of)
+                    .and_then(hooks::of_resource),
+                ..types::data_source(name, source, objects)
+            }
+        }),
         actions: each(&model.actions, objects, types::action),
         ephemeral_resources: each(&model.ephemeral, objects, types::ephemeral),
         ..settings::provider(model)
@@ -73,7 +84,7 @@ pub fn hand_written(model: &model::Provider) -> Vec<String> {
 fn each<M, D>(
     all: &BTreeMap<String, M>,
     objects: &mut attribute::Objects,
-    convert: fn(&'static str, &M, &mut attribute::Objects) -> D,
+    convert: impl Fn(&'static str, &M, &mut attribute::Objects) -> D,
 ) -> &'static [&'static D] {
     slice(
         all.iter()

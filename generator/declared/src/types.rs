@@ -15,7 +15,8 @@ pub(crate) fn resource(
     objects: &mut Objects,
 ) -> declared::Resource {
     let attributes = objects.shared(&resource.attributes);
-    let plain = declared::Resource::new(type_name, attributes, leak(binding(resource)));
+    let mut plain = declared::Resource::new(type_name, attributes, leak(binding(resource)));
+    plain.hooks = super::hooks::of_resource(resource);
     state::with_history(plain, resource)
         .doc(text(&resource.description))
         .deprecated(text(&resource.deprecated))

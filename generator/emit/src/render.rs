@@ -3,6 +3,7 @@
 
 mod coverage;
 mod handwritten;
+mod hook_tests;
 mod lifecycle;
 mod page_size;
 mod publishing;
@@ -40,6 +41,7 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("model.yaml"),
     template!("tests/cases.yaml"),
     template!("tests/checks.yaml"),
+    template!("tests/hooks.rs"),
     template!("tests/lifecycle.rs"),
     template!("scripts/beside.txt"),
     template!("src/beside.rs"),
@@ -96,6 +98,7 @@ pub fn render(
         printer.print_provider(model, &views)?;
         printer.print_publishing(model)?;
         printer.print_stubs(model, &views)?;
+        printer.print_hook_tests(model, &views, handwritten)?;
         printer.put("model.yaml".to_owned(), workers::join(recorded)?)?;
         printer.print_types(model, &views)?;
         printer.print_invocations(&views)?;
@@ -146,6 +149,8 @@ struct Main<'a> {
     #[serde(flatten)]
     provider: &'a ProviderView,
     beside: &'a [BesideView],
+    /// Has one element if the crate has hooks and tests.
+    hook_tests: &'a [view::ObjectsView],
 }
 
 /// The view of `docs/index.md`. It wraps `IndexView` for the same reason.
@@ -215,6 +220,11 @@ impl<To: Destination> Printer<'_, To> {
         let main = Main {
             provider: &provider,
             beside,
+            hook_tests: if model.tests {
+                &provider.hook_lists
+            } else {
+                &[]
+            },
         };
         self.print_once("src/main.rs", [main])?;
         self.print_once("src/beside.rs", beside)?;

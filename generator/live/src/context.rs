@@ -1,6 +1,7 @@
 //! Holds the state that all resource tests of one live run share (server, progress, log, adjusted sample values), and
 //! builds the in-process provider that each test starts.
 
+use crate::hooks;
 use crate::instance::Kept;
 use crate::log::{Event, Log, Observed};
 use crate::options::Options;
@@ -252,17 +253,23 @@ impl<'a> Context<'a> {
     /// The provider with only these resources and their data sources, so that its cost does not grow with the API.
     pub fn provider_for(&self, full_model: &Provider, types: &[&str]) -> Provider {
         let mut model = full_model.clone();
-        model
-            .resources
-            .retain(|name, one| types.contains(&name.as_str()) && one.hooks.is_empty());
+        let sources = types
+            .iter()
+            .filter_map(|name| full_model.data_sources.get(*name));
+        let hook_owners = Vec::from_iter(sources.map(|source| &source.hooks_of));
+        model.resources.retain(|name, one| {
+            (types.contains(&name.as_str()) || hook_owners.contains(&name))
+                && !declared::lacks_hooks(one)
+        });
         let operations = model.resources.values().map(|one| &one.operations);
         let used: BTreeSet<_> = operations
             .flat_map(|all| all.read.iter().chain(&all.list).chain([&all.create]))
             .map(|one| one.path.clone())
             .collect();
-        model
-            .data_sources
-            .retain(|_, one| used.contains(&one.read.path) && one.hooks_of.is_empty());
+        model.data_sources.retain(|_, one| {
+            used.contains(&one.read.path)
+                && (one.hooks_of.is_empty() || model.resources.contains_key(&one.hooks_of))
+        });
         model.actions.clear();
         model.ephemeral.clear();
         model.objects.clear();
@@ -280,13 +287,13 @@ impl<'a> Context<'a> {
     /// Builds the provider, whose requests pass the ownership check of `server`, and its configuration block.
     pub fn provider(&self, model: &Provider) -> (RestProvider, Json) {
         self.server.prepare(model);
-        let extensions = declared::extensions(model).layouts(&[]);
+        let extensions = hooks::extensions(model);
         let provider = RestProvider::new(declared::provider(model)).extended(&extensions);
         let first = self.first_provider.get_or_init(|| provider.clone());
         (
             provider
                 .limited_with(first)
-                .observed_by(self.server.observer()),
+                .observed_by(hooks::observer(&self.server, model)),
             self.provider_block(model),
         )
     }

@@ -23,6 +23,7 @@ mod draft;
 mod experiment;
 mod fix;
 mod fixture;
+mod hooks;
 mod instance;
 mod lifecycle;
 mod log;

@@ -38,7 +38,7 @@ pub struct InputArguments {
     #[arg(long, value_name = "EXECUTABLE")]
     pub beside: Option<PathBuf>,
 
-    /// A generated crate whose decisions are kept [default: none; `gen provider` takes the one it replaces]
+    /// A generated crate whose decisions are kept, and whose hooks `gen test` runs [default: none; `gen provider` takes the one it replaces]
     #[arg(long, value_name = "FOLDER", value_parser = generated_crate)]
     pub lock: Option<PathBuf>,
 

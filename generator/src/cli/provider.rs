@@ -100,6 +100,9 @@ fn generate_once(
         if let Some(note) = commit.and_then(|commit| sdk::other_revision(&sdk, commit)) {
             report::message("note", &note, arguments.input.format);
         }
+        if let Some(warning) = sdk::nested_workspace(&sdk, &folder) {
+            report::message("warning", &warning, arguments.input.format);
+        }
         let news = News {
             changes: &changes,
             findings,

@@ -1,5 +1,9 @@
 //! `--sdk`: how the generated crate depends on the SDK.
 
+mod members;
+
+pub use members::nested_workspace;
+
 use crate::files::Problem;
 use crate::vendor;
 use crate::view::{Inherited, Sdk};
@@ -14,7 +18,7 @@ pub fn choose(option: &str, folder: &Path) -> Result<Sdk, Problem> {
     let sdk = locate(option, folder)?;
     let checkout = match &sdk {
         Sdk::Path(path) if sdk != Sdk::vendored() => Some(resolve(folder, path)),
-        Sdk::Workspace(_) => workspace_around(folder).and_then(|(_, checkout)| checkout),
+        Sdk::Workspace(_) => workspace_around(folder).and_then(|around| around.checkout),
         _ => None,
     };
     if let Some(checkout) = checkout {
@@ -55,10 +59,10 @@ pub fn other_revision(sdk: &Sdk, commit: &str) -> Option<Problem> {
 }
 
 fn locate(option: &str, folder: &Path) -> Result<Sdk, Problem> {
-    let workspace = || workspace_around(folder).map(|(inherited, _)| Sdk::Workspace(inherited));
+    let workspace = || workspace_around(folder).map(|around| Sdk::Workspace(around.inherited));
     match option {
         "auto" => Ok(pinned(folder)
-            .or_else(workspace)
+            .or_else(|| of_workspace(folder))
             .unwrap_or_else(Sdk::vendored)),
         "vendored" if sdk_folder(Path::new(option)).is_none() => Ok(Sdk::vendored()),
         "workspace" => workspace().ok_or_else(|| Problem {
@@ -179,8 +183,26 @@ fn resolve(folder: &Path, path: &str) -> PathBuf {
     target
 }
 
-/// If the workspace around `folder` has the SDK: what a member inherits, and the SDK's folder if it is local.
-fn workspace_around(folder: &Path) -> Option<(Inherited, Option<PathBuf>)> {
+/// The SDK of a workspace around `folder`. Only a member can inherit it; another crate names the same source.
+fn of_workspace(folder: &Path) -> Option<Sdk> {
+    let around = workspace_around(folder)?;
+    match members::workspace_of(folder) == Some(around.root) {
+        true => Some(Sdk::Workspace(around.inherited)),
+        false => around.sdk,
+    }
+}
+
+/// A workspace that has the SDK.
+struct Around {
+    root: PathBuf,
+    inherited: Inherited,
+    /// Its source, as the crate would name it.
+    sdk: Option<Sdk>,
+    /// Its folder, if it is local.
+    checkout: Option<PathBuf>,
+}
+
+fn workspace_around(folder: &Path) -> Option<Around> {
     let folder = absolute(folder);
     folder.ancestors().skip(1).find_map(|ancestor| {
         let manifest = manifest(ancestor)?;
@@ -199,12 +221,18 @@ fn workspace_around(folder: &Path) -> Option<(Inherited, Option<PathBuf>)> {
         let package = workspace.get("package").and_then(Item::as_table_like);
         let fields = package.into_iter().flat_map(|package| package.iter());
         let inherited = Inherited {
-            test_sdk: sdk
-                .filter(|_| dependencies.get("tfsdk-acceptance").is_none())
-                .map(Box::new),
+            test_sdk: match dependencies.get("tfsdk-acceptance") {
+                Some(_) => None,
+                None => sdk.clone().map(Box::new),
+            },
             fields: fields.map(|(key, _)| key.to_owned()).collect(),
             lints: Vec::from_iter(workspace.get("lints").map(|_| "lints".to_owned())),
         };
-        Some((inherited, checkout))
+        Some(Around {
+            root: ancestor.to_owned(),
+            inherited,
+            sdk,
+            checkout,
+        })
     })
 }

@@ -5,6 +5,7 @@ mod causes;
 mod contradictions;
 mod examples;
 mod guesses;
+mod hooks;
 mod live;
 mod schemas;
 mod stricter;
@@ -17,7 +18,7 @@ use crate::files::Problem;
 use crate::lifecycle::Tests;
 use crate::report::{Analysis, one_line};
 use crate::source::Sources;
-use crate::{openapi, view};
+use crate::{openapi, source, view};
 use gen_lower::findings::{Entry, Findings};
 use indicatif::{ProgressBar, ProgressStyle};
 use openapi_mock::Document;
@@ -26,7 +27,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
-use tfsdk_acceptance::{Cases, Checks, KNOWN_FAILURES, OVERRIDES, Report};
+use tfsdk_acceptance::{Cases, Checks, KNOWN_FAILURES, OVERRIDES, Report, overrides_for_mock};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -104,6 +105,7 @@ pub fn run(arguments: &Arguments) -> u8 {
         return WRONG;
     };
     let complete = report::is_complete(&sink, &analysis.model);
+    hooks::connect(input, &analysis.model);
     let nowhere = arguments.live.replay.as_ref().map(|_| live::NO_SERVER);
     if let Some(url) = arguments.live.url.as_deref().or(nowhere) {
         report::mapping_warnings(&sink, &analysis.api.sources, input);
@@ -113,7 +115,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     let mut never_read: NeverRead = (analysis.model.resources.iter())
         .map(|(name, resource)| (name.clone(), view::never_read(resource)))
         .collect();
-    let (reports, examples, findings) = match test(arguments, &analysis) {
+    let (mut reports, examples, findings) = match test(arguments, &analysis) {
         Ok(results) => results,
         Err(problem) => return report::problem(&problem, input.format),
     };
@@ -129,11 +131,13 @@ pub fn run(arguments: &Arguments) -> u8 {
         .filter(|one| one.outcome.skipped.is_some())
         .count();
     let passed = reports.len() - failed - skipped;
+    let unrun = needing_crate(&reports, &analysis);
     if input.format == Format::Json {
         report::json(
             &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json(), "findings": found, "causes": causes}),
         );
     } else {
+        reports.retain(|name, _| !unrun.contains(&name.as_str()));
         report::out(&text::table(&reports, &found));
         report::out(&text::unverified(&never_read));
         report::out(&text::details(&reports, &causes, input.verbose));
@@ -144,6 +148,11 @@ pub fn run(arguments: &Arguments) -> u8 {
             text::passed_with_findings(&reports, &found)
         ));
     }
+    hooks::print_unrun(
+        &unrun,
+        &hooks::command(input, &analysis.model),
+        input.format,
+    );
     report::enforce_strict(
         input,
         complete && skipped == 0,
@@ -160,6 +169,7 @@ fn test(
     analysis: &Analysis,
 ) -> Result<(Reports, examples::Checked, Findings), Problem> {
     let cases = cases(arguments, analysis)?;
+    hooks::compile(&analysis.model, cases.resources.keys())?;
     let checks = view::checks(&analysis.model, &cases);
     let checks = overridden(arguments, checks, Checks::overridden)?;
     let mut bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
@@ -205,12 +215,24 @@ fn test(
     }
     bar.finish_and_clear();
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
-        record(&reports, &folder.join(KNOWN_FAILURES))?;
+        let unrun = needing_crate(&reports, analysis);
+        record(&reports, &unrun, &folder.join(KNOWN_FAILURES))?;
     }
     Ok((reports, examples?, findings))
 }
 
-fn record(reports: &Reports, path: &Path) -> Result<(), Problem> {
+fn needing_crate<'a>(reports: &Reports, analysis: &'a Analysis) -> Vec<&'a str> {
+    let resources = analysis.model.resources.iter();
+    let unrun = resources.filter(|(name, resource)| {
+        reports.contains_key(*name) && gen_declared::lacks_hooks(resource)
+    });
+    unrun.map(|(name, _)| name.as_str()).collect()
+}
+
+/// The `unrun` resources keep their entries.
+fn record(reports: &Reports, unrun: &[&str], path: &Path) -> Result<(), Problem> {
+    let earlier = source::read_text(path).unwrap_or_default();
+    let earlier: BTreeMap<String, Json> = source::from_yaml(&earlier).unwrap_or_default();
     let mut text = "# Written by `gen test --record`. `cargo test` reports these failures and tolerates them.\n".to_owned();
     for (name, test) in reports {
         if let Some(((_, failure), signature)) = test.failure().zip(test.signature()) {
@@ -218,6 +240,10 @@ fn record(reports: &Reports, path: &Path) -> Result<(), Problem> {
                 "\n# {}\n{name}: \"{signature}\"\n",
                 one_line(&failure.detail)
             );
+        } else if unrun.contains(&name.as_str())
+            && let Some(signature) = earlier.get(name)
+        {
+            text += &format!("\n{name}: {signature}\n");
         }
     }
     std::fs::write(path, text).map_err(|error| Problem {
@@ -247,7 +273,8 @@ fn overridden<T>(
     let Some(path) = overrides_path(arguments) else {
         return Ok(generated);
     };
-    merge(&generated, &read_overrides(&path)?).map_err(|error| Problem {
+    let text = overrides_for_mock(&read_overrides(&path)?);
+    merge(&generated, &text).map_err(|error| Problem {
         sentence: format!("`{}`: {error}", path.display()),
         help: "correct this overrides file; it has the same structure as `tests/cases.yaml` \
                 in a generated crate"

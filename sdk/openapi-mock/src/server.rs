@@ -86,6 +86,7 @@ impl Mock {
             store,
             log: VecDeque::new(),
             lacks: None,
+            latest: BTreeMap::new(),
         }));
         let router = axum::Router::new()
             .fallback(serve)
@@ -161,6 +162,24 @@ impl Mock {
         lock(&self.server).log.iter().cloned().collect()
     }
 
+    /// The latest request with this method, as an object with `path`, `query`, `headers` and `body`; null if there is none.
+    pub fn last_request(&self, method: &str) -> Value {
+        let server = lock(&self.server);
+        let Some((head, body)) = server.latest.get(method) else {
+            return Value::Null;
+        };
+        let text = |bytes: &[u8]| Value::from(String::from_utf8_lossy(bytes));
+        let query = form_urlencoded::parse(head.uri.query().unwrap_or_default().as_bytes());
+        let headers = head.headers.iter();
+        let headers = headers.map(|(name, value)| (name.as_str(), text(value.as_bytes())));
+        json!({
+            "path": server.options.relative(head),
+            "query": Value::from_iter(query),
+            "headers": Value::from_iter(headers),
+            "body": serde_json::from_slice(body).unwrap_or_else(|_| text(body)),
+        })
+    }
+
     /// Replaces the faults for all later requests.
     pub fn set_faults(&self, faults: Faults) {
         lock(&self.server).options.faults = faults;
@@ -174,6 +193,8 @@ struct Server {
     random: u64,
     log: VecDeque<Exchange>,
     lacks: Option<Vec<Lack>>,
+    /// The latest request of each method.
+    latest: BTreeMap<String, (Parts, Bytes)>,
 }
 
 fn lock(server: &Mutex<Server>) -> MutexGuard<'_, Server> {
@@ -192,7 +213,10 @@ async fn serve(
         if !latency.is_zero() {
             tokio::time::sleep(latency).await;
         }
-        lock(&server).exchange(&head, &body)
+        let mut server = lock(&server);
+        let reply = server.exchange(&head, &body);
+        server.latest.insert(head.method.to_string(), (head, body));
+        reply
     };
     (
         StatusCode::from_u16(reply.status).unwrap_or_default(),

@@ -2,25 +2,34 @@
 //!
 //! A [`Case`] describes the test of one resource as data. [`run`] takes it through every [`Step`]
 //! against a mock that knows only the OpenAPI document. A [`Test`] adds the [`Checks`], and can use a
-//! real server. Generated crates call it through [`Suite`].
+//! real server. Generated crates call it through [`Suite`], and hand-written tests use a [`Sandbox`].
 #![deny(missing_docs)]
 
 mod driver;
+#[doc(hidden)]
+pub mod hook_process;
 mod lifecycle;
 mod live;
 mod outcome;
+mod placeholders;
 mod report;
+mod sandbox;
 mod suite;
 pub mod sweep;
 mod test;
 
 pub use outcome::{Cause, Failure, Outcome, Verdict};
+#[doc(hidden)]
+pub use placeholders::overrides_for_mock;
 pub use report::Report;
+pub use sandbox::Sandbox;
+pub use serde_json::json;
 pub use suite::{DOCUMENT, KNOWN_FAILURES, OVERRIDES, Suite};
 pub use test::{Target, Test, run};
 pub use tfsdk_cases::{
     CASES, CHECKS, Case, Cases, Check, Checks, MOCK_URL, ResourceChecks, Step, UNIQUE, Values,
 };
+pub use tfsdk_testing::Action;
 
 /// Runs `work` on a runtime of its own, and abandons the tasks that outlive it.
 fn block_on<T>(work: impl Future<Output = T>) -> std::io::Result<T> {

@@ -3,7 +3,7 @@
 mod runner;
 
 use crate::sweep::{self, Mode};
-use crate::{CASES, CHECKS, Cases, Checks, Report, Target, Test};
+use crate::{CASES, CHECKS, Cases, Checks, Report, Target, Test, overrides_for_mock};
 use openapi_mock::Document;
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -31,6 +31,7 @@ pub struct Suite<'a> {
     binary: &'a str,
     cases: OnceLock<Cases>,
     checks: OnceLock<Checks>,
+    for_mock: OnceLock<(Cases, Checks)>,
     document: OnceLock<Document>,
 }
 
@@ -42,6 +43,7 @@ impl<'a> Suite<'a> {
             binary,
             cases: OnceLock::new(),
             checks: OnceLock::new(),
+            for_mock: OnceLock::new(),
             document: OnceLock::new(),
         }
     }
@@ -57,27 +59,40 @@ impl<'a> Suite<'a> {
 
     /// The cases, with [`OVERRIDES`] applied.
     pub fn cases(&self) -> &Cases {
-        self.cases.get_or_init(|| {
-            let cases: Cases = self.read(CASES, |text| Ok(serde_yaml::from_str(text)?));
-            match self.has(OVERRIDES) {
-                true => self.read(OVERRIDES, |text| Ok(cases.overridden(text)?)),
-                false => cases,
-            }
-        })
+        self.cases.get_or_init(|| self.read_cases(str::to_owned))
     }
 
     /// The checks, with [`OVERRIDES`] applied. Empty if the crate has no checks file.
     pub fn checks(&self) -> &Checks {
-        self.checks.get_or_init(|| {
-            if !self.has(CHECKS) {
-                return Checks::default();
-            }
-            let checks: Checks = self.read(CHECKS, |text| Ok(serde_yaml::from_str(text)?));
-            match self.has(OVERRIDES) {
-                true => self.read(OVERRIDES, |text| Ok(checks.overridden(text)?)),
-                false => checks,
-            }
+        self.checks.get_or_init(|| self.read_checks(str::to_owned))
+    }
+
+    pub(crate) fn for_mock(&self) -> &(Cases, Checks) {
+        self.for_mock.get_or_init(|| {
+            (
+                self.read_cases(overrides_for_mock),
+                self.read_checks(overrides_for_mock),
+            )
         })
+    }
+
+    fn read_cases(&self, adapt: fn(&str) -> String) -> Cases {
+        let cases: Cases = self.read(CASES, |text| Ok(serde_yaml::from_str(text)?));
+        match self.has(OVERRIDES) {
+            true => self.read(OVERRIDES, |text| Ok(cases.overridden(&adapt(text))?)),
+            false => cases,
+        }
+    }
+
+    fn read_checks(&self, adapt: fn(&str) -> String) -> Checks {
+        if !self.has(CHECKS) {
+            return Checks::default();
+        }
+        let checks: Checks = self.read(CHECKS, |text| Ok(serde_yaml::from_str(text)?));
+        match self.has(OVERRIDES) {
+            true => self.read(OVERRIDES, |text| Ok(checks.overridden(&adapt(text))?)),
+            false => checks,
+        }
     }
 
     fn has(&self, file: &str) -> bool {
@@ -85,7 +100,8 @@ impl<'a> Suite<'a> {
     }
 
     fn on_mock(&self, type_name: &str, target: Target<'_>) -> Report {
-        Test::new(self.cases(), self.checks(), type_name, LIMIT).on_mock(self.document(), target)
+        let (cases, checks) = self.for_mock();
+        Test::new(cases, checks, type_name, LIMIT).on_mock(self.document(), target)
     }
 
     fn known_failure(&self, type_name: &str) -> Option<String> {

@@ -104,22 +104,7 @@ impl<'a> Test<'a> {
         document: &Document,
         target: Target<'_>,
     ) -> Result<Report, Box<dyn Error>> {
-        // To an endpoint without a path, a provider would add the base path of the real API.
-        let options = Options {
-            base_path: "/_mock/api",
-            ..Options::default()
-        };
-        let mock = Mock::start(document.clone(), options).await?;
-        for (path, object) in &case.given {
-            mock.put(path, object.clone());
-        }
-        let block = self.cases.provider.iter().chain(&case.provider);
-        let mut block: Json = block.map(|(name, value)| (name, value.clone())).collect();
-        live::replace(&mut block, MOCK_URL, &mock.url());
-        let mut case = case.clone();
-        for value in case.create.values_mut().chain(case.update.values_mut()) {
-            live::replace(value, UNIQUE, MOCK_MARKER);
-        }
+        let Setup { mock, block, case } = Setup::start(self.cases, case, document).await?;
         let subject = Subject {
             case: &case,
             checks: self.checks.resources.get(self.type_name),
@@ -147,5 +132,39 @@ impl<'a> Test<'a> {
         // Lets the process remove its socket. One that is slow to stop is killed.
         let _ = driver.core.shut_down().await;
         Ok(report)
+    }
+}
+
+/// A running mock, and the values of a test on it.
+pub(crate) struct Setup {
+    pub mock: Mock,
+    /// The provider block.
+    pub block: Json,
+    pub case: Case,
+}
+
+impl Setup {
+    pub async fn start(
+        cases: &Cases,
+        case: &Case,
+        document: &Document,
+    ) -> Result<Self, Box<dyn Error>> {
+        // To an endpoint without a path, a provider would add the base path of the real API.
+        let options = Options {
+            base_path: "/_mock/api",
+            ..Options::default()
+        };
+        let mock = Mock::start(document.clone(), options).await?;
+        for (path, object) in &case.given {
+            mock.put(path, object.clone());
+        }
+        let block = cases.provider.iter().chain(&case.provider);
+        let mut block: Json = block.map(|(name, value)| (name, value.clone())).collect();
+        live::replace(&mut block, MOCK_URL, &mock.url());
+        let mut case = case.clone();
+        for value in case.create.values_mut().chain(case.update.values_mut()) {
+            live::replace(value, UNIQUE, MOCK_MARKER);
+        }
+        Ok(Self { mock, block, case })
     }
 }

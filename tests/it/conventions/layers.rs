@@ -41,7 +41,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
             &["marks", "instance"],
             &["plan", "draft"],
             &["server", "table", "searches"],
-            &["outcome", "derive", "options"],
+            &["outcome", "derive", "options", "hooks"],
             &["log"],
             &["context"],
             &["fixture", "fix"],
@@ -173,7 +173,7 @@ fn files_and_processes_have_few_owners() {
             let rule = "only `source` knows the YAML parser";
             faults.extend(word_faults(&name, &text, "serde_yaml", rule));
         }
-        let rule = "only `tfsdk-beside` starts a process";
+        let rule = "only the SDK starts a process";
         faults.extend(word_faults(&name, &text, "std::process::Command", rule));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

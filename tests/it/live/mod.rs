@@ -6,6 +6,7 @@ mod controls;
 mod cost;
 mod fix;
 pub(crate) mod hazards;
+mod hooks;
 mod proof;
 mod real;
 mod record;

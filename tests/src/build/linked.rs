@@ -12,25 +12,49 @@ use tfsdk_testing::cargo;
 /// When Cargo rejects the manifest or the crate does not compile.
 pub fn linked(folder: &Path) -> PathBuf {
     let package = package(folder);
-    let field = |key: &str| package[key].as_str().expect(key);
-    let binary = folder.join(field("name"));
-    let libraries = super::target().join("deps");
-    // In the checkout, where rust-toolchain.toml applies.
-    stdout(
-        Command::new("rustc")
-            .current_dir(super::root())
-            .arg(folder.join("src/main.rs"))
-            .args(["--edition", field("edition"), "-Cembed-bitcode=no"])
-            .arg(format!("-Ldependency={}", libraries.display()))
-            .arg(format!(
-                "--extern=tfsdk_rest={}",
-                runtime_library().display()
-            ))
-            .arg("-o")
-            .arg(&binary)
-            .env("CARGO_PKG_VERSION", field("version")),
-    );
+    let binary = folder.join(package["name"].as_str().expect("a name"));
+    stdout(&mut rustc(folder, &package, "src/main.rs", &binary));
     binary
+}
+
+/// Builds the tests in `file` of that crate, and returns their program. Those in `tests/` start the binary of [`linked`].
+///
+/// # Panics
+/// As for [`linked`].
+pub fn linked_tests(folder: &Path, file: &str) -> PathBuf {
+    static LIBRARY: LazyLock<PathBuf> = LazyLock::new(|| library("tfsdk_acceptance"));
+    let package = package(folder);
+    let name = package["name"].as_str().expect("a name");
+    let program = folder.join(file.replace(['/', '.'], "_"));
+    stdout(
+        rustc(folder, &package, file, &program)
+            .arg("--test")
+            .arg(format!("--extern=tfsdk_acceptance={}", LIBRARY.display()))
+            .env("CARGO_MANIFEST_DIR", folder)
+            .env("CARGO_PKG_NAME", name)
+            .env(format!("CARGO_BIN_EXE_{name}"), folder.join(name)),
+    );
+    program
+}
+
+fn rustc(folder: &Path, package: &Json, file: &str, output: &Path) -> Command {
+    let field = |key: &str| package[key].as_str().expect(key);
+    let libraries = super::target().join("deps");
+    let mut rustc = Command::new("rustc");
+    // In the checkout, where rust-toolchain.toml applies.
+    rustc
+        .current_dir(super::root())
+        .arg(folder.join(file))
+        .args(["--edition", field("edition"), "-Cembed-bitcode=no"])
+        .arg(format!("-Ldependency={}", libraries.display()))
+        .arg(format!(
+            "--extern=tfsdk_rest={}",
+            runtime_library().display()
+        ))
+        .arg("-o")
+        .arg(output)
+        .env("CARGO_PKG_VERSION", field("version"));
+    rustc
 }
 
 /// The manifest as Cargo reads it. It must depend on the runtime of this checkout.
@@ -48,24 +72,25 @@ fn package(folder: &Path) -> Json {
 
 /// The compiled `tfsdk-rest` of `cargo test --workspace`.
 pub fn runtime_library() -> &'static Path {
-    static LIBRARY: LazyLock<PathBuf> = LazyLock::new(|| {
-        let arguments = [
-            "build",
-            "--workspace",
-            "--examples",
-            "--message-format=json",
-        ];
-        let messages = stdout(cargo::command().args(arguments));
-        let artifact = messages
-            .lines()
-            .filter_map(|line| serde_json::from_str::<Json>(line).ok())
-            .find(|one| {
-                one["reason"] == "compiler-artifact" && one["target"]["name"] == "tfsdk_rest"
-            });
-        let artifact = artifact.expect("the runtime is built");
-        artifact["filenames"][0].as_str().expect("a path").into()
-    });
+    static LIBRARY: LazyLock<PathBuf> = LazyLock::new(|| library("tfsdk_rest"));
     &LIBRARY
+}
+
+fn library(name: &str) -> PathBuf {
+    let arguments = [
+        "build",
+        "--workspace",
+        "--bin=gen",
+        "--examples",
+        "--message-format=json",
+    ];
+    let messages = stdout(cargo::command().args(arguments));
+    let artifact = messages
+        .lines()
+        .filter_map(|line| serde_json::from_str::<Json>(line).ok())
+        .find(|one| one["reason"] == "compiler-artifact" && one["target"]["name"] == name);
+    let artifact = artifact.expect("the library is built");
+    artifact["filenames"][0].as_str().expect("a path").into()
 }
 
 fn stdout(command: &mut Command) -> String {

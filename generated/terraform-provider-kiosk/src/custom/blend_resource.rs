@@ -63,7 +63,7 @@ impl Own {
             body.insert("/strength", strength);
         }
         let call = Call::put("/blends/{id}").parameter("id", &id).body(body);
-        call.send(self.client()?, context).await?;
+        call.send_ok(self.client()?, context).await?;
         Ok(Value::object([
             ("id", Value::from(id)),
             ("parts", parts.into_value()),

@@ -2,6 +2,7 @@
 //! findings, and `record` compares it with an earlier run.
 
 mod causes;
+mod hooks;
 mod junit;
 mod record;
 mod resource;
@@ -102,6 +103,8 @@ pub struct ResourceReport {
     /// Whether it was skipped as a singleton that the command line does not name.
     #[serde(skip)]
     needs_naming: bool,
+    #[serde(skip)]
+    needs_crate: hooks::NeedsCrate,
     /// The steps that were reached.
     pub steps: BTreeMap<Step, Verdict>,
     /// By the argument's path.
@@ -268,6 +271,7 @@ impl Report {
             report.resources.insert(name.clone(), resource);
         }
         report.set_unresolved(context, fixer);
+        report.note_hooks(&planner, fixer);
         [report.passed, report.failed, report.skipped] =
             [Status::Passed, Status::Failed, Status::Skipped].map(|one| report.count(one));
         report.log = context.log();

@@ -82,18 +82,39 @@ impl Record {
 
     /// Takes the results of `report`. Those of other resources stay, unless it `is_whole`.
     pub fn update(&mut self, report: &Report, is_whole: bool) {
-        self.resources.retain(|name, _| {
-            report
-                .resources
-                .get(name)
-                .map_or(!is_whole, |one| one.needs_naming)
-        });
         let tested = report
             .resources
             .iter()
             .filter(|(_, one)| !one.steps.is_empty());
-        self.resources
-            .extend(tested.map(|(name, one)| (name.clone(), rows(one))));
+        let results =
+            Vec::from_iter(tested.map(|(name, one)| (name.clone(), self.rows_after(name, one))));
+        self.resources.retain(|name, _| {
+            report.resources.get(name).map_or(!is_whole, |one| {
+                one.needs_naming || one.needs_crate.resource
+            })
+        });
+        self.resources.extend(results);
+    }
+
+    /// The results of a run, with the recorded ones for the references that it could not try without the crate.
+    fn rows_after(&self, name: &str, resource: &ResourceReport) -> Rows {
+        let mut rows = rows(resource);
+        let unrun = &resource.needs_crate.references;
+        for (path, checks) in self.resources.get(name).into_iter().flatten() {
+            for (check, recorded) in checks {
+                let is_unrun = match path.as_str() {
+                    OBJECT => !unrun.is_empty() && *check == Step::Reference.to_string(),
+                    _ => unrun.contains(path),
+                };
+                if is_unrun {
+                    let now = rows.entry(path.clone()).or_default();
+                    if !matches!(now.get(check), Some(Grade::Failed | Grade::Proven)) {
+                        now.insert(check.clone(), *recorded);
+                    }
+                }
+            }
+        }
+        rows
     }
 
     pub fn has_passed(&self, type_name: &str) -> bool {
@@ -143,13 +164,18 @@ impl Record {
         let recorded = self.resources.keys().filter(|_| is_whole);
         for name in BTreeSet::from_iter(report.resources.keys().chain(recorded)) {
             let resource = report.resources.get(name);
+            if resource.is_some_and(|one| one.needs_crate.resource) {
+                continue;
+            }
             if resource.is_some_and(|one| one.needs_naming) {
                 comparison
                     .unnamed
                     .extend(self.resources.contains_key(name).then(|| name.clone()));
                 continue;
             }
-            let now = resource.map(rows).unwrap_or_default();
+            let now = resource
+                .map(|one| self.rows_after(name, one))
+                .unwrap_or_default();
             comparison.add(name, [self.resources.get(name).unwrap_or(&none), &now]);
         }
         comparison

@@ -17,7 +17,7 @@ impl Report {
         }
         for (name, resource) in &self.resources {
             let lines = details(name, resource, &causes, verbose);
-            if !lines.is_empty() {
+            if !lines.is_empty() && !resource.needs_crate.resource {
                 text += &format!(
                     "\n{name}\n{}",
                     lines
@@ -98,7 +98,11 @@ impl Report {
     }
 
     fn table(&self) -> String {
-        let rows = self.resources.iter().map(|(name, resource)| {
+        let shown = self
+            .resources
+            .iter()
+            .filter(|(_, resource)| !resource.needs_crate.resource);
+        let rows = shown.map(|(name, resource)| {
             let cells = Step::ALL.map(|step| match resource.steps.get(&step) {
                 Some(Verdict::Passed) => "ok",
                 Some(Verdict::NotApplicable(_)) => "n/a",

@@ -3,7 +3,7 @@
 mod files;
 mod record;
 
-use super::Arguments;
+use super::{Arguments, hooks};
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
@@ -136,6 +136,7 @@ pub fn run(
     };
     let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
     let name = analysis.model.name.clone();
+    let with_crate = hooks::command(input, &analysis.model);
     let record = RecordFile::open(arguments, &mapping)?;
     let result = runtime.block_on(execute(arguments, url, analysis, environment, &record));
     progress.bar.finish_and_clear();
@@ -145,6 +146,7 @@ pub fn run(
     }
     let comparison = record.compare(&result);
     publish(arguments, &result, comparison.as_ref())?;
+    hooks::print_unrun(&result.needing_crate(), &with_crate, input.format);
     let is_success = record.conclude(&result, comparison.as_ref())?;
     let code = if is_success { DONE } else { WRONG };
     // `--strict` tolerates no recorded failure.
@@ -186,6 +188,8 @@ async fn execute(
     };
     let mut options = options(arguments, url, &analysis, searches)?;
     let result = if live_arguments.cleanup {
+        let types = analysis.model.resources.keys();
+        hooks::compile_for_server(&arguments.input, &analysis.model, types)?;
         live::clean_up(
             &options,
             &analysis,
@@ -212,6 +216,8 @@ async fn execute(
         record.add_fixtures(&mut options.overrides, &analysis.model);
         let selection = record.narrow(options.select(&analysis, live_arguments.fix));
         confirm(arguments, &options, &analysis, &selection)?;
+        let types = selection.tests.iter().flat_map(|(_, created)| created);
+        hooks::compile_for_server(&arguments.input, &analysis.model, types)?;
         match &record.record {
             Some(record) => {
                 live::run_with_record(&options, analysis, selection, environment, record).await

@@ -1,7 +1,8 @@
 //! Builds a resource's requests and decodes its responses without a server or a state, for tools such as the live test.
 
-use super::observe::{HttpRequest, described};
+use super::observe::{HttpRequest, described, sendable};
 use crate::declaration::{Attribute, Kind, Operation, Resource};
+use crate::hooks::{self, Known, Owner};
 use crate::value::{decode_quietly, untyped, with_defaults};
 use crate::wire::request::{Content, Decision, Others, Request, Source};
 use crate::wire::response::decode;
@@ -81,7 +82,7 @@ impl Codec {
         let Ok(object) = Json::parse(object) else {
             return Reading::default();
         };
-        let decoded = decode(self.0.attributes, &object, "");
+        let decoded = decode(self.0.attributes, &self.after_hooks(object), "");
         let misfits = decoded.misfits.into_iter().map(|misfit| {
             let names = misfit.path.steps().iter().filter_map(|step| match step {
                 Step::Attribute(name) => Some(name.as_str()),
@@ -94,6 +95,46 @@ impl Codec {
                 .map_or_else(|_| String::new(), |all| all.to_string()),
             misfits: misfits.collect(),
         }
+    }
+
+    /// `request` after the hook of `operation`, which is the resource's own read, list or delete.
+    #[doc(hidden)]
+    pub fn hooked(
+        self,
+        operation: &Operation,
+        prior: &str,
+        request: &HttpRequest,
+    ) -> Result<HttpRequest, String> {
+        let prior = self.values(prior)?;
+        let mut request = sendable(request, "");
+        self.run_hooks(
+            operation,
+            Known::nothing().config(&prior).prior(&prior),
+            &mut request,
+        )?;
+        Ok(described(&request, Some(&request.path)))
+    }
+
+    fn run_hooks(
+        self,
+        operation: &Operation,
+        known: Known<'_>,
+        request: &mut Request,
+    ) -> Result<(), String> {
+        hooks::request(
+            Owner::Resource(self.0),
+            self.0.attributes,
+            operation,
+            known,
+            request,
+        )
+        .map_err(|failure| failure.to_string())
+    }
+
+    /// A response hook may fail only because there is no state here. The provider reports its real failures.
+    pub(crate) fn after_hooks(self, mut object: Json) -> Json {
+        let _ = hooks::response(Owner::Resource(self.0), Known::nothing(), &mut object);
+        object
     }
 
     pub(crate) fn values(self, text: &str) -> Result<Value, String> {
@@ -120,8 +161,13 @@ impl Codec {
             ..Others::default()
         };
         let decision = Decision::of(source.attributes, content);
-        let request = Request::build_onto(operation, source, Some(&decision), others)
+        let mut request = Request::build_onto(operation, source, Some(&decision), others)
             .map_err(|failure| failure.to_string())?;
+        let known = Known::nothing()
+            .config(content.config)
+            .plan(content.plan)
+            .prior(content.prior);
+        self.run_hooks(operation, known, &mut request)?;
         let mut seen = described(&request, Some(&request.path));
         let media_type = request.media_type.to_str().unwrap_or_default();
         seen.headers

@@ -33,6 +33,11 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
     fn lag_pause(&self, usual: Duration) -> Duration {
         usual
     }
+
+    /// The request that [`Client::send_raw`] sends in place of this one, if it differs.
+    fn amend_raw(&self, _request: &HttpRequest) -> Option<HttpRequest> {
+        None
+    }
 }
 
 /// A request without its credentials.
@@ -129,41 +134,53 @@ pub(crate) fn described(request: &Request, relative: Option<&str>) -> HttpReques
     }
 }
 
+/// The reverse of [`described`].
+pub(super) fn sendable(request: &HttpRequest, server: &'static str) -> Request {
+    let headers = request.headers.iter().filter_map(|(name, value)| {
+        HeaderName::try_from(name)
+            .ok()
+            .zip(HeaderValue::try_from(value).ok())
+    });
+    let (mut media_type, headers): (Vec<_>, _) =
+        headers.partition(|(name, _)| name == http::header::CONTENT_TYPE);
+    Request {
+        keyed: Default::default(),
+        method: request.method,
+        path: request.path.clone(),
+        fixed_query: None,
+        query: request.query.clone(),
+        headers,
+        body: (!request.body.is_empty()).then(|| request.body.clone().into()),
+        media_type: media_type.pop().map_or(
+            HeaderValue::from_static("application/json"),
+            |(_, content_type)| content_type,
+        ),
+        server,
+        anonymous: false,
+        from: match request.is_from_host {
+            true => From::Host,
+            false => From::Endpoint,
+        },
+        signing: request.signing,
+        gone: &[],
+        repeatable: matches!(request.method, Method::Get | Method::Delete),
+    }
+}
+
 impl Client {
-    /// Sends `request` with the provider's authentication, retries and limits, unseen by the observer.
+    /// Sends `request` with the provider's authentication, retries and limits. The observer may only amend it.
     ///
     /// # Errors
     /// Why there is no response.
     pub async fn send_raw(&self, request: &HttpRequest) -> Result<HttpResponse, String> {
-        let headers = request.headers.iter().filter_map(|(name, value)| {
-            HeaderName::try_from(name)
-                .ok()
-                .zip(HeaderValue::try_from(value).ok())
-        });
-        let (mut media_type, headers): (Vec<_>, _) =
-            headers.partition(|(name, _)| name == http::header::CONTENT_TYPE);
-        let request = Request {
-            keyed: Default::default(),
-            method: request.method,
-            path: request.path.clone(),
-            fixed_query: None,
-            query: request.query.clone(),
-            headers,
-            body: (!request.body.is_empty()).then(|| request.body.clone().into()),
-            media_type: media_type.pop().map_or(
-                HeaderValue::from_static("application/json"),
-                |(_, content_type)| content_type,
-            ),
-            server: self.server_named(&request.server),
-            anonymous: false,
-            from: match request.is_from_host {
-                true => From::Host,
-                false => From::Endpoint,
-            },
-            signing: request.signing,
-            gone: &[],
-            repeatable: matches!(request.method, Method::Get | Method::Delete),
-        };
+        let amended = self
+            .observer
+            .as_ref()
+            .and_then(|observer| observer.amend_raw(request));
+        let request = sendable(
+            amended.as_ref().unwrap_or(request),
+            self.server_named(&request.server),
+        );
         let secrets = self.secrets(&Secrets::default());
         let context = Context::default();
         let response = self.send_with_retries(&context, &request, &secrets).await;

@@ -20,6 +20,7 @@ pub struct Call {
     headers: Vec<(String, String)>,
     body: Option<Json>,
     secrets: Vec<String>,
+    fails_if_gone: bool,
 }
 
 /// A successful or not-found response to a [`Call`].
@@ -74,6 +75,7 @@ impl Call {
             headers: Vec::new(),
             body: None,
             secrets: Vec::new(),
+            fails_if_gone: false,
         }
     }
 
@@ -113,7 +115,17 @@ impl Call {
         self
     }
 
-    /// Sends the request, with retries where they are safe.
+    /// Like [`send`](Self::send), but 404 and 410 are errors too. Use it for a create or an update.
+    ///
+    /// # Errors
+    /// A message for the user if the request fails or the status is not 2xx.
+    pub async fn send_ok(mut self, client: &Client, context: &Context) -> Result<Reply, String> {
+        self.fails_if_gone = true;
+        self.send(client, context).await
+    }
+
+    /// Sends the request, with retries where they are safe. Use it for a read or a delete, and check
+    /// [`Reply::is_gone`].
     ///
     /// # Errors
     /// A message for the user if the request fails or the API returns an error status other than
@@ -131,7 +143,7 @@ impl Call {
         let secrets = client.secrets(&secrets);
         let request = self.request()?;
         let answer = client.send(context, &request, &secrets).await?;
-        if !answer.is_success() && !answer.is_gone() {
+        if !answer.is_success() && (self.fails_if_gone || !answer.is_gone()) {
             return Err(client.refusal(&request, &answer, &secrets));
         }
         if let Some(cause) = &answer.cut_off {

@@ -40,6 +40,8 @@ async fn what_is_not_there_is_no_error_and_a_refusal_hides_secrets() {
     let context = Context::default();
     let gone = Call::get("/blends/gone").send(&client, &context).await;
     assert!(gone.unwrap().is_gone());
+    let failed = Call::put("/blends/gone").send_ok(&client, &context).await;
+    assert!(failed.unwrap_err().contains("returned 404"));
     let refused = Call::get("/blends/1").hiding("house-pin");
     let refused = refused.send(&client, &context).await.unwrap_err();
     assert!(

@@ -1,5 +1,6 @@
 //! Runs the hand-written hooks of a resource or data source on its requests, responses and plans. No IO.
 
+use super::site::Site;
 use super::{BeforeCall, Json, Known, Outcome, Outgoing, Planning};
 use crate::declaration::{Attribute, Body, DataSource, Hooks, Operation, Resource};
 use crate::failure::Failure;
@@ -23,6 +24,16 @@ impl Owner {
         match self {
             Self::Resource(resource) => resource.hooks,
             Self::DataSource(source) => source.hooks,
+        }
+    }
+
+    fn site(self, point: &'static str) -> Site {
+        match self {
+            Self::Resource(resource) => Site::of_resource(resource.type_name, point),
+            Self::DataSource(source) => Site {
+                is_data_source: true,
+                ..Site::of_resource(source.type_name, point)
+            },
         }
     }
 
@@ -109,13 +120,13 @@ pub(crate) fn request(
     if let Some(body) = &mut body {
         for (name, hook) in encode {
             for value in values_in_body(attributes, name, operation, body) {
-                check_outcome("encode", Some(name), hook(value))?;
+                run(owner.site("encode").at(name), || hook(value))?;
             }
         }
     }
     let mut outgoing = Outgoing::new(operation, body);
     if let Some(hook) = hook {
-        check_outcome(name, None, hook(&mut outgoing, known))?;
+        run(owner.site(name), || hook(&mut outgoing, known))?;
     }
     outgoing.apply(request)
 }
@@ -126,12 +137,12 @@ pub(crate) fn response(owner: Owner, known: Known<'_>, object: &mut Json) -> Res
         return Ok(());
     };
     if let Some(hook) = hooks.after_read {
-        check_outcome("after_read", None, hook(object, known))?;
+        run(owner.site("after_read"), || hook(object, known))?;
     }
     for (name, hook) in hooks.decode {
         let place = place_of(attributes, name);
         if let Some(value) = place.and_then(|place| object.pointer_mut(&place)) {
-            check_outcome("decode", Some(name), hook(value))?;
+            run(owner.site("decode").at(name), || hook(value))?;
         }
     }
     Ok(())
@@ -146,13 +157,15 @@ pub(crate) fn planned(
     let Some(hook) = resource.hooks.and_then(|hooks| hooks.plan) else {
         return Ok(());
     };
-    check_outcome("plan", None, hook(&mut Planning::new(request, response)))
+    let site = Site::of_resource(resource.type_name, "plan");
+    run(site, || hook(&mut Planning::new(request, response)))
 }
 
 /// Runs the `after_delete` hook.
 pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut Diagnostics) {
     let hook = resource.hooks.and_then(|hooks| hooks.after_delete);
-    if let Some(Err(why)) = hook.map(|hook| hook(known)) {
+    let site = Site::of_resource(resource.type_name, "after_delete");
+    if let Some(Err(why)) = hook.map(|hook| site.run(|| hook(known))) {
         diagnostics.warning(
             "Object deleted, but cleanup failed",
             format!(
@@ -199,11 +212,11 @@ fn values_in_body<'j>(
         .collect()
 }
 
-fn check_outcome(place: &str, attribute: Option<&str>, outcome: Outcome) -> Result<(), Failure> {
-    outcome.map_err(|why| {
-        let place = match attribute {
-            Some(name) => format!("{place}.{name}"),
-            None => place.to_owned(),
+fn run(site: Site, hook: impl FnOnce() -> Outcome) -> Result<(), Failure> {
+    site.run(hook).map_err(|why| {
+        let place = match site.attribute {
+            "" => site.point.to_owned(),
+            name => format!("{}.{name}", site.point),
         };
         Failure::new(format!("The provider's hook `{place}` failed: {why}")).or_advise(
             "If the configuration is not the cause, report this to the provider's maintainer.",

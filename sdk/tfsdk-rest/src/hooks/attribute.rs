@@ -1,6 +1,8 @@
 //! Hand-written validators and plan modifiers of single attributes, at any depth.
 
-use super::{Object, PlanAttribute, Validate};
+use super::Object;
+use super::site::Site;
+use crate::declaration::Layout;
 use crate::value::{member, pair};
 use tfsdk::model::IntoValue;
 use tfsdk::resource::ModifyPlanResponse;
@@ -9,10 +11,10 @@ use tfsdk::{AttributePath, Diagnostics, Value};
 /// The plan of one attribute. Inside a collection, the hook runs once for each element.
 #[derive(Debug)]
 pub struct AttributePlan<'a> {
-    occurrence: Occurrence<'a>,
-    plan: &'a mut Value,
-    resource: [&'a Value; 2],
-    replaces: bool,
+    pub(super) occurrence: Occurrence<'a>,
+    pub(super) plan: &'a mut Value,
+    pub(super) resource: [&'a Value; 2],
+    pub(super) replaces: bool,
 }
 
 impl<'a> AttributePlan<'a> {
@@ -65,14 +67,15 @@ impl<'a> AttributePlan<'a> {
 }
 
 /// Runs each validator on the known values that are configured for its attribute.
-pub(crate) fn validate_attributes(hooks: &[(&str, Validate)], config: &Value) -> Diagnostics {
+pub(crate) fn validate_attributes(layout: &Layout, config: &Value) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
-    for (address, hook) in hooks {
+    for (address, hook) in layout.validators {
+        let site = Site::of_resource(layout.type_name, "validate").at(address);
         let root = Occurrence::root(config, &Value::Null);
         root.visit(address, &mut config.clone(), &mut |found, value| {
             if !value.is_null()
                 && value.is_wholly_known()
-                && let Err(why) = hook(value, Object::new(config))
+                && let Err(why) = site.run(|| hook(value, Object::new(config)))
             {
                 diagnostics.attribute_error(found.path, "Invalid attribute value", why);
             }
@@ -83,16 +86,17 @@ pub(crate) fn validate_attributes(hooks: &[(&str, Validate)], config: &Value) ->
 
 /// Runs the plan modifiers for a create or an update. `proposed` is the engine's plan.
 pub(crate) fn plan_attributes(
-    hooks: &[(&str, PlanAttribute)],
+    layout: &Layout,
     resource @ [config, prior]: [&Value; 2],
     proposed: &Value,
     response: &mut ModifyPlanResponse,
 ) {
-    if hooks.is_empty() {
+    if layout.plan_modifiers.is_empty() {
         return;
     }
     let before = response.plan.clone();
-    for (address, hook) in hooks {
+    for (address, hook) in layout.plan_modifiers {
+        let site = Site::of_resource(layout.type_name, "plan").at(address);
         let root = Occurrence::root(config, prior);
         root.visit(address, &mut response.plan, &mut |occurrence, plan| {
             let path = occurrence.path.clone();
@@ -102,7 +106,7 @@ pub(crate) fn plan_attributes(
                 resource,
                 replaces: false,
             };
-            let outcome = hook(&mut planning);
+            let outcome = site.run(|| hook(&mut planning));
             if planning.plan() == planning.prior() {
                 response.requires_replace.retain(|other| *other != path);
             } else if planning.replaces && !prior.is_null() {
@@ -141,7 +145,7 @@ fn is_unchanged([plan, proposed, prior]: [&Value; 3]) -> bool {
 
 /// One value at an address, with its counterparts.
 #[derive(Clone, Debug)]
-struct Occurrence<'a> {
+pub(super) struct Occurrence<'a> {
     path: AttributePath,
     config: &'a Value,
     prior: &'a Value,
@@ -150,7 +154,7 @@ struct Occurrence<'a> {
 type Visitor<'v, 'a> = dyn FnMut(Occurrence<'a>, &mut Value) + 'v;
 
 impl<'a> Occurrence<'a> {
-    fn root(config: &'a Value, prior: &'a Value) -> Self {
+    pub(super) fn root(config: &'a Value, prior: &'a Value) -> Self {
         Self {
             path: AttributePath::root(),
             config,

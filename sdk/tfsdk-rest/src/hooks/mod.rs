@@ -10,6 +10,9 @@ mod attribute;
 mod known;
 mod outgoing;
 mod planning;
+#[doc(hidden)]
+pub mod remote;
+mod site;
 #[cfg(test)]
 mod tests;
 

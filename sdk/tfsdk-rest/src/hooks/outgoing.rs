@@ -9,10 +9,10 @@ use http::header::{HeaderName, HeaderValue};
 /// A request before it is sent.
 #[derive(Debug)]
 pub struct Outgoing {
-    call: String,
-    body: Option<Json>,
-    query: Vec<(String, String)>,
-    headers: Vec<(String, String)>,
+    pub(super) call: String,
+    pub(super) body: Option<Json>,
+    pub(super) query: Vec<(String, String)>,
+    pub(super) headers: Vec<(String, String)>,
 }
 
 impl Outgoing {

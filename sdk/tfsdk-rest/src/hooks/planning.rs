@@ -20,9 +20,9 @@ pub enum Change {
 /// same result when it plans again during apply.
 #[derive(Debug)]
 pub struct Planning<'a> {
-    config: &'a Value,
-    prior: &'a Value,
-    response: &'a mut ModifyPlanResponse,
+    pub(super) config: &'a Value,
+    pub(super) prior: &'a Value,
+    pub(super) response: &'a mut ModifyPlanResponse,
 }
 
 impl<'a> Planning<'a> {
@@ -78,10 +78,15 @@ impl<'a> Planning<'a> {
 
     /// Marks a change to the attribute as requiring replacement.
     pub fn replace<T>(&mut self, key: Key<T>) {
-        let path = key
-            .names()
-            .fold(AttributePath::root(), |path, name| path.attribute(name));
-        self.response.requires_replace.push(path);
+        self.response.requires_replace.push(path(key));
+    }
+
+    /// Fails the plan with an error at the attribute, for the user to correct. `why` must not contain secrets.
+    ///
+    /// An `Err` from the hook instead reports that the hook itself has failed.
+    pub fn reject<T>(&mut self, key: Key<T>, why: impl Into<String>) {
+        let diagnostics = &mut self.response.diagnostics;
+        diagnostics.attribute_error(path(key), "Invalid attribute value", why);
     }
 
     /// Adds a warning. It must not contain secrets.
@@ -99,4 +104,9 @@ impl<'a> Planning<'a> {
         }
         *place = value;
     }
+}
+
+fn path<T>(key: Key<T>) -> AttributePath {
+    key.names()
+        .fold(AttributePath::root(), |path, name| path.attribute(name))
 }

@@ -19,7 +19,7 @@ impl Codec {
             return Vec::new();
         };
         let prior = prior.and_then(|prior| self.values(prior).ok());
-        let stored = decode(self.0.attributes, &object, "").value;
+        let stored = decode(self.0.attributes, &self.after_hooks(object), "").value;
         let compared = compare_first(
             self.0.attributes,
             [&config, &config, &prior.unwrap_or_default(), &stored],

@@ -97,7 +97,7 @@ pub fn stub(module: &str, type_name: &str, resource: &model::Resource) -> HookVi
     for place in resource_points(resource) {
         let (when, arguments, needs): (_, _, &[_]) = match place {
             "plan" => (
-                "Checks or adjusts a plan.",
+                "Checks or adjusts a plan. `planning.reject(KEY, WHY)` reports a wrong value.",
                 &[("planning", "&mut Planning<'_>")][..],
                 &["Planning"],
             ),

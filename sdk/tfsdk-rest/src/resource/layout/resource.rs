@@ -120,7 +120,7 @@ impl Resource for LaidOut {
     async fn validate(&self, request: ValidateRequest<'_>) -> Diagnostics {
         let translator = &self.translator;
         let config = translator.declared(request.config);
-        let mut diagnostics = hooks::validate_attributes(translator.layout.validators, &config);
+        let mut diagnostics = hooks::validate_attributes(translator.layout, &config);
         translator.present_paths(&mut diagnostics);
         diagnostics
     }
@@ -145,8 +145,12 @@ impl Resource for LaidOut {
             ..request
         };
         self.inner.modify_plan(declared, response).await;
-        let modifiers = translator.layout.plan_modifiers;
-        hooks::plan_attributes(modifiers, [&config, &prior], &declared_proposal, response);
+        hooks::plan_attributes(
+            translator.layout,
+            [&config, &prior],
+            &declared_proposal,
+            response,
+        );
 
         let mut plan = translator.presented(take(&mut response.plan), request.prior);
         restore(&translator.blocks, Known::Proposal, &proposed, &mut plan);

@@ -1,0 +1,49 @@
+//! Adds the hooks of a crate to the live test's provider.
+//!
+//! Only the hook functions run in the crate's process. The provider stays in this one, so `server` checks and journals
+//! each request as a resource's hooks have left it. `before_request` runs after that check, so `guard` limits it.
+//! `raw` gives the test's own reads and deletes what the hooks add to the provider's.
+
+mod guard;
+mod raw;
+
+pub use raw::observer;
+
+use crate::plan::Planner;
+use gen_declared as declared;
+use gen_model::model::Provider;
+use std::collections::BTreeSet;
+use tfsdk_rest::declaration::Extensions;
+use tfsdk_rest::hooks::remote;
+
+/// The extensions with the hooks that can run, and without blocks, which the test does not write.
+pub fn extensions(model: &Provider) -> Extensions {
+    let extensions = declared::extensions(model).layouts(declared::hook_layouts(model));
+    match model.extensions.before_request && remote::is_connected() {
+        true => extensions.before_request(guard::before_request),
+        false => extensions,
+    }
+}
+
+/// Whether the type, or one that its create needs, has hooks that cannot run.
+pub fn needs_crate(planner: &Planner, type_name: &str) -> bool {
+    let mut pending = vec![type_name.to_owned()];
+    let mut seen = BTreeSet::new();
+    let mut lacks_hooks = false;
+    while let Some(name) = pending.pop() {
+        if seen.insert(name.clone())
+            && let Some(plan) = planner.test_plan(&name)
+        {
+            if plan.overrides["skip"].is_string() {
+                return false;
+            }
+            lacks_hooks |= declared::lacks_hooks(&plan.resource);
+            let needed = plan
+                .references
+                .into_values()
+                .filter(|reference| reference.is_needed);
+            pending.extend(needed.map(|reference| reference.type_name));
+        }
+    }
+    lacks_hooks
+}
