@@ -49,6 +49,16 @@ pub(crate) fn of_resource(resource: &Resource) -> Option<&'static Hooks> {
     }))
 }
 
+pub(crate) fn of_data_source(
+    model: &Provider,
+    name: &'static str,
+    owner: &str,
+) -> Option<&'static Hooks> {
+    let hooks = of_resource(model.resources.get(owner)?)?;
+    remote::share(name, text(owner));
+    Some(hooks)
+}
+
 fn count_in_layout(resource: &Resource) -> usize {
     resource.hooked_attributes("validate").len() + resource.hooked_attributes("plan").len()
 }

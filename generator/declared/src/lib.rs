@@ -37,10 +37,7 @@ pub fn provider(model: &model::Provider) -> &'static declared::Provider {
         resources: each(&model.resources, objects, types::resource),
         data_sources: each(&model.data_sources, objects, |name, source, objects| {
             declared::DataSource {
-                hooks: model
-                    .resources
-                    .get(&source.hooks_of)
-                    .and_then(hooks::of_resource),
+                hooks: hooks::of_data_source(model, name, &source.hooks_of),
                 ..types::data_source(name, source, objects)
             }
         }),

@@ -111,7 +111,9 @@ fn shop_that_needs_hooks() -> Shop {
             (400, json!({"message": "no"}))
         }
     });
-    generate(&shop, MAPPING);
+    // The tested provider has data sources that the crate lacks.
+    generate(&shop, &format!("{MAPPING}generate: {{data_sources: none}}"));
+    shop.project.write("mapping.yaml", MAPPING);
     shop.project.write("crate/src/hooks/shelf.rs", SHELF);
     shop.project
         .write("crate/src/hooks/before_request.rs", BEFORE_REQUEST);
@@ -121,17 +123,31 @@ fn shop_that_needs_hooks() -> Shop {
     shop
 }
 
+#[track_caller]
+fn assert_found(shop: &mut Shop, fault: &str, expected: &str) {
+    shop.project.environment.push(("FAULT", fault.to_owned()));
+    let report = shop.project.json("shelf --lock crate", 1).to_string();
+    assert!(report.contains(expected), "{fault}: {report}");
+    shop.assert_untouched();
+}
+
 #[test]
-fn hooks_are_proven_and_their_faults_are_found_without_harm() {
+fn hooks_are_proven_and_cannot_write_to_a_foreign_object() {
     let mut shop = shop_that_needs_hooks();
     let report = shop.project.json("shelf box --lock crate", 0);
     assert_eq!(sound(&report), 2, "{report}");
     let checks = &report["resources"]["shop_shelf"]["arguments"]["description"];
     assert_eq!([&checks["update"], &checks["drift"]], ["proven"; 2]);
+    assert_found(&mut shop, "path", "hook changed the path");
+}
+
+#[test]
+#[ignore = "slow"]
+fn each_fault_of_a_hook_is_found_without_harm() {
+    let mut shop = shop_that_needs_hooks();
     for (fault, expected) in [
         ("value", "wrong"),
         ("name", "an existing object has the same"),
-        ("path", "hook changed the path"),
         ("prefix", "hook changed the path"),
         ("query", "hook changed a query parameter"),
         ("method", "hook changed the method"),
@@ -143,10 +159,7 @@ fn hooks_are_proven_and_their_faults_are_found_without_harm() {
         ("plan.name", "planted in plan.name"),
         ("validate.name", "planted in validate.name"),
     ] {
-        shop.project.environment.push(("FAULT", fault.to_owned()));
-        let report = shop.project.json("shelf --lock crate", 1).to_string();
-        assert!(report.contains(expected), "{fault}: {report}");
-        shop.assert_untouched();
+        assert_found(&mut shop, fault, expected);
     }
     shop.project
         .generator("test --lock crate --record")

@@ -64,10 +64,6 @@ fn dispatch(
 
 fn hooks_of(provider: &Provider, call: &Message) -> Option<&'static Hooks> {
     let name = call.text("type");
-    if call.flag("is_data_source") {
-        let mut sources = provider.data_sources.iter();
-        return sources.find(|source| source.type_name == name)?.hooks;
-    }
     let mut resources = provider.resources.iter();
     resources.find(|resource| resource.type_name == name)?.hooks
 }

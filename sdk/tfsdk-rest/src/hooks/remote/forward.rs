@@ -7,8 +7,7 @@ use crate::hooks::{Attempt, AttributePlan, Json, Known, Object, Outcome, Outgoin
 use tfsdk::{Diagnostic, Severity, Value};
 
 fn call(site: Site, mut message: Message) -> Result<Message, String> {
-    message.set("type", site.type_name);
-    message.set("is_data_source", site.is_data_source);
+    message.set("type", super::resource_of(site));
     message.set("point", site.point);
     message.set("attribute", site.attribute);
     let transport = TRANSPORT.get().ok_or("the crate is not running")?;
