@@ -45,6 +45,10 @@ else
   excerpt '    ' <"$scratch/out"
   printf '</details>\n\n'
 fi
+if sed -n 's/^stale proof: /- /p' "$scratch/out" | grep . >"$scratch/stale"; then
+  printf '**Stale proofs.**\n\n'
+  excerpt '' <"$scratch/stale"
+fi
 # Warnings without a code are about hand-written files, such as a missing hook.
 if grep -m 10 '^warning: ' "$scratch/err" >"$scratch/warnings"; then
   printf '**Hand-written files need attention.**\n\n'
@@ -60,7 +64,7 @@ elif git -C "$crate" show "$base:./model.yaml" >"$scratch/model.yaml" 2>/dev/nul
   if [[ $status == 0 ]]; then new=("$crate"); else new=("$@"); fi
   run diff --format markdown "$scratch/model.yaml" "${new[@]}"
   [[ $code == 0 || $status != 0 || ${ALLOW_BREAKING:-} == true ]] || status=4
-  changes=$(sed 1,2d "$scratch/out")
+  changes=$(sed -e '/^### Stale proofs$/,$d' -e 1,2d "$scratch/out")
   excerpt '' <<<"${changes:-None.}"
 else
   printf 'The provider is new.\n\n'

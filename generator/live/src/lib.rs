@@ -25,6 +25,7 @@ mod experiment;
 mod fix;
 mod fixture;
 mod forecast;
+mod hooks;
 mod instance;
 mod lifecycle;
 mod log;

@@ -102,6 +102,9 @@ fn generate_once(
             report::message("note", &note, arguments.input.format);
         }
         let stale = Stale::find(&arguments.proofs, &arguments.input, &model, &folder)?;
+        if let Some(warning) = sdk::nested_workspace(&sdk, &folder) {
+            report::message("warning", &warning, arguments.input.format);
+        }
         let news = News {
             changes: &changes,
             findings,

@@ -1,9 +1,9 @@
 //! Sorts out the proposed `clear` entries whose trial on the server would show nothing new.
 
-use super::values::{self, usual_removal};
+use super::values::{self, usual_removal, working_removals};
 use super::{Facts, Fix, Need};
 use crate::plan::TestPlan;
-use crate::table::Table;
+use crate::table::{Removal, Table};
 use gen_lower::report::Analysis;
 use gen_model::model::Kind;
 
@@ -21,20 +21,28 @@ pub fn free_form_clearings(table: &Table, analysis: &Analysis, test_plan: &TestP
 /// The needs of [`values::arguments`], without those that the provider meets by its own second request. If that fails,
 /// the failed check proposes the entry.
 pub(super) fn arguments(facts: &Facts) -> Vec<Need> {
-    let is_retried = |fix: &Fix| {
-        let first = cleared(facts, fix, &Kind::String).and_then(|path| {
-            facts
-                .table
-                .arguments
-                .get(path)?
-                .removals
-                .get(&usual_removal(facts, path)?)
-        });
-        first.is_some_and(|write| write.rejection().is_none())
-    };
+    let is_retried = |fix: &Fix| is_retried(facts, fix) == Some(true);
     let mut needs = values::arguments(facts);
     needs.retain(|need| facts.table.is_of_format_1 || !need.0.iter().all(is_retried));
     needs
+}
+
+/// Whether the first removal was accepted, and the provider's second is not known to fail.
+fn is_retried(facts: &Facts, fix: &Fix) -> Option<bool> {
+    let ways = [
+        (Kind::String, Removal::Empty),
+        (Kind::Integer, Removal::Null),
+        (Kind::Number, Removal::Null),
+    ];
+    let (path, second) = ways
+        .iter()
+        .find_map(|(kind, second)| Some((cleared(facts, fix, kind)?, second)))?;
+    let removals = &facts.table.arguments.get(path)?.removals;
+    let first = usual_removal(facts, path)?;
+    let fails_again = first != *second
+        && removals.contains_key(second)
+        && !working_removals(facts, path)?.contains(second);
+    Some(removals.get(&first)?.rejection().is_none() && !fails_again)
 }
 
 /// The top-level argument of this kind, if the fix only specifies what clears it.
@@ -43,4 +51,15 @@ fn cleared<'f>(facts: &Facts, fix: &'f Fix, kind: &Kind) -> Option<&'f str> {
     let is_clear =
         matches!(&fix.entries[..], [(_, how)] if how == "send_null" || how == "send_empty");
     (is_clear && facts.resource.attributes.get(path)?.kind == *kind).then_some(path)
+}
+
+/// Whether the experiment has tried to remove the argument, and no way has worked.
+pub fn is_unremovable(
+    table: &Table,
+    analysis: &Analysis,
+    test_plan: &TestPlan,
+    path: &str,
+) -> bool {
+    let working = working_removals(&Facts::new(table, analysis, test_plan), path);
+    working.is_some_and(|ways| ways.is_empty())
 }

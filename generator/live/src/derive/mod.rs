@@ -28,7 +28,7 @@ mod waits;
 
 pub use crate::plan::is_stated;
 pub use argument_status::{ArgumentStatus, statuses};
-pub use clearing::free_form_clearings;
+pub use clearing::{free_form_clearings, is_unremovable};
 pub use counters::counters;
 pub use find::{distinguishing_arguments, with_full_find};
 pub use location::relocations;

@@ -76,6 +76,17 @@ impl Lifecycle<'_> {
             .any(|one| one.has_failed(Step::Update, path) || one.has_failed(Step::Drift, path))
     }
 
+    /// Whether raw requests have tried every way to remove it. Any group with it would fail, and be repeated.
+    fn is_unremovable(&self, path: &str) -> bool {
+        self.statuses.get(path) == Some(&ArgumentStatus::Unremoved)
+            && crate::derive::is_unremovable(
+                self.table,
+                self.fixture.analysis,
+                self.test_plan,
+                path,
+            )
+    }
+
     /// The arguments to try alone: those that the experiment or a failure has left in doubt, or all if the object
     /// cannot be recreated after a failed group.
     pub(super) fn doubtful_arguments(&self, paths: &[String]) -> Vec<String> {
@@ -83,19 +94,34 @@ impl Lifecycle<'_> {
             !self.can_recreate()
                 || self.statuses.get(*path) == Some(&ArgumentStatus::Suspect)
                 || self.has_failed_before(path)
+                || self.is_unremovable(path)
                 || self.changes_others(path)
         };
         paths.iter().filter(is_suspect).cloned().collect()
     }
 
-    /// Whether its value would replace the samples of others: it has companions, or the overrides give a part of this object.
+    /// Whether its value would replace the samples of others: it has companions besides the objects around it, or it is an
+    /// object whose members are set one by one.
     pub(super) fn changes_others(&self, path: &str) -> bool {
-        !self.fixture.companions(path).is_empty()
-            || self.test_plan.overrides["update"][path].is_object()
-                && self
-                    .sampled_paths()
-                    .iter()
-                    .any(|other| other != path && body::is_within(other, path))
+        if self
+            .fixture
+            .companions(path)
+            .paths()
+            .any(|other| !body::is_within(path, other))
+        {
+            return true;
+        }
+        let is_given = self.test_plan.overrides["update"][path].is_object();
+        let is_object = self
+            .test_plan
+            .attribute(path)
+            .is_some_and(|attribute| attribute.kind.object().is_some());
+        is_object
+            && self.sampled_paths().iter().any(|other| {
+                other != path
+                    && body::is_within(other, path)
+                    && (is_given || self.test_plan.unset_objects_around(other).contains(&path))
+            })
     }
 
     /// Checks each group and undoes its changes; a failed group is split and requeued. `false` if the object is lost.

@@ -30,7 +30,7 @@ impl Lifecycle<'_> {
                     && operation.is_some_and(|own| {
                         (own.method, &own.path) == (one.read.method, &one.read.path)
                     });
-                is_same && is_plural == (one.lookup != Lookup::One) && one.hooks_of.is_empty()
+                is_same && is_plural == (one.lookup != Lookup::One)
             });
         own.map(|(name, one)| (name.clone(), one.clone())).collect()
     }

@@ -57,8 +57,12 @@ impl Lifecycle<'_> {
     /// Puts the value into the subject's configuration, with those of its companions.
     pub(super) async fn configure(&mut self, path: &str, value: &Json) {
         let base = (&self.base, &*self.subject.marker);
-        for (path, value) in self.fixture.changes(base, path, value).await {
-            body::set(&mut self.subject.config, &path, value);
+        for (changed, value) in self.fixture.changes(base, path, value).await {
+            // The object around it keeps the members that it has already.
+            let is_around = changed != path && body::is_within(path, &changed);
+            if !is_around || body::get(&self.subject.config, &changed).is_null() {
+                body::set(&mut self.subject.config, &changed, value);
+            }
         }
     }
 

@@ -68,7 +68,12 @@ impl TestPlan {
         let names_collection = self
             .named_collection(path, attribute)
             .is_some_and(|noun| !self.nouns_with_uuids.contains(&noun));
-        names_collection && !is_setting && !is_own
+        // An id has no fraction, and `default_rate.rate` is the value of that object.
+        let is_value = attribute.kind == Kind::Number
+            && path
+                .rsplit_once('.')
+                .is_some_and(|(outer, name)| outer.ends_with(name));
+        names_collection && !is_setting && !is_own && !is_value
             || path.contains('.') && is_id(path, attribute)
             || References::type_argument(&self.resource.attributes, path).is_some()
     }

@@ -278,11 +278,9 @@ impl TestPlan {
             None if let Some(name) = self.unknown_placeholder() => Some(format!(
                 "`{name}` in the `--overrides` file names no resource; `gen model` lists them"
             )),
-            None if !resource.hooks.is_empty() => Some(
-                "its hooks need the compiled crate: run \
-                `cargo test` there"
-                    .to_owned(),
-            ),
+            None if gen_declared::lacks_hooks(resource) => {
+                Some("its hooks need the compiled crate: add `--lock CRATE`".to_owned())
+            }
             None if self.is_singleton() && !self.is_named => by_name("it is a singleton"),
             None if !self.can_delete() && !self.is_named && !is_searched => {
                 by_name("it cannot be deleted")

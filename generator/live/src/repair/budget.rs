@@ -14,6 +14,8 @@ const QUICK: u32 = 60;
 pub(super) struct Budget {
     /// The count of requests after the first lifecycle.
     start: std::cell::OnceCell<u32>,
+    /// The requests of the latest whole lifecycle.
+    lifecycle: std::cell::Cell<u32>,
     /// The arguments that have had a trial. An empty name stands for the whole object.
     served: BTreeSet<String>,
     /// Those for which a line was left untried.
@@ -21,10 +23,20 @@ pub(super) struct Budget {
 }
 
 impl Repair<'_, '_> {
-    pub(super) fn start_budget(&self) {
-        self.budget
-            .start
-            .get_or_init(|| self.context.server.own_requests());
+    /// `start` is the count of requests before that lifecycle.
+    pub(super) fn note_whole_lifecycle(&self, start: u32) {
+        let requests = self.context.server.own_requests();
+        self.budget.start.get_or_init(|| requests);
+        self.budget.lifecycle.set(requests - start);
+    }
+
+    fn spent(&self) -> u32 {
+        let requests = self.context.server.own_requests();
+        requests - self.budget.start.get().unwrap_or(&requests)
+    }
+
+    pub(super) fn can_afford_lifecycle(&self) -> bool {
+        self.spent() + self.budget.lifecycle.get() <= self.limit()
     }
 
     fn limit(&self) -> u32 {
@@ -42,9 +54,7 @@ impl Repair<'_, '_> {
         let has_failed = matches!(self.best.outcome.cells.get(key), Some(Cell::Failed(_)));
         let recorded = self.context.recorded.get(self.type_name);
         let was_proven = recorded.is_some_and(|recorded| recorded.has_proven(key));
-        let requests = self.context.server.own_requests();
-        let spent = requests - self.budget.start.get().unwrap_or(&requests);
-        let is_granted = spent < self.limit() || is_first && has_failed || was_proven;
+        let is_granted = self.spent() < self.limit() || is_first && has_failed || was_proven;
         if !is_granted {
             self.budget.denied.insert(argument.to_owned());
         }

@@ -180,8 +180,13 @@ impl Repair<'_, '_> {
 
     /// Drops a search's lines, which had no trial, unless the provider finds and deletes its objects with them.
     async fn check_routes(&mut self) {
+        let is_structural =
+            |line: &Line| line.kind != Kind::Optimisation && line.fix.attribute_path().is_none();
         let outcome = &self.best.outcome;
-        if self.baseline.is_some() || self.best.lines.is_empty() || self.is_stopped() {
+        if self.baseline.is_some()
+            || !self.best.lines.iter().any(is_structural)
+            || self.is_stopped()
+        {
             return;
         }
         let lost = outcome

@@ -113,22 +113,24 @@ impl Repair<'_, '_> {
     }
 
     /// The attempt without the derived lines, if there is one or a failure calls for it.
-    async fn attempt_to_beat(&self, earlier: Attempt) -> Option<Attempt> {
-        match self.baseline.clone() {
-            _ if !earlier.outcome.cells.is_empty() => Some(earlier),
-            // A line may cause the failure of another argument, which only a lifecycle without all of them shows.
-            None if self.best.outcome.has_failures()
-                && earlier.lines.len() < self.best.lines.len() =>
-            {
-                self.attempt(
-                    earlier.lines,
-                    Scope::Whole,
-                    "without the lines of the experiment",
-                )
-                .await
-            }
-            baseline => baseline,
+    async fn attempt_to_beat(&mut self, earlier: Attempt) -> Option<Attempt> {
+        self.are_lines_harmless = false;
+        if !earlier.outcome.cells.is_empty() {
+            return Some(earlier);
         }
+        if self.baseline.is_some()
+            || !self.best.outcome.has_failures()
+            || earlier.lines.len() >= self.best.lines.len()
+        {
+            return self.baseline.clone();
+        }
+        // A line may cause the failure of another argument, which only a lifecycle without all of them shows.
+        let purpose = "without the lines of the experiment";
+        self.are_lines_harmless = self.fails_alike_with(earlier.lines.clone(), purpose).await;
+        if self.are_lines_harmless {
+            return None;
+        }
+        self.attempt(earlier.lines, Scope::Whole, purpose).await
     }
 }
 

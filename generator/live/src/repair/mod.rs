@@ -25,12 +25,12 @@ pub use beside::recurs;
 pub use conclusion::{Tested, Tried};
 
 use crate::context::Context;
-use crate::derive::Fix;
+use crate::derive::{self, Fix};
 use crate::draft::edit;
 use crate::fix::Fixer;
 use crate::lifecycle::Scope;
 use crate::log::Observed;
-use crate::outcome::{Outcome, Recorded};
+use crate::outcome::{Outcome, Recorded, Step, attribute_of};
 use crate::plan::TestPlan;
 use crate::table::Table;
 use crate::{experiment, lifecycle, search};
@@ -41,6 +41,8 @@ use std::rc::Rc;
 
 /// Each trial of a type that cannot be deleted leaves one more object.
 const MOST_STUCK: usize = 6;
+/// With more failed checks, a lifecycle for those alone is hardly shorter than a whole one.
+const MOST_RECHECKED: usize = 6;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Kind {
@@ -103,6 +105,8 @@ struct Repair<'a, 'f> {
     /// The lifecycles that have run into the timeout.
     timeouts: std::cell::Cell<usize>,
     budget: budget::Budget,
+    /// Whether the failures of the best attempt also occur without its lines.
+    are_lines_harmless: bool,
 }
 
 /// Tests the resource, and hands its accepted lines to `fixer`.
@@ -135,6 +139,7 @@ pub async fn run(
         needless: BTreeMap::new(),
         timeouts: 0.into(),
         budget: budget::Budget::default(),
+        are_lines_harmless: false,
     };
     let result = Box::pin(repair.improve()).await;
     if result.is_err() {
@@ -281,11 +286,11 @@ impl Repair<'_, '_> {
             &self.best.outcome,
             scope,
         );
-        let n0 = self.context.server.own_requests(); // TRACE
+        let requests = self.context.server.own_requests();
         let outcome = Box::pin(run).await?;
-        self.context.trace(n0, &outcome); // TRACE
+        self.context.trace(requests, &outcome); // TRACE
         if is_whole {
-            self.start_budget();
+            self.note_whole_lifecycle(requests);
         }
         self.timeouts
             .update(|count| count + usize::from(outcome.has_timed_out()));
@@ -312,6 +317,43 @@ impl Repair<'_, '_> {
             analysis,
             outcome,
         })
+    }
+
+    /// Whether a short lifecycle with only `lines` has the failures of the best attempt too, which saves a whole one.
+    async fn fails_alike_with(&self, lines: Vec<Line>, purpose: &str) -> bool {
+        let (best, Some(test_plan)) = (&self.best, self.test_plan()) else {
+            return false;
+        };
+        if self.context.round.is_quick || !best.outcome.is_finished {
+            return false;
+        }
+        let mut failed = Vec::from_iter(best.outcome.failures().map(|(key, _)| key));
+        failed.retain(|(step, path)| {
+            *step != Step::Remove
+                || !derive::is_unremovable(&self.table, &best.analysis, &test_plan, path)
+        });
+        let (of_arguments, of_object): (Vec<_>, Vec<_>) = failed
+            .into_iter()
+            .partition(|key| attribute_of(key).is_some());
+        if of_arguments.len() > MOST_RECHECKED {
+            return false;
+        }
+        for keys in [of_object, of_arguments] {
+            if keys.is_empty() {
+                continue;
+            }
+            let scope = Scope::of(keys.iter().copied().filter_map(attribute_of));
+            let Some(other) = self.attempt(lines.clone(), scope, purpose).await else {
+                return false;
+            };
+            if !keys
+                .iter()
+                .all(|(step, path)| other.outcome.has_failed(*step, path))
+            {
+                return false;
+            }
+        }
+        true
     }
 
     fn earlier_attempt_with(&self, lines: &[Line]) -> Option<&Attempt> {

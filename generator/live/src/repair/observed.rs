@@ -193,6 +193,13 @@ impl Repair<'_, '_> {
                 .iter()
                 .any(|suspect| suspect.fix.overlaps(&line.fix))
         });
+        if !suspects.iter().any(makes_optional)
+            && self
+                .fails_alike_with(lines.clone(), "without the observed lines")
+                .await
+        {
+            return;
+        }
         let Some(without) = self
             .attempt(lines, Scope::Whole, "without the observed lines")
             .await

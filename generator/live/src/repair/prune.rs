@@ -27,6 +27,14 @@ impl Repair<'_, '_> {
             }
             self.leave_out(group, &mut doubtful).await;
         }
+        // The experiment has called for these, and they do no harm. Only a whole lifecycle could show them needless.
+        if !self.can_afford_lifecycle()
+            && (self.are_lines_harmless || !self.best.outcome.has_failures())
+        {
+            for fix in Vec::from_iter(doubtful.extract_if(.., |fix| only_clears(fix))) {
+                self.set_proof(&fix, String::new());
+            }
+        }
         self.drop_needless(doubtful).await;
         for fix in self.unproven(is_thorough).iter().rev() {
             self.keep_or_drop(fix).await;
@@ -268,7 +276,7 @@ impl Repair<'_, '_> {
         // Only a complete lifecycle shows what the line loses, but an earlier one may have shown that for all lines.
         let is_harmless = match &self.known {
             Some(known) if fix.attribute_path().is_none() => best.loss(&known.outcome).is_none(),
-            _ => !best.has_failures(),
+            _ => self.are_lines_harmless || !best.has_failures(),
         };
         if is_harmless && is_optimisation {
             self.set_proof(fix, String::new());
@@ -344,6 +352,17 @@ enum Effect {
 /// The two halves, the second first, for use as a stack.
 fn halves(fixes: &[Fix]) -> Vec<&[Fix]> {
     fixes.chunks(fixes.len().div_ceil(2).max(1)).rev().collect()
+}
+
+/// Whether the line only decides what a removal sends.
+fn only_clears(fix: &Fix) -> bool {
+    fix.entries
+        .iter()
+        .all(|(keys, value)| match keys.last().map(String::as_str) {
+            Some("clear") => true,
+            Some("default") => value != "server",
+            _ => false,
+        })
 }
 
 fn concerns(fix: &Fix, path: &str) -> bool {

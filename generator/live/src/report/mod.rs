@@ -2,6 +2,7 @@
 //! findings, `verdicts` announces its parts during the run, and `record` compares it with an earlier run.
 
 mod causes;
+mod hooks;
 mod junit;
 mod record;
 mod resource;
@@ -105,9 +106,11 @@ pub struct ResourceReport {
     /// Whether only the smallest lifecycle was tried.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     quick: bool,
-    /// How many of `notes` ask something of the user. They come first.
+    /// Those of `notes` that ask nothing of the user.
     #[serde(skip)]
-    urgent_notes: usize,
+    remarks: Vec<String>,
+    #[serde(skip)]
+    needs_crate: hooks::NeedsCrate,
     /// The steps that were reached.
     pub steps: BTreeMap<Step, Verdict>,
     /// By the argument's path.
@@ -269,6 +272,7 @@ impl Report {
             report.resources.insert(name.clone(), resource);
         }
         report.set_unresolved(context, fixer);
+        report.note_hooks(&planner, fixer);
         [report.passed, report.failed, report.skipped] =
             [Status::Passed, Status::Failed, Status::Skipped].map(|one| report.count(one));
         report.log = context.log();

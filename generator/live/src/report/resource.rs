@@ -43,7 +43,11 @@ impl Writer<'_> {
                 .chain(&outcome.remarks)
                 .map(|note| self.masked_line(note))
                 .collect(),
-            urgent_notes: outcome.notes.len(),
+            remarks: outcome
+                .remarks
+                .iter()
+                .map(|note| self.masked_line(note))
+                .collect(),
             unreturned: outcome.unreturned.clone(),
             requests: self.tested.requests,
             ..ResourceReport::default()

@@ -19,7 +19,7 @@ impl Report {
         }
         for (name, resource) in &self.resources {
             let lines = details(name, resource, &causes, verbose);
-            if !lines.is_empty() {
+            if !lines.is_empty() && !resource.needs_crate.resource {
                 text += &format!(
                     "\n{name}\n{}",
                     lines
@@ -107,7 +107,11 @@ impl Report {
     }
 
     fn table(&self) -> String {
-        let rows = self.resources.iter().map(|(name, resource)| {
+        let shown = self
+            .resources
+            .iter()
+            .filter(|(_, resource)| !resource.needs_crate.resource);
+        let rows = shown.map(|(name, resource)| {
             let cells = Step::ALL.map(|step| match resource.steps.get(&step) {
                 Some(Verdict::Passed) => "ok",
                 Some(Verdict::NotApplicable(_)) => "n/a",
@@ -214,18 +218,11 @@ fn details(
     let mut lines = Vec::from_iter(skipped.map(|why| format!("skipped: {why}")));
     lines.extend(arguments(resource, verbose));
     lines.extend(faults(type_name, resource, causes, verbose));
-    let shown = if verbose {
-        usize::MAX
-    } else {
-        resource.urgent_notes
-    };
-    lines.extend(
-        resource
-            .notes
-            .iter()
-            .take(shown)
-            .map(|note| format!("note: {note}")),
-    );
+    let notes = resource
+        .notes
+        .iter()
+        .filter(|note| verbose || !resource.remarks.contains(note));
+    lines.extend(notes.map(|note| format!("note: {note}")));
     if !resource.unreturned.is_empty() {
         let names = Vec::from_iter(resource.unreturned.iter().map(|name| format!("`{name}`")));
         lines.push(format!(

@@ -40,6 +40,7 @@ impl<'a> Verdicts<'a> {
         let line = resource.verdict_line(type_name);
         let mut report = Report::default();
         report.resources.insert(type_name.to_owned(), resource);
+        report.note_hooks(&context.options.planner(&fixer.analysis), fixer);
         let is_finished = context.server.stopped().is_none();
         if is_finished
             && let Some(save) = context.round.save

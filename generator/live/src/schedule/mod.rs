@@ -4,6 +4,7 @@
 
 mod queue;
 
+use crate::body;
 use crate::context::Context;
 use crate::fix::Fixer;
 use crate::options::Selection;
@@ -12,6 +13,7 @@ use crate::repair::{self, Tested};
 use crate::report::Verdicts;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use queue::Queue;
+use serde_json::Value as Json;
 use std::cell::RefCell;
 
 /// A small run is quick anyway, and is spared the errors that some servers return for concurrent writes.
@@ -129,10 +131,13 @@ fn may_be_overloaded(failure: &Failure) -> bool {
 
 /// Other objects may take a unique value, move a position, or shift the pages of a list.
 fn may_be_disturbed(failure: &Failure) -> bool {
-    !matches!(
-        failure.cause,
-        Cause::InvalidConfiguration | Cause::NotRead | Cause::Replaced | Cause::SharedCollection
-    )
+    let is_about_number = body::get(&failure.config, &failure.attribute).is_number()
+        || failure.values.iter().flatten().any(Json::is_number);
+    match failure.cause {
+        Cause::InvalidConfiguration | Cause::Replaced => false,
+        cause if cause.is_about_value() => is_about_number,
+        _ => true,
+    }
 }
 
 /// Keeps the result if its doubtful checks go wrong again, and otherwise repeats the whole test.

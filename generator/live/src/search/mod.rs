@@ -32,9 +32,18 @@ pub async fn run(
         .await
         .unwrap_or_else(|why| (Log::default(), Some(why)));
     context.add_to_log(type_name, || Observed::Search(log.entries()));
-let mut structure = gen_search::conclude(&family, &log).map_err(|miss| obstacle.unwrap_or_else(|| describe(&miss)));
-if let Ok(structure) = &mut structure { siblings::forget_positions(structure); }
-Ok(conclude(context, &fixer.borrow(), type_name, &family, structure))
+    let mut structure = gen_search::conclude(&family, &log)
+        .map_err(|miss| obstacle.unwrap_or_else(|| describe(&miss)));
+    if let Ok(structure) = &mut structure {
+        siblings::forget_positions(structure);
+    }
+    Ok(conclude(
+        context,
+        &fixer.borrow(),
+        type_name,
+        &family,
+        structure,
+    ))
 }
 
 /// Returns the entries that follow from a saved search.
@@ -52,8 +61,8 @@ pub fn replay(
         .ok_or_else(|| format!("the log has a search for `{type_name}`, which needs none"))?;
     let log = Log::of(&family, entries)
         .map_err(|call| format!("the log has `{call}`, which is no operation of `{type_name}`"))?;
-let structure = gen_search::conclude(&family, &log).map_err(|miss| describe(&miss));
-Ok(conclude(context, fixer, type_name, &family, structure).unwrap_or_default())
+    let structure = gen_search::conclude(&family, &log).map_err(|miss| describe(&miss));
+    Ok(conclude(context, fixer, type_name, &family, structure).unwrap_or_default())
 }
 
 /// Sends the search's requests. Returns their log, and why no object could be created, if so.
@@ -77,7 +86,8 @@ fn conclude(
     context: &Context,
     fixer: &Fixer,
     type_name: &str,
-    family: &Family, structure: Result<Structure, String>,
+    family: &Family,
+    structure: Result<Structure, String>,
 ) -> Result<Vec<Fix>, String> {
     let (searches, is_assumed) = (&context.options.searches, fixer.is_assumed(type_name));
     searches.finish(type_name);

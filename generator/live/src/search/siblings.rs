@@ -14,8 +14,15 @@ pub fn forget_positions(structure: &mut Structure) {
     if place_of_id.is_some_and(|place| is_among_siblings(create, place)) {
         structure.key.origin = Origin::Shown;
     }
-    for step in [&mut structure.create].into_iter().chain(&mut structure.update) {
-        if step.unwrap.as_ref().is_some_and(|place| is_among_siblings(step, place)) {
+    for step in [&mut structure.create]
+        .into_iter()
+        .chain(&mut structure.update)
+    {
+        if step
+            .unwrap
+            .as_ref()
+            .is_some_and(|place| is_among_siblings(step, place))
+        {
             step.unwrap = None;
         }
     }
@@ -31,9 +38,18 @@ fn is_among_siblings(step: &Step, place: &[String]) -> bool {
         let holder = tree::get(&step.response, &place[..depth.saturating_sub(1)]);
         let mut members = holder.as_object().into_iter().flatten();
         let is_parent = members.any(|(name, value)| {
-            let is_key = tfsdk_conventions::id::marked().any(|key| key == name) || name.to_lowercase().ends_with("id");
-            is_key && parameters.iter().any(|(_, parameter)| tree::is_same(parameter, value))
+            let is_key = tfsdk_conventions::id::marked().any(|key| key == name)
+                || name.to_lowercase().ends_with("id");
+            is_key
+                && parameters
+                    .iter()
+                    .any(|(_, parameter)| tree::is_same(parameter, value))
         });
-        is_parent || elements.iter().filter(|element| element.is_object()).count() > 1
+        is_parent
+            || elements
+                .iter()
+                .filter(|element| element.is_object())
+                .count()
+                > 1
     })
 }

@@ -8,7 +8,7 @@ mod values;
 
 pub use values::draft_overrides;
 
-use super::Arguments;
+use super::{Arguments, hooks};
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
@@ -150,6 +150,7 @@ pub fn run(
     };
     let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
     let name = analysis.model.name.clone();
+    let with_crate = hooks::command(input, &analysis.model);
     let record = RecordFile::open(arguments, &mapping)?;
     let result = runtime.block_on(execute(
         arguments,
@@ -166,6 +167,7 @@ pub fn run(
     }
     let comparison = record.compare(&result);
     publish(arguments, &result, comparison.as_ref())?;
+    hooks::print_unrun(&result.needing_crate(), &with_crate, input.format);
     let is_success = record.conclude(&result, comparison.as_ref())?;
     let code = if is_success { DONE } else { WRONG };
     // `--strict` tolerates no recorded failure.
@@ -208,6 +210,8 @@ async fn execute(
     };
     let mut options = options(arguments, url, &analysis, searches)?;
     let result = if live_arguments.cleanup {
+        let types = analysis.model.resources.keys();
+        hooks::compile_for_server(&arguments.input, &analysis.model, types)?;
         live::clean_up(
             &options,
             &analysis,
@@ -227,6 +231,8 @@ async fn execute(
         let selection = select(arguments, &mut options, &analysis, record)?;
         values::announce(arguments, &options, &analysis, &selection);
         confirm(arguments, &options, &analysis, &selection)?;
+        let types = selection.tests.iter().flat_map(|(_, created)| created);
+        hooks::compile_for_server(&arguments.input, &analysis.model, types)?;
         let announce = |line: &str| progress.announce(line);
         let save = |report: &Report, model: &Provider| record.save(report, model);
         let mut round = Round::default();
@@ -234,7 +240,9 @@ async fn execute(
         round.is_quick = live_arguments.quick;
         round.budget = live_arguments.budget;
         round.announce = Some(&announce);
-        round.save = Some(&save);
+        if arguments.record {
+            round.save = Some(&save);
+        }
         live::run_round(&options, analysis, selection, environment, round).await
     };
     let help = "check the URL, and the provider's environment variables, which `gen model` lists";

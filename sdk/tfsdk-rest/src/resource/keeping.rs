@@ -157,6 +157,7 @@ impl RestResource {
                 .is_some_and(|after| masks.erased(before, &after).is_empty())
         });
         let attributes = self.declaration.attributes;
+        erased.retain(|property| !property.expands_changed(attributes, content));
         if (!erased.is_empty() || masked.is_some())
             && let Some(current) = Box::pin(self.read_written(exchange, known, decision)).await
         {

@@ -58,22 +58,24 @@ impl<'a> RecordFile<'a> {
         selection
     }
 
-    /// Under `--record`, writes the results of a finished resource, so that a kill does not lose them.
+    /// Writes the results of a finished resource, so that a kill does not lose them.
     pub fn save(&self, report: &Report, model: &Provider) -> Result<(), String> {
-        if !self.arguments.record
-            || report
-                .resources
-                .values()
-                .all(|resource| resource.steps.is_empty())
+        if report
+            .resources
+            .values()
+            .all(|resource| resource.steps.is_empty())
         {
             return Ok(());
         }
         let folder = input::crate_folder(&self.arguments.input, model);
         let mut record = self.updated.borrow_mut();
         record.update(report, false);
-        record.note_tested_with(report, model, &|name| {
-            proofs::hook_code(model, &folder, name)
-        });
+        // Hooks that did not run have proven nothing.
+        let hooks = |name: &str| match tfsdk_rest::hooks::remote::is_connected() {
+            true => proofs::hook_code(model, &folder, name),
+            false => None,
+        };
+        record.note_tested_with(report, model, &hooks);
         files::write(&self.path, record.to_string())
     }
 

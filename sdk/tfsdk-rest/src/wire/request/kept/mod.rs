@@ -106,6 +106,23 @@ impl Kept {
         }
     }
 
+    /// Whether it is the object that a changed argument has referred to, as `owner` is for `owner_id`.
+    pub(crate) fn expands_changed(
+        &self,
+        attributes: &'static [Attribute],
+        content: Content<'_>,
+    ) -> bool {
+        let name = tfsdk_conventions::fold(&self.name());
+        attributes.iter().any(|attribute| {
+            let [plan, prior] =
+                [content.plan, content.prior].map(|object| member(object, attribute.name));
+            let former = encode::json(&attribute.kind, prior, content.phase);
+            tfsdk_conventions::fold(attribute.name).starts_with(&name)
+                && changed(attribute, plan, prior)
+                && former.is_ok_and(|id| self.value.get("id") == Some(&id))
+        })
+    }
+
     /// Whether it repeats or follows a value that the write changes. If it is sent back, it could undo the change.
     pub(crate) fn is_outdated(
         &self,
