@@ -4,7 +4,8 @@
 #
 #   bash scripts/regeneration.sh BASE --spec openapi.yaml [--mapping FILE ...]
 #
-# Exit codes: 0 fine, 1 an error, 3 the crate is out of date, 4 breaking changes (unless ALLOW_BREAKING=true).
+# Exit codes: 0 fine, 1 an error, 3 the crate is out of date, 4 breaking changes (unless ALLOW_BREAKING=true),
+# 5 stale proofs (only if DENY_STALE=true).
 # GEN is the path of `gen`, and SDK the value of its `--sdk`.
 set -euo pipefail
 
@@ -72,4 +73,5 @@ fi
 
 run coverage --format markdown --lock "$crate" "$@"
 excerpt '' <"$scratch/out"
+[[ $status != 0 || ! -s $scratch/stale || ${DENY_STALE:-} != true ]] || status=5
 exit "$status"

@@ -36,6 +36,7 @@ mod plan;
 mod repair;
 mod replay;
 mod report;
+mod round;
 mod schedule;
 mod search;
 mod searches;
@@ -45,8 +46,9 @@ mod table;
 pub use draft::{Draft, Files, OVERLAY, Rebuild};
 pub use forecast::Forecast;
 pub use log::Log;
-pub use options::{Options, Round, Selection};
+pub use options::{Options, Selection};
 pub use report::{Comparison, Record, Report};
+pub use round::Round;
 pub use searches::Searches;
 pub use server::{Journal, Store};
 
@@ -119,11 +121,15 @@ pub async fn run_round(
     {
         context.recorded = record.baselines().into();
     }
-    context.round = round;
+    context.effort = options::Effort {
+        is_quick: round.is_quick,
+        budget: round.budget,
+    };
     fixture::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
     fixture::look_up_all(&context, &analysis.model).await?;
     let fixer = std::cell::RefCell::new(Fixer::new(&context, analysis, environment.rebuild));
-    let mut verdicts = report::Verdicts::new(&context, selection.tests.len());
+    let mut verdicts =
+        report::Verdicts::new(&context, selection.tests.len(), round.announce, round.save);
     schedule::run(&context, &fixer, &selection, &mut verdicts).await;
     let mut fixer = fixer.into_inner();
     fixer.generalise();

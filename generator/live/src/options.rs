@@ -1,7 +1,6 @@
 //! Holds the options of `gen test --live`, and selects the resources to test.
 
 use crate::plan::{self, Planner, Rules, TOKEN_LENGTH};
-use crate::report::{Record, Report};
 use crate::searches::Searches;
 use gen_lower::report::Analysis;
 use gen_model::model::Provider;
@@ -28,23 +27,12 @@ pub struct Options {
     pub searches: Searches,
 }
 
-/// The further options of one run.
+/// How much work each type gets.
 #[derive(Clone, Copy, Default)]
-#[non_exhaustive]
-pub struct Round<'a> {
-    /// Its proven arguments take fewer requests, and no budget cuts their checks.
-    pub record: Option<&'a Record>,
-    /// Whether each type is taken only through its smallest lifecycle.
+pub struct Effort {
     pub is_quick: bool,
-    /// How many requests a type may spend on trying mapping lines.
     pub budget: Option<u32>,
-    /// Gets a line for each verdict and each shared cause, as soon as that is known.
-    pub announce: Option<&'a dyn Fn(&str)>,
-    /// Gets the report of each finished type, and the model that was tested. An error stops the run.
-    pub save: Option<Save<'a>>,
 }
-
-type Save<'a> = &'a dyn Fn(&Report, &Provider) -> Result<(), String>;
 
 /// The resources of a run, for the user to confirm.
 pub struct Selection {

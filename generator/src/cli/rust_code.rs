@@ -36,6 +36,7 @@ fn read(path: &Path, depth: usize, files: &mut Vec<String>) {
 fn essence(text: &str) -> String {
     let mut code = String::new();
     let mut is_in_test = false;
+    let mut is_in_comment = false;
     for line in text.trim_start_matches('\u{feff}').lines() {
         let line = match line.split_once("//") {
             Some((before, _)) if !before.contains('"') && !before.ends_with(':') => {
@@ -43,15 +44,26 @@ fn essence(text: &str) -> String {
             }
             _ => line.trim_end(),
         };
-        if line == "#[cfg(test)]" {
-            is_in_test = true;
-        } else if is_in_test {
-            is_in_test = line.starts_with([' ', '\t']) || !line.ends_with([';', '}']);
+        let text = line.trim_start();
+        if is_in_comment || text.starts_with("/*") {
+            let rest = text.split_once("*/").map(|(_, rest)| rest);
+            is_in_comment = rest.is_none();
+            code += &without_spaces(rest.unwrap_or_default());
+        } else if is_in_test || line.starts_with("#[cfg(test)]") {
+            is_in_test = text != line || !line.ends_with([';', '}']);
         } else {
-            code += line.trim_start();
+            code += &without_spaces(text);
         }
     }
     code
+}
+
+/// Spaces between the first and the last quote may be data.
+fn without_spaces(line: &str) -> String {
+    let start = line.find(['"', '\'']).unwrap_or(line.len());
+    let end = line.rfind(['"', '\'']).map_or(start, |last| last + 1);
+    let [before, after] = [&line[..start], &line[end..]].map(|part| part.replace(' ', ""));
+    format!("{before}{}{after}", &line[start..end])
 }
 
 #[cfg(test)]
@@ -61,7 +73,7 @@ mod tests {
     #[test]
     fn only_the_code_that_runs_counts() {
         let plain = "fn a() {\n    get(\"http://one\");\n}\nfn b() {}\n";
-        let adorned = "//! A.\r\nfn a() { // Why.\r\n\tget(\"http://one\");\n}\n\n#[cfg(test)]\nmod t {\n    fn c() {}\n\n}\nfn b() {}";
+        let adorned = "/* B\n */\n//! A.\r\nfn a() { // Why.\r\n\tget(\"http://one\");\n}\n\n#[cfg(test)]\nmod t {\n    fn c() {}\n\n}\nfn b() {}";
         assert_eq!(essence(plain), essence(adorned));
         assert_ne!(essence(plain), essence(&plain.replace("one", "two")));
     }

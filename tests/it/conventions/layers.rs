@@ -26,7 +26,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
             &["tree"],
             &["document"],
             &["call"],
-            &["log"],
+            &["log", "forecast"],
             &["observe"],
             &["probe", "conclude"],
             &["simulated_server"],
@@ -47,8 +47,8 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
             &["fixture", "fix"],
             &["search", "experiment", "lifecycle"],
             &["repair", "replay"],
-            &["schedule"],
             &["report"],
+            &["schedule", "round"],
         ],
     ),
     (

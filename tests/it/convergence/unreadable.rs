@@ -103,3 +103,17 @@ async fn a_list_of_unknown_variants_that_someone_has_set_is_no_drift() {
     api.apply(&json!({"name": "b"})).await;
     assert_eq!(api.first()["it"], managed);
 }
+
+#[tokio::test]
+async fn an_expanded_object_goes_with_its_reference_without_a_warning() {
+    let mut api = api(
+        &document("put", json!({"owner_id": text()})),
+        "",
+        Store::respond,
+    )
+    .await;
+    api.converges(&json!({"name": "a", "owner_id": "u7"})).await;
+    api.set("owner", json!({"id": "u7", "password": "****"}));
+    assert_eq!(api.apply(&json!({"name": "a"})).await, "");
+    assert_eq!(api.first().get("owner"), None);
+}

@@ -131,7 +131,7 @@ fn a_child_starts_with_the_unwritten_lines_of_a_parent_that_is_still_being_teste
         }
         response => response,
     });
-    let report = shop.project.json("shelf_box --fix --jobs 2", 0);
+    let report = shop.project.json("box --fix --jobs 2", 0);
     assert_eq!(report["passed"], 2, "{report}");
     let writes = shop.writes();
     let first_box = writes.iter().position(|line| line.contains("boxes"));
@@ -145,7 +145,9 @@ fn a_child_starts_with_the_unwritten_lines_of_a_parent_that_is_still_being_teste
 #[test]
 fn the_report_says_when_the_budget_ran_out_and_a_recorded_proof_has_none() {
     let shop = Shop::start(|call| match call.method {
-        "PATCH" if call.objects.contains_key("/broken") => (400, json!({"message": "no"})),
+        "PATCH" if call.objects.contains_key("/broken") => {
+            (400, json!({"admin": ["This field is required."]}))
+        }
         _ => call.usual(),
     });
     let ran_out = |words| printed(&shop.project.output(words, 1)).contains("higher `--budget`");
@@ -191,4 +193,45 @@ fn a_bad_merge_of_the_record_or_the_overrides_is_named() {
         text.contains("warning: `own.yaml`, line 2, column 1: the key `rules`"),
         "{text}"
     );
+}
+
+#[test]
+fn a_child_whose_create_returns_its_parent_is_not_taken_by_its_position() {
+    let shop = Shop::start(|call| {
+        let response = call.usual();
+        let Some(parent) = call.path.strip_suffix("/boxes") else {
+            return response;
+        };
+        if call.method != "POST" {
+            return response;
+        }
+        let boxes = call
+            .objects
+            .iter()
+            .filter(|(path, _)| path.starts_with(call.path));
+        let mut shelf = call.objects[parent].clone();
+        shelf["boxes"] = boxes.map(|(_, child)| child.clone()).collect();
+        (200, json!({"shelf": shelf}))
+    });
+    shop.project.edit_document(|document| {
+        let paths = &mut document["paths"];
+        paths["/shelves/{shelf_id}/boxes"]["get"] = paths["/shelves"]["get"].clone();
+        paths["/shelves/{shelf_id}/boxes"]["post"]["responses"] =
+            json!({"200": {"description": "Its shelf."}});
+        let shelf = &mut document["components"]["schemas"]["Shelf"];
+        shelf["properties"]["city"] = json!({"type": "string"});
+        shelf["required"] = json!(["name", "city"]);
+    });
+    shop.project.write(
+        "mapping.yaml",
+        "version: 1\nresources:\n  box:\n    at: /shelves/{shelf_id}/boxes\n",
+    );
+    let report = shop.project.json("box --quick --fix", 0);
+    let entry = entry(&shop, "box");
+    assert_eq!(
+        entry["find"]["where"],
+        json!({"name": "name", "city": "city"}),
+        "{report}"
+    );
+    assert!(entry["create"].is_null(), "{entry}");
 }

@@ -64,7 +64,7 @@ fn an_edit_marks_exactly_the_resources_whose_requests_or_comparisons_it_changes(
         (motto("description: Painted on."), ""),
         (motto("example: fast"), ""),
         (motto("deprecated: Use the name."), ""),
-        (motto("sensitive: true"), ""),
+        (van("deprecated: Use a lorry."), ""),
         (van("description: A van."), ""),
         (van("read: 'GET /vans/{id}'"), ""),
         ("provider: {version: 2.0.0}".into(), ""),
@@ -86,10 +86,12 @@ fn a_stale_proof_fails_only_on_request_and_the_printed_command_renews_it() {
     let project = &shop.project;
     set_mapping(
         project,
-        "resources: {van: {attributes: {motto: {read: never}}}}",
+        "resources: {van: {attributes: {motto: {clear: send_empty}}}}",
     );
     run(project, "diff out", 0);
     run(project, "diff out --deny-stale", 3);
+    let text = printed(&project.output("van -y --remaining", 0));
+    assert!(text.contains("have changed since: shop_van"), "{text}");
     let text = run(project, "provider --out out", 0);
     let command = "`gen test shop_van --spec openapi.yaml --lock out --live URL --record`";
     assert!(text.contains(command), "{text}");
@@ -105,7 +107,10 @@ fn the_digests_are_the_same_in_every_version_and_an_older_record_has_none() {
     let shop = proven("");
     let record = shop.project.read("live.record.yaml").unwrap();
     let (results, digests) = record.split_once("digests:\n").unwrap();
-    assert_eq!(digests.lines().last().unwrap(), r#"DIGEST"#);
+    assert_eq!(
+        digests.lines().last().unwrap(),
+        r#"  shop_van: {requests: "67e3e0066652", authentication: "47dba3108588"}"#
+    );
     shop.project.write("live.record.yaml", results);
     let text = run(&shop.project, "diff out --deny-stale", 0);
     assert!(text.contains("no digests for 2 resources"), "{text}");

@@ -9,7 +9,7 @@ fn one_rule_serves_all_types_and_a_shared_cause_is_reported_once() {
     let shop = shop("owner: {type: string, nullable: true}", false, |call| {
         call.usual()
     });
-    let text = printed(&shop.project.output("van shelf -y", 0));
+    let text = String::from_utf8(shop.project.output("van shelf -y", 0).stdout).unwrap();
     assert!(
         text.starts_with("shared causes") && text.contains("\nnot proven: 10 of "),
         "{text}"

@@ -9,7 +9,7 @@ pub use refusals::SHARED_BY;
 use crate::hooks;
 use crate::instance::Kept;
 use crate::log::{Event, Log, Observed};
-use crate::options::{Options, Round};
+use crate::options::{Effort, Options};
 use crate::outcome::Recorded;
 use crate::outcome::Step;
 use crate::plan::{Adjustments, Changes, Learned, TestPlan};
@@ -42,7 +42,7 @@ const REPEATED_SIGNAL: Duration = Duration::from_millis(500);
 #[derive(Clone)]
 pub struct Context<'a> {
     pub options: &'a Options,
-    pub round: Round<'a>,
+    pub effort: Effort,
     pub server: Arc<Server>,
     /// The type that this worker tests.
     type_name: String,
@@ -104,7 +104,7 @@ impl<'a> Context<'a> {
         };
         Ok(Self {
             options,
-            round: Round::default(),
+            effort: Effort::default(),
             server,
             type_name: String::new(),
             spared: BTreeMap::new(),
@@ -152,8 +152,6 @@ impl<'a> Context<'a> {
         self.show_progress("");
     }
 
-    #[rustfmt::skip] // TRACE
-    pub fn trace(&self, n: u32, o: &crate::outcome::Outcome) { if std::env::var_os("TRACE").is_some() { eprintln!("testing TRACE {} {n}..{} {:?} {} F{:?}", self.type_name, self.server.own_requests(), o.scope, self.activity.borrow()[1], Vec::from_iter(o.failures().map(|(k,_)| format!("{}:{}",k.0,k.1)))); } } // TRACE
     pub fn set_purpose(&self, purpose: &str) {
         purpose.clone_into(&mut self.activity.borrow_mut()[1]);
     }

@@ -3,9 +3,9 @@
 use super::values::{self, usual_removal, working_removals};
 use super::{Facts, Fix, Need};
 use crate::plan::TestPlan;
-use crate::table::{Removal, Table};
+use crate::table::Table;
 use gen_lower::report::Analysis;
-use gen_model::model::Kind;
+use gen_model::model::{Kind, Presence};
 
 /// `clear: send_null` for the free-form objects that null clears. The provider's other ways may leave their keys.
 pub fn free_form_clearings(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
@@ -27,22 +27,19 @@ pub(super) fn arguments(facts: &Facts) -> Vec<Need> {
     needs
 }
 
-/// Whether the first removal was accepted, and the provider's second is not known to fail.
+/// Whether the first removal was accepted, and the provider has a second. It has none for a string that the server may fill in.
 fn is_retried(facts: &Facts, fix: &Fix) -> Option<bool> {
-    let ways = [
-        (Kind::String, Removal::Empty),
-        (Kind::Integer, Removal::Null),
-        (Kind::Number, Removal::Null),
-    ];
-    let (path, second) = ways
-        .iter()
-        .find_map(|(kind, second)| Some((cleared(facts, fix, kind)?, second)))?;
-    let removals = &facts.table.arguments.get(path)?.removals;
-    let first = usual_removal(facts, path)?;
-    let fails_again = first != *second
-        && removals.contains_key(second)
-        && !working_removals(facts, path)?.contains(second);
-    Some(removals.get(&first)?.rejection().is_none() && !fails_again)
+    let kinds = [Kind::String, Kind::Integer, Kind::Number];
+    let path = kinds.iter().find_map(|kind| cleared(facts, fix, kind))?;
+    let attribute = facts.attribute(path)?;
+    let first = facts
+        .table
+        .arguments
+        .get(path)?
+        .removals
+        .get(&usual_removal(facts, path)?)?;
+    let has_second = attribute.kind != Kind::String || attribute.presence == Presence::Optional;
+    Some(first.rejection().is_none() && has_second)
 }
 
 /// The top-level argument of this kind, if the fix only specifies what clears it.

@@ -18,10 +18,14 @@ pub fn with_full_find(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix 
     if !table.element.is_null() {
         add_query_of_list(find, test_plan);
     }
+    let parents = parents_beyond(find["list"].as_str().unwrap_or_default(), test_plan);
     let Some(compared) = find.get_mut("where").and_then(Json::as_object_mut) else {
         return fix;
     };
-    for path in distinguishing_arguments(test_plan) {
+    for path in distinguishing_arguments(test_plan)
+        .into_iter()
+        .chain(parents)
+    {
         let is_required = body::parents(&path).chain([path.as_str()]).all(|own| {
             test_plan
                 .attribute(own)
@@ -35,6 +39,16 @@ pub fn with_full_find(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix 
         }
     }
     fix
+}
+
+/// The parents in the create's path that a list with a shorter path spans.
+fn parents_beyond(list: &str, test_plan: &TestPlan) -> Vec<String> {
+    let create = &test_plan.resource.operations.create;
+    let parameters = create.path.split(['{', '}']).skip(1).step_by(2);
+    parameters
+        .skip(list.matches('{').count())
+        .filter_map(|parameter| create.path_parameters.get(parameter).cloned())
+        .collect()
 }
 
 /// The list may have shown some values only because of its query.

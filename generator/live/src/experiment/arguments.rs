@@ -50,7 +50,7 @@ impl Experiment<'_> {
     /// Whether the lifecycle alone tests the argument. Only the experiment finds an update that works, and compares the list.
     fn is_spared(&self, path: &str) -> bool {
         self.recorded.proven.contains_key(path)
-            && (self.context.round.is_quick || self.has_updated() && !self.compares_list)
+            && (self.context.effort.is_quick || self.has_updated() && !self.compares_list)
     }
 
     /// Updates only the free texts and the arguments in the overrides. For an existing singleton, which others rely on.

@@ -40,9 +40,7 @@ impl Experiment<'_> {
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
         let sent_form = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
         let default = initial.as_ref().and_then(sent_form).or(initial.clone());
-        let mut ways = removals(attribute, usual, default.as_ref(), self.style());
-        while !ways.is_empty() {
-            let removal = ways.remove(0);
+        for removal in removals(attribute, usual, default.as_ref(), self.style()) {
             let variant = Variant {
                 removal: Some(removal),
                 ..variant.clone()
@@ -78,17 +76,6 @@ impl Experiment<'_> {
             tried.push((request.body, write.clone()));
             let is_restored = write.restores(keys, initial.as_ref())
                 && !argument.keeps_keys(attribute, keys, &write);
-            // The provider's own second attempt is the empty string, and needs no line if it works.
-            if removal == Removal::Plain
-                && write.reads().is_some()
-                && attribute.kind == Kind::String
-                && self.style() == Some(Style::Full)
-                && !path.contains('.')
-                && initial.as_ref().is_some_and(body::is_blank)
-                && crate::plan::fits(attribute, "")
-            {
-                ways.sort_by_key(|way| *way != Removal::Empty);
-            }
             argument.removals.insert(removal, write);
             if is_restored || self.subject.read.is_null() {
                 break;

@@ -148,7 +148,7 @@ impl Lifecycle<'_> {
             return false;
         }
         self.import().await;
-        if self.context.round.is_quick {
+        if self.context.effort.is_quick {
             let is_usable = self.update_once().await;
             self.destroy_if_there(is_usable).await;
         } else {

@@ -8,6 +8,7 @@ use crate::derive::{ArgumentStatus, is_stated};
 use crate::outcome::{Cause, Cell, Failure, NO_ARGUMENT, Step};
 use crate::plan::conflicting_attributes;
 use gen_model::model::{Attribute, Body};
+use gen_model::naming::singular;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
@@ -221,8 +222,17 @@ impl Lifecycle<'_> {
             .resources
             .get(analysis.short(&self.test_plan.type_name));
         let mut own = entry.into_iter().flat_map(|one| &one.attributes);
-        own.any(|(name, one)| one.ignore && body::normalised(name) == body::normalised(property))
-            || analysis.mapping.rules.iter().any(|one| one.settings.ignore)
+        // The argument for the objects in `tags` is `tag_ids`.
+        let noun = |name: &str| {
+            body::normalised(&singular(
+                name.trim_end_matches("_ids").trim_end_matches("_id"),
+            ))
+        };
+        own.any(|(name, one)| {
+            one.ignore
+                && (body::normalised(name) == body::normalised(property)
+                    || noun(name) == noun(property))
+        }) || analysis.mapping.rules.iter().any(|one| one.settings.ignore)
     }
 
     /// The writable properties of the create's request that have no attribute.

@@ -11,7 +11,7 @@ impl Repair<'_, '_> {
     /// If children wait, creates and destroys one object before the long part of the test.
     pub(super) async fn release_children_early(&self) {
         if self.context.parents.is_awaited(self.type_name)
-            && !self.context.round.is_quick
+            && !self.context.effort.is_quick
             && let Ok(outcome) = self
                 .run_lifecycle(&self.best.analysis, Scope::Existence)
                 .await

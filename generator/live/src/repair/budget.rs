@@ -5,10 +5,12 @@
 use super::Repair;
 use crate::body;
 use crate::outcome::{Cell, Key, attribute_of};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 const USUAL: u32 = 400;
 const QUICK: u32 = 60;
+/// The trials of a failed argument that no other can use up.
+const OWN_TRIALS: usize = 3;
 
 #[derive(Default)]
 pub(super) struct Budget {
@@ -16,8 +18,8 @@ pub(super) struct Budget {
     start: std::cell::OnceCell<u32>,
     /// The requests of the latest whole lifecycle.
     lifecycle: std::cell::Cell<u32>,
-    /// The arguments that have had a trial. An empty name stands for the whole object.
-    served: BTreeSet<String>,
+    /// How many trials each argument has asked for. An empty name stands for the whole object.
+    trials: BTreeMap<String, usize>,
     /// Those for which a line was left untried.
     denied: BTreeSet<String>,
 }
@@ -40,21 +42,23 @@ impl Repair<'_, '_> {
     }
 
     fn limit(&self) -> u32 {
-        let round = &self.context.round;
-        round
+        let effort = &self.context.effort;
+        effort
             .budget
-            .unwrap_or(if round.is_quick { QUICK } else { USUAL })
+            .unwrap_or(if effort.is_quick { QUICK } else { USUAL })
     }
 
-    /// Whether a line may be tried for the cell. Beyond the budget, a failed argument still gets its first trial, and a
+    /// Whether a line may be tried for the cell. Beyond the budget, a failed argument still gets its own trials, and a
     /// check that the record has as proven gets all.
     pub(super) fn grant_trial(&mut self, key: &Key) -> bool {
         let argument = body::root(attribute_of(key).unwrap_or_default());
-        let is_first = self.budget.served.insert(argument.to_owned());
+        let trials = self.budget.trials.entry(argument.to_owned()).or_default();
+        *trials += 1;
+        let is_own_share = *trials <= OWN_TRIALS;
         let has_failed = matches!(self.best.outcome.cells.get(key), Some(Cell::Failed(_)));
         let recorded = self.context.recorded.get(self.type_name);
         let was_proven = recorded.is_some_and(|recorded| recorded.has_proven(key));
-        let is_granted = self.spent() < self.limit() || is_first && has_failed || was_proven;
+        let is_granted = self.spent() < self.limit() || is_own_share && has_failed || was_proven;
         if !is_granted {
             self.budget.denied.insert(argument.to_owned());
         }

@@ -75,7 +75,7 @@ impl Repair<'_, '_> {
     /// Repeats all cells, and goes back to `earlier` if a proven one is lost. Returns whether the new lines stay.
     async fn recheck_all(&mut self, earlier: Option<Attempt>) -> bool {
         let Some(earlier) = earlier else { return false };
-        let attempt = match self.context.round.is_quick {
+        let attempt = match self.context.effort.is_quick {
             // Each of its trials is a whole lifecycle.
             true => Some(self.best.clone()),
             false => {
@@ -119,7 +119,7 @@ impl Repair<'_, '_> {
         let mut cells = Vec::from_iter(&self.best.outcome.cells);
         let accepted = self.accept_stated(&mut self.best.outcome.clone());
         cells.retain(|(key, cell)| !(accepted.contains(key) && matches!(cell, Cell::Failed(_))));
-        if self.context.round.is_quick {
+        if self.context.effort.is_quick {
             cells.retain(|(_, cell)| matches!(cell, Cell::Failed(_)));
         }
         cells.sort_by_key(|(_, cell)| !matches!(cell, Cell::Failed(_)));
@@ -173,7 +173,7 @@ impl Repair<'_, '_> {
         let own = attribute_of(key)
             .into_iter()
             .chain(line.fix.attribute_path());
-        let scope = if needs_all || self.context.round.is_quick {
+        let scope = if needs_all || self.context.effort.is_quick {
             Scope::Whole
         } else {
             Scope::of(own)

@@ -87,7 +87,7 @@ impl Repair<'_, '_> {
         derived
             .fixes
             .retain(|fix| !self.may_break_variants(fix) && may_help(fix, earlier));
-        if self.context.round.is_quick {
+        if self.context.effort.is_quick {
             derived.refresh = None;
         }
         let advice = derived

@@ -218,7 +218,7 @@ impl Repair<'_, '_> {
     async fn measure(&mut self, may_end_early: bool) -> Result<(), String> {
         let analysis = self.best.analysis.clone();
         // A quick run tries too few arguments to trust the list.
-        let may_fix = self.fixer.borrow().may_write() && !self.context.round.is_quick;
+        let may_fix = self.fixer.borrow().may_write() && !self.context.effort.is_quick;
         let test_plans = self.context.test_plans(&analysis, self.type_name)?;
         let is_searched = self.table.is_searched;
         self.table = Box::pin(experiment::run(
@@ -288,7 +288,6 @@ impl Repair<'_, '_> {
         );
         let requests = self.context.server.own_requests();
         let outcome = Box::pin(run).await?;
-        self.context.trace(requests, &outcome); // TRACE
         if is_whole {
             self.note_whole_lifecycle(requests);
         }
@@ -324,7 +323,7 @@ impl Repair<'_, '_> {
         let (best, Some(test_plan)) = (&self.best, self.test_plan()) else {
             return false;
         };
-        if self.context.round.is_quick || !best.outcome.is_finished {
+        if self.context.effort.is_quick || !best.outcome.is_finished {
             return false;
         }
         let mut failed = Vec::from_iter(best.outcome.failures().map(|(key, _)| key));

@@ -19,7 +19,7 @@ impl Repair<'_, '_> {
     pub(super) async fn run_experiment(&mut self) -> Result<(), String> {
         let is_first = self.table.created.is_none();
         let may_write = self.fixer.borrow().may_write();
-        self.measure(may_write && is_first && !self.context.round.is_quick)
+        self.measure(may_write && is_first && !self.context.effort.is_quick)
             .await?;
         for _ in 0..MOST_REPEATS {
             let has_selected = self.add_selection();

@@ -8,7 +8,7 @@ use super::{Attempt, Kind, Line, Repair};
 use crate::body;
 use crate::derive::Fix;
 use crate::lifecycle::Scope;
-use crate::outcome::{Cell, Key, Outcome, attribute_of};
+use crate::outcome::{Cell, Key, Outcome, Step, attribute_of};
 use crate::server::Object;
 use std::slice;
 
@@ -28,7 +28,8 @@ impl Repair<'_, '_> {
             self.leave_out(group, &mut doubtful).await;
         }
         // The experiment has called for these, and they do no harm. Only a whole lifecycle could show them needless.
-        if !self.can_afford_lifecycle()
+        if !self.context.effort.is_quick
+            && !self.can_afford_lifecycle()
             && (self.are_lines_harmless || !self.best.outcome.has_failures())
         {
             for fix in Vec::from_iter(doubtful.extract_if(.., |fix| only_clears(fix))) {
@@ -116,21 +117,49 @@ impl Repair<'_, '_> {
             let scope = Scope::of(group.iter().filter_map(Fix::attribute_path));
             let without = self.without(&group, scope).await.map(|one| one.outcome);
             let (mut unclear, mut harmful) = (Vec::new(), Vec::new());
+            let mut idle = Vec::new();
             for fix in &group {
                 let is_alone = group.len() == 1;
                 match without.as_ref().map(|one| self.effect(fix, one, is_alone)) {
                     Some(Effect::Repairs(proof)) => self.set_proof(fix, proof),
                     Some(Effect::Harms) => harmful.push(fix.clone()),
                     Some(Effect::Unclear) | None if !is_alone => unclear.push(fix.clone()),
+                    Some(Effect::None) if self.acts_only_in_removal(fix) => idle.push(fix.clone()),
                     _ => doubtful.push(fix.clone()),
                 }
             }
+            self.drop_idle(&idle, doubtful);
             // The harmful lines may have hidden what the others repair.
             if self.drop_unless_needed(&harmful).await {
                 doubtful.clear();
             }
             let size = group.len().div_ceil(2);
             groups.extend(unclear.chunks(size).map(<[Fix]>::to_vec));
+        }
+    }
+
+    /// Whether the line changes only the request that removes its argument, whose check is proven.
+    fn acts_only_in_removal(&self, fix: &Fix) -> bool {
+        let is_proven = |path| self.best.outcome.is_proven(Step::Remove, path);
+        matches!(&fix.entries[..], [(_, how)] if how == "send_null" || how == "send_empty")
+            && fix.attribute_path().is_some_and(is_proven)
+            && !self.table.erases_omitted
+    }
+
+    /// Drops such lines once their removals have worked without them. No other check needs to be repeated.
+    fn drop_idle(&mut self, fixes: &[Fix], doubtful: &mut Vec<Fix>) {
+        if fixes.is_empty() {
+            return;
+        }
+        match self.draft(&self.lines_except(fixes)) {
+            Some(analysis) => self.drop_lines(
+                fixes,
+                Attempt {
+                    analysis,
+                    ..self.best.clone()
+                },
+            ),
+            None => doubtful.extend_from_slice(fixes),
         }
     }
 

@@ -19,7 +19,7 @@ impl Repair<'_, '_> {
             self.recorded = Recorded::default();
         }
         self.release_children_early().await;
-        let needs_repair = match self.context.round.is_quick {
+        let needs_repair = match self.context.effort.is_quick {
             true => self.begin_quickly().await?,
             false => self.begin(searches_first).await?,
         };
@@ -67,6 +67,10 @@ impl Repair<'_, '_> {
     /// Runs the smallest lifecycle, and only after a failure an experiment with the arguments that it had. Returns whether
     /// to try lines.
     async fn begin_quickly(&mut self) -> Result<bool, String> {
+        // The search's `find` compares one value. The experiment adds the others.
+        if self.has_new_find() {
+            self.experiment_with_failed().await?;
+        }
         self.best.outcome = self
             .run_lifecycle(&self.best.analysis, Scope::Whole)
             .await?;
@@ -79,26 +83,31 @@ impl Repair<'_, '_> {
         if !outcome.has_failures() || !self.may_improve() {
             return Ok(false);
         }
-        if let Some(test_plan) = self.test_plan() {
-            let has_failed = |path: &String| {
-                outcome.failures().any(|(_, failure)| {
-                    !failure.attribute.is_empty() && body::is_related(&failure.attribute, path)
-                })
-            };
-            let references = test_plan.references.keys().cloned();
-            let paths = candidates(&test_plan)
-                .into_iter()
-                .chain(references)
-                .chain(test_plan.name.clone());
-            // The experiment leaves them out, like proven ones.
-            let unaffected = paths.filter(|path| !has_failed(path));
-            self.recorded.proven = unaffected.map(|path| (path, Vec::new())).collect();
-        }
         // Its objects would only be stuck too.
         if self.context.stuck_count(self.type_name) < MOST_STUCK_QUICKLY {
-            self.run_experiment().await?;
+            self.experiment_with_failed().await?;
         }
         Ok(true)
+    }
+
+    /// Runs an experiment that changes only the arguments whose checks have failed.
+    async fn experiment_with_failed(&mut self) -> Result<(), String> {
+        if let Some(test_plan) = self.test_plan() {
+            let has_failed = |path: &String| {
+                let mut failed = self
+                    .best
+                    .outcome
+                    .failures()
+                    .flat_map(|((_, own), failure)| [own, &failure.attribute]);
+                failed.any(|own| !own.is_empty() && body::is_related(own, path))
+            };
+            let mut paths = candidates(&test_plan);
+            paths.extend(test_plan.references.into_keys().chain(test_plan.name));
+            paths.retain(|path| !has_failed(path));
+            // The experiment leaves them out, like proven ones.
+            self.recorded.proven = paths.into_iter().map(|path| (path, Vec::new())).collect();
+        }
+        self.run_experiment().await
     }
 
     /// Tests the user's own mapping. If a recorded proof is lost, it starts again and measures every argument.

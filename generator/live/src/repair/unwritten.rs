@@ -34,7 +34,7 @@ impl Repair<'_, '_> {
         }
         for mut counter in derive::counters(&self.table, analysis, &test_plan) {
             let path = counter.fix.attribute_path().unwrap_or_default();
-            if self.context.round.is_quick
+            if self.context.effort.is_quick
                 || outcome.is_proven(Step::Create, path)
                 || outcome.is_proven(Step::Update, path)
             {
@@ -48,7 +48,7 @@ impl Repair<'_, '_> {
         if let Some(fix) = derive::selection(&self.table, analysis, &test_plan) {
             outcome.note(self.suggestion(&fix));
         }
-        if self.fixer.borrow().may_write() && !self.context.round.is_quick {
+        if self.fixer.borrow().may_write() && !self.context.effort.is_quick {
             outcome.notes.extend(self.notes_on_needless(&test_plan));
             outcome.notes.extend(self.notes_on_demanded(&test_plan));
             outcome.notes.extend(self.note_on_find(&test_plan));
@@ -78,7 +78,7 @@ impl Repair<'_, '_> {
             && !self.needless.is_empty()
         {
             notes.push(format!(
-                "the server may not need `{name}` either, but the test gives every object a name"
+                "no create was tried without `{name}`, because the test gives every object a name"
             ));
         }
         notes

@@ -10,7 +10,7 @@ mod text;
 mod verdicts;
 
 pub use record::{Comparison, Record};
-pub use verdicts::Verdicts;
+pub use verdicts::{Save, Verdicts};
 
 use crate::context::Context;
 use crate::draft::Addition;

@@ -52,7 +52,7 @@ impl Writer<'_> {
             requests: self.tested.requests,
             ..ResourceReport::default()
         };
-        if self.context.round.is_quick {
+        if self.context.effort.is_quick {
             return self.of_quick_run(report);
         }
         let mut cells = Vec::from_iter(&outcome.cells);
@@ -118,6 +118,14 @@ impl Writer<'_> {
             if let Check::NotTried(reason) = check {
                 "a quick run does not prove it".clone_into(reason);
             }
+        }
+        if report
+            .problems()
+            .any(|(_, problem)| problem.fault == Fault::Gen)
+        {
+            report
+                .notes
+                .push("a run without `--quick` observes more, and may find a line".to_owned());
         }
         if outcome.has_failures() {
             report.verdict = Status::Failed;

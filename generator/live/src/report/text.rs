@@ -149,7 +149,12 @@ impl ResourceReport {
         } else if self.quick {
             ": its smallest lifecycle works".to_owned()
         } else if self.verdict == Status::Incomplete {
-            let arguments = self.unverified.keys().map(|path| format!("`{path}`"));
+            let untried = self.arguments.iter().filter(|(_, checks)| {
+                checks
+                    .values()
+                    .any(|check| matches!(check, Check::NotTried(_)))
+            });
+            let arguments = untried.map(|(path, _)| format!("`{path}`"));
             let open = arguments.chain(self.waived.keys().map(Step::to_string));
             format!(": no proof of {}", Vec::from_iter(open).join(", "))
         } else {

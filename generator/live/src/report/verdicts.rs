@@ -6,20 +6,32 @@ use super::{Report, ResourceReport};
 use crate::context::{Context, SHARED_BY};
 use crate::fix::Fixer;
 use crate::repair::Tested;
+use gen_model::model::Provider;
 use std::collections::BTreeMap;
+
+pub type Save<'a> = &'a dyn Fn(&Report, &Provider) -> Result<(), String>;
 
 pub struct Verdicts<'a> {
     context: &'a Context<'a>,
     /// How many tests the run has.
     total: usize,
+    announce: Option<&'a dyn Fn(&str)>,
+    save: Option<Save<'a>>,
     pub(super) resources: BTreeMap<String, ResourceReport>,
 }
 
 impl<'a> Verdicts<'a> {
-    pub fn new(context: &'a Context<'a>, total: usize) -> Self {
+    pub fn new(
+        context: &'a Context<'a>,
+        total: usize,
+        announce: Option<&'a dyn Fn(&str)>,
+        save: Option<Save<'a>>,
+    ) -> Self {
         Self {
             context,
             total,
+            announce,
+            save,
             resources: BTreeMap::new(),
         }
     }
@@ -43,7 +55,7 @@ impl<'a> Verdicts<'a> {
         report.note_hooks(&context.options.planner(&fixer.analysis), fixer);
         let is_finished = context.server.stopped().is_none();
         if is_finished
-            && let Some(save) = context.round.save
+            && let Some(save) = self.save
             && let Err(why) = save(&report, &fixer.analysis.model)
         {
             context.server.stop(&why);
@@ -76,7 +88,7 @@ impl<'a> Verdicts<'a> {
     }
 
     fn announce(&self, line: &str) {
-        if let Some(announce) = self.context.round.announce {
+        if let Some(announce) = self.announce {
             announce(line);
         }
     }

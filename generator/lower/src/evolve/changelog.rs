@@ -113,7 +113,7 @@ fn heading_of(change: &Change) -> &'static str {
 fn for_users(change: &Change) -> Option<Change> {
     let mut change = change.clone();
     let is_credential = change.kind == "provider" && !change.attribute.is_empty();
-    let is_request = change.rule == Rule::Request && !is_credential;
+    let is_request = matches!(change.rule, Rule::Request) && !is_credential;
     if is_request {
         "is exchanged with the API in another way".clone_into(&mut change.what);
     }

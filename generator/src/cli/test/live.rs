@@ -264,6 +264,7 @@ fn select(
         )
     })?;
     record.add_fixtures(&mut options.overrides, &analysis.model);
+    record.mention_stale(&analysis.model);
     Ok(record.narrow(options.select(analysis, arguments.live.fix)))
 }
 

@@ -53,6 +53,9 @@ pub struct Comparison {
     better: Vec<Difference>,
     /// The recorded resources that run only when they are named.
     unnamed: Vec<String>,
+    /// The resources that the record lacks. The text does not list their better checks.
+    #[serde(skip)]
+    unrecorded: BTreeSet<String>,
 }
 
 #[derive(Debug, Serialize)]
@@ -233,6 +236,11 @@ impl Record {
             let now = resource
                 .map(|one| self.rows_after(name, one))
                 .unwrap_or_default();
+            if !self.resources.contains_key(name)
+                && resource.is_some_and(|one| !one.steps.is_empty())
+            {
+                comparison.unrecorded.insert(name.clone());
+            }
             comparison.add(name, [self.resources.get(name).unwrap_or(&none), &now]);
         }
         comparison
@@ -359,7 +367,17 @@ impl Comparison {
 
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (word, all) in [("better", &self.better), ("worse", &self.worse)] {
+        for name in &self.unrecorded {
+            writeln!(f, "new: {name} was not in the record")?;
+        }
+        let better = self
+            .better
+            .iter()
+            .filter(|difference| !self.unrecorded.contains(&difference.resource));
+        for (word, all) in [
+            ("better", Vec::from_iter(better)),
+            ("worse", Vec::from_iter(&self.worse)),
+        ] {
             for one in all {
                 writeln!(
                     f,

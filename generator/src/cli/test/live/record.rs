@@ -1,7 +1,7 @@
 //! Reads and writes `live.record.yaml`, and decides by it whether a live test has succeeded.
 
 use super::{Arguments, files, problem};
-use crate::cli::{input, proofs};
+use crate::cli::{input, proofs, report};
 use crate::files::Problem;
 use gen_live::{Comparison, Record, Report, Selection};
 use gen_model::model::Provider;
@@ -42,6 +42,26 @@ impl<'a> RecordFile<'a> {
                 Json::Array(all) => all.push(name.as_str().into()),
                 none => *none = json!([name]),
             }
+        }
+    }
+
+    /// Names the resources that `--remaining` leaves out although their proof is stale.
+    pub fn mention_stale(&self, model: &Provider) {
+        let (Some(record), true) = (&self.record, self.arguments.live.remaining) else {
+            return;
+        };
+        let folder = input::crate_folder(&self.arguments.input, model);
+        let stale = record.stale(model, &|name| proofs::hook_code(model, &folder, name));
+        let names = Vec::from_iter(stale.into_keys().filter(|name| record.has_passed(name)));
+        if !names.is_empty() {
+            let note = problem(
+                format!(
+                    "these resources have passed, but have changed since: {}",
+                    names.join(" ")
+                ),
+                "to test them, name them in place of `--remaining`",
+            );
+            report::message("note", &note, self.arguments.input.format);
         }
     }
 
