@@ -4,7 +4,8 @@
 #
 #   bash scripts/regeneration.sh BASE --spec openapi.yaml [--mapping FILE ...]
 #
-# Exit codes: 0 fine, 1 an error, 3 the crate is out of date, 4 breaking changes (unless ALLOW_BREAKING=true).
+# Exit codes: 0 fine, 1 an error, 3 the crate is out of date, 4 breaking changes (unless ALLOW_BREAKING=true),
+# 5 stale proofs (only if DENY_STALE=true).
 # GEN is the path of `gen`, and SDK the value of its `--sdk`.
 set -euo pipefail
 
@@ -45,6 +46,10 @@ else
   excerpt '    ' <"$scratch/out"
   printf '</details>\n\n'
 fi
+if sed -n 's/^stale proof: /- /p' "$scratch/out" | grep . >"$scratch/stale"; then
+  printf '**Stale proofs.**\n\n'
+  excerpt '' <"$scratch/stale"
+fi
 # Warnings without a code are about hand-written files, such as a missing hook.
 if grep -m 10 '^warning: ' "$scratch/err" >"$scratch/warnings"; then
   printf '**Hand-written files need attention.**\n\n'
@@ -60,7 +65,7 @@ elif git -C "$crate" show "$base:./model.yaml" >"$scratch/model.yaml" 2>/dev/nul
   if [[ $status == 0 ]]; then new=("$crate"); else new=("$@"); fi
   run diff --format markdown "$scratch/model.yaml" "${new[@]}"
   [[ $code == 0 || $status != 0 || ${ALLOW_BREAKING:-} == true ]] || status=4
-  changes=$(sed 1,2d "$scratch/out")
+  changes=$(sed -e '/^### Stale proofs$/,$d' -e 1,2d "$scratch/out")
   excerpt '' <<<"${changes:-None.}"
 else
   printf 'The provider is new.\n\n'
@@ -68,4 +73,5 @@ fi
 
 run coverage --format markdown --lock "$crate" "$@"
 excerpt '' <"$scratch/out"
+[[ $status != 0 || ! -s $scratch/stale || ${DENY_STALE:-} != true ]] || status=5
 exit "$status"

@@ -216,16 +216,10 @@ fn a_child_whose_create_returns_its_parent_is_not_taken_by_its_position() {
     shop.project.edit_document(|document| {
         let paths = &mut document["paths"];
         paths["/shelves/{shelf_id}/boxes"]["get"] = paths["/shelves"]["get"].clone();
-        paths["/shelves/{shelf_id}/boxes"]["post"]["responses"] =
-            json!({"200": {"description": "Its shelf."}});
         let shelf = &mut document["components"]["schemas"]["Shelf"];
         shelf["properties"]["city"] = json!({"type": "string"});
         shelf["required"] = json!(["name", "city"]);
     });
-    shop.project.write(
-        "mapping.yaml",
-        "version: 1\nresources:\n  box:\n    at: /shelves/{shelf_id}/boxes\n",
-    );
     let report = shop.project.json("box --quick --fix", 0);
     let entry = entry(&shop, "box");
     assert_eq!(

@@ -67,7 +67,7 @@ fn an_edit_marks_exactly_the_resources_whose_requests_or_comparisons_it_changes(
         (van("deprecated: Use a lorry."), ""),
         (van("description: A van."), ""),
         (van("read: 'GET /vans/{id}'"), ""),
-        ("provider: {version: 2.0.0}".into(), ""),
+        ("provider: {registry: other/shop}".into(), ""),
         (
             "provider: {auth: {token: {scheme: token, env: KEY}}}".into(),
             "",

@@ -270,6 +270,13 @@ impl Proposals<'_> {
         derive::setting(self.table, self.analysis, self.test_plan, path)
     }
 
+    /// Whether two new objects got different values.
+    fn is_generated(&self, path: &str) -> bool {
+        let pointer = self.test_plan.envelope() + &tree::pointer(&self.test_plan.wire_keys(path));
+        let reads = self.table.twin_reads();
+        reads.is_some_and(|(first, twin)| first.pointer(&pointer) != twin.pointer(&pointer))
+    }
+
     /// Proposes `default` and `clear`, to give an unconfigured argument the value that it has in a new object.
     fn removals(&self, step: Step, path: &str) -> Vec<Fix> {
         let is_optional = |path: &str| {
@@ -331,7 +338,10 @@ impl Proposals<'_> {
         if step == Step::Remove && is_rejected && was_in_create {
             let evidence = "the server rejects its removal";
             all.push(Fix::attribute(path, "required", true, evidence));
-        } else if step != Step::Remove || is_rejected && is_computed && self.initial(path).is_none()
+        } else if step != Step::Remove
+            || (is_rejected || self.is_generated(path))
+                && is_computed
+                && self.initial(path).is_none()
         {
             let evidence = "the server fills in a value";
             all.push(Fix::attribute(path, "default", "server", evidence));
