@@ -3,7 +3,7 @@
 use super::values::{self, usual_removal, working_removals};
 use super::{Facts, Fix, Need};
 use crate::plan::TestPlan;
-use crate::table::Table;
+use crate::table::{Removal, Table};
 use gen_lower::report::Analysis;
 use gen_model::model::{Kind, Presence};
 
@@ -39,7 +39,11 @@ fn is_retried(facts: &Facts, fix: &Fix) -> Option<bool> {
         .removals
         .get(&usual_removal(facts, path)?)?;
     let has_second = attribute.kind != Kind::String || attribute.presence == Presence::Optional;
-    Some(first.rejection().is_none() && has_second)
+    let ignores_empty = facts.table.arguments[path]
+        .removals
+        .contains_key(&Removal::Empty)
+        && !working_removals(facts, path)?.contains(&Removal::Empty);
+    Some(first.rejection().is_none() && has_second && !ignores_empty)
 }
 
 /// The top-level argument of this kind, if the fix only specifies what clears it.
