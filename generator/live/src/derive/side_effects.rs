@@ -53,7 +53,7 @@ fn differences(
             {
                 differences(members, &format!("{path}."), [old, new], all);
             }
-            // A server may store a list's entries anew, with other ids and times.
+            // A server may replace a list's entries, and give them other ids and times.
             Kind::List(element) if !is_computed && let Some(members) = element.object() => {
                 differences(members, &format!("{path}."), [&old[0], &new[0]], all);
                 all.insert(path);

@@ -106,7 +106,7 @@ fn obstacle(
     if !model.tests {
         Some((
             "has no tests",
-            "remove `generate: {tests: none}` from the mapping, and run `gen provider`",
+            "remove `tests` from `generate` in the mapping, and run `gen provider`",
         ))
     } else if generated.map(hook_points) != Some(hook_points(model))
         || !main.contains(hook_process::TEST)
