@@ -100,7 +100,7 @@ fn the_picture_shows_what_gen_prints() {
         assert_eq!(
             project.text(words).trim(),
             sample.trim(),
-            "run scripts/picture"
+            "run scripts/release/picture"
         );
     }
 }

@@ -197,7 +197,7 @@ fn sends_something(provider: &Provider, row: &Row) -> bool {
 }
 
 #[test]
-#[ignore = "a report without assertions: run scripts/truth"]
+#[ignore = "a report without assertions: run scripts/measure/truth"]
 fn table() {
     let wanted = std::env::var("APIS").unwrap_or_default();
     let files = std::fs::read_dir(root().join("tests/corpus/truth")).expect("the truth tables");
@@ -255,7 +255,7 @@ fn the_documented_figures_hold_for_the_smaller_apis() {
         let row = format!("| {api} | {} |", cells.join(" | "));
         assert!(
             page.contains(&row),
-            "docs/measurements.md lacks `{row}`; see scripts/truth"
+            "docs/measurements.md lacks `{row}`; see scripts/measure/truth"
         );
     }
     assert_listing_changes_nothing(|mapping| provider("stackit", mapping).expect("a provider"));

@@ -23,7 +23,7 @@ use tempfile::TempDir;
 use tests::build;
 use tfsdk_testing::Failure;
 
-/// The crates and examples of larger documents are left to `scripts/corpus`.
+/// The crates and examples of larger documents are left to `scripts/check/corpus`.
 const LARGEST: u64 = 1_000_000;
 
 /// A typical document, and the largest.

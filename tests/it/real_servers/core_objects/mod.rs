@@ -65,7 +65,7 @@ fn assert_inferred(suite: &Suite, document: &Path, mapping: &Json) {
     }
 }
 
-/// `scripts/live` sets `FIXED_MAPPING` to the absolute path of what `gen test --live --fix` has written.
+/// `scripts/measure/live` sets `FIXED_MAPPING` to the absolute path of what `gen test --live --fix` has written.
 fn short_mapping(name: &str, document: &Path) -> Json {
     let Ok(fixed) = std::env::var("FIXED_MAPPING") else {
         return read(&format!("{name}.mapping.yaml"));
