@@ -5,7 +5,7 @@
 //! a response, such as polls, retries and further pages, are left out.
 
 use super::RestResource;
-use super::members::Edit;
+use super::update::members::Edit;
 use crate::client::observe::{HttpRequest, described};
 use crate::declaration::{Attribute, OnDestroy, Operation, Presence, Resource, When};
 use crate::exchange::further_reads;

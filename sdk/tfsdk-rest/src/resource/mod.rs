@@ -11,9 +11,9 @@
 //! | No delete hits the object of another instance | `instances` |
 //! | A request carries each planned change, or the plan or the apply says so | `write` |
 //! | An update takes no value from the configuration that `ignore_changes` kept out of its plan | `convergence::ignored` |
-//! | A value that only a failed or unechoed request had is sent again, or plans warn | `unconfirmed` |
+//! | A value that only a failed or unechoed request had is sent again, or plans warn | `update::unconfirmed` |
 //! | No write of a run undoes another to the same object | `shared_object` |
-//! | A write preserves unconfigured and unreadable values | `keeping`, `update::aliases` |
+//! | A write preserves unconfigured and unreadable values | `update::keeping`, `update::aliases` |
 //! | Only a proven change replaces an object | `plan`, `replacement`, `headers` |
 //! | A shared list never reports a change or an absence | `from_list` |
 //! | A list is complete, or an error | `exchange::elements` |
@@ -30,7 +30,6 @@ mod create;
 pub(crate) mod default_values;
 mod delete;
 pub mod dry_run;
-mod echo;
 mod element;
 mod etag;
 mod evidence;
@@ -43,12 +42,9 @@ mod identity_schema;
 mod import;
 mod in_list;
 mod instances;
-mod keeping;
 pub(crate) mod layout;
 pub(crate) mod listing;
 mod lock;
-mod members;
-mod moved;
 mod occupant;
 mod other_history;
 mod owned;
@@ -65,7 +61,6 @@ mod similarities;
 mod stopped;
 mod system_keys;
 mod then;
-mod unconfirmed;
 mod update;
 mod upgrade;
 mod versions;

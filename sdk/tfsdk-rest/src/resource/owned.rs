@@ -1,7 +1,7 @@
 //! Handles collections that Terraform shares with others (`owns_listed`, and maps with system keys). Only the
 //! configured elements are managed. The *foreign* ones are hidden on reads, and sent back unchanged on writes.
 
-use super::keeping::unread;
+use super::update::keeping::unread;
 use super::{RestResource, system_keys, write::Write};
 use crate::convergence::{removal::null_members, typed};
 use crate::declaration::{Attribute, Kind, Operation, Presence};

@@ -4,7 +4,7 @@
 
 use super::in_list::in_path;
 use super::lock::{self, Lock};
-use super::members::Edit as MemberEdit;
+use super::update::members::Edit as MemberEdit;
 use super::{RestResource, write::Write};
 use crate::client::edits::Recorded;
 use crate::declaration::{Attribute, Kind, Operation, Resource};

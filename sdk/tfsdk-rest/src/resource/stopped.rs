@@ -2,7 +2,7 @@
 //! configuration to build requests from. So the write fails only if some of its requests were not sent yet.
 
 use super::RestResource;
-use super::members::Applied;
+use super::update::members::Applied;
 use super::write::FollowUp;
 use crate::convergence::{Memory, compare_first};
 use crate::failure::Failure;

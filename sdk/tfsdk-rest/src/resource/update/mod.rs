@@ -6,7 +6,11 @@
 
 mod aliases;
 mod decide;
+mod echo;
 mod failed;
+pub(super) mod keeping;
+pub(super) mod members;
+mod moved;
 mod progress;
 mod read_first;
 mod rejection;
@@ -14,6 +18,7 @@ mod rename;
 mod repair;
 mod send;
 mod shown;
+mod unconfirmed;
 mod unsent;
 mod verify;
 

@@ -3,6 +3,7 @@
 //! One loop, [`RestResource::send_attempts`], sends each of them. A `rejection` gives the next attempt, and each attempt
 //! that the server has accepted or may have applied goes into the ledger.
 
+use super::members::Applied;
 use super::progress::Progress;
 use super::rejection::Adaptations;
 use crate::convergence::drop_masks;
@@ -11,7 +12,6 @@ use crate::exchange::ledger::{Entry, Outcome};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, Retries};
 use crate::failure::Failure;
 use crate::resource::RestResource;
-use crate::resource::members::Applied;
 use crate::resource::settle::plan_or_prior;
 use crate::resource::write::Write;
 use crate::wire::request::{Content, Decision, Phase, carries, kind};

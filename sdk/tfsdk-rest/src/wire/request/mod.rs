@@ -2,7 +2,7 @@
 //!
 //! `decision` says what a write does to each attribute, and `view` which part of that a request has. `encode`,
 //! `json_patch`, `echo` and `stated` only print it. What belongs to others comes from a read: `kept` finds what must be
-//! sent back, and `masks` what must not.
+//! sent back, and `masked_secrets` what must not.
 
 mod arguments;
 mod body;
@@ -15,7 +15,7 @@ mod json_patch;
 pub(crate) mod kept;
 mod key;
 mod mask;
-mod masks;
+mod masked_secrets;
 mod multipart;
 mod order;
 mod part;
@@ -30,7 +30,7 @@ pub(crate) mod whole;
 pub(crate) use arguments::parameter_attribute;
 pub(crate) use body::{element_body, is_further_read, is_json_object, is_merge_patch};
 pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
-pub(crate) use masks::{Masks, unseen_secrets};
+pub(crate) use masked_secrets::{Masks, unseen_secrets};
 pub(crate) use order::Order;
 pub(crate) use part::misses_change;
 pub(crate) use path::argument;

@@ -1,10 +1,10 @@
 //! Preserves the properties that Terraform does not manage when a write replaces the whole object, as `PUT` does: reads
 //! them first and sends them back. Warns of those that were lost anyway.
 
-use super::{RestResource, write::Write};
 use crate::declaration::{Attribute, Body, Kind, Sent};
 use crate::exchange::{Exchange, Retries, further_reads};
 use crate::failure::Failure;
+use crate::resource::{RestResource, write::Write};
 use crate::value::{at, decode_quietly, is_zero, pointer, untyped};
 use crate::wire::request::kept::{self, Kept, Reason};
 use crate::wire::request::{
@@ -16,7 +16,7 @@ use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
     /// If `write` could erase unmanaged properties, reads and returns the object, and records what to send back.
-    pub(super) async fn read_before_write(
+    pub(in crate::resource) async fn read_before_write(
         &self,
         write: Write<'_>,
     ) -> Result<Option<Value>, Failure> {
@@ -65,7 +65,7 @@ impl RestResource {
     }
 
     /// Records which unmanaged properties of the object `json` to send back (`kept`), and which cannot be (`withheld`).
-    pub(super) fn keep_unmanaged(
+    pub(in crate::resource) fn keep_unmanaged(
         &self,
         exchange: &Exchange<'_>,
         content: Content<'_>,
@@ -91,7 +91,7 @@ impl RestResource {
     }
 
     /// The object and its JSON, with the further reads only if a request replaces what they return.
-    pub(super) async fn read_whole(
+    pub(in crate::resource) async fn read_whole(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
@@ -130,7 +130,12 @@ impl RestResource {
     }
 
     /// `json`, the object as just read, without its masks and hashes. Records it for `warn_of_erased` if it had any.
-    pub(super) fn unmasked(&self, exchange: &Exchange<'_>, masks: &Masks, json: &Json) -> Json {
+    pub(in crate::resource) fn unmasked(
+        &self,
+        exchange: &Exchange<'_>,
+        masks: &Masks,
+        json: &Json,
+    ) -> Json {
         let stripped = masks.strip(json);
         if stripped != *json {
             exchange.writes().masked = Some((masks.clone(), json.clone()));
@@ -139,7 +144,7 @@ impl RestResource {
     }
 
     /// Warns of the values that the write could not send back, and that the object has lost or may have lost.
-    pub(super) async fn warn_of_erased(
+    pub(in crate::resource) async fn warn_of_erased(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
@@ -221,7 +226,7 @@ impl RestResource {
 }
 
 /// Explains a failure of the read before a write.
-pub(super) fn unread(failure: Failure) -> Failure {
+pub(in crate::resource) fn unread(failure: Failure) -> Failure {
     failure.and("The provider must read the object before updating it. Nothing was changed.")
 }
 

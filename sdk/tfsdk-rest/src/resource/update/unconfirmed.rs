@@ -2,18 +2,18 @@
 //! after it was sent, or responses omit the property. If the configuration then equals the state, Terraform plans nothing.
 //! So plans warn, and the next update sends the value or its removal.
 
-use super::RestResource;
-use super::settle::Written;
 use crate::convergence::findings::Mismatch;
 use crate::convergence::{Difference, observations};
 use crate::declaration::{Attribute, Clear, Presence};
+use crate::resource::RestResource;
+use crate::resource::settle::Written;
 use crate::value::{declared, pointer};
 use crate::wire::request::{Decision, Effect, address};
 use std::collections::BTreeMap;
 use tfsdk::{Diagnostics, Value};
 
 /// An unconfirmed value that the plan does not change.
-pub(super) struct Unconfirmed {
+pub(in crate::resource) struct Unconfirmed {
     pub address: String,
     is_configured: bool,
     /// Whether an update can bring it in line with the configuration.
@@ -22,7 +22,7 @@ pub(super) struct Unconfirmed {
 
 impl RestResource {
     /// The unconfirmed values for which `decision` has no change.
-    pub(super) fn unconfirmed(&self, decision: &Decision) -> Vec<Unconfirmed> {
+    pub(in crate::resource) fn unconfirmed(&self, decision: &Decision) -> Vec<Unconfirmed> {
         let addresses = self.private.get().unconfirmed.clone();
         if addresses.is_empty() {
             return Vec::new();
@@ -57,7 +57,7 @@ impl RestResource {
     }
 
     /// Warns in a plan. `decision` has only the changes that the plan shows.
-    pub(super) fn warn_of_unconfirmed_values(
+    pub(in crate::resource) fn warn_of_unconfirmed_values(
         &self,
         decision: &Decision,
         diagnostics: &mut Diagnostics,
@@ -87,7 +87,7 @@ impl RestResource {
     }
 
     /// Records the values that a write has sent, and of which the response has no trace.
-    pub(super) fn note_omitted(
+    pub(in crate::resource) fn note_omitted(
         &self,
         written: Written<'_>,
         differences: &[Difference],

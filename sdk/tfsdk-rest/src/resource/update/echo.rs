@@ -1,20 +1,23 @@
 //! Sends one attempt of an update. With a [`Body::Echo`], that is a read-modify-write: the body is the object as the
 //! API returns it, with the planned changes applied.
 
-use super::element::Intent;
-use super::etag::explain_version_conflict;
 use super::keeping::unread;
-use super::{RestResource, write::Write};
 use crate::declaration::Body;
 use crate::exchange::Reply;
 use crate::failure::Failure;
+use crate::resource::element::Intent;
+use crate::resource::etag::explain_version_conflict;
+use crate::resource::{RestResource, write::Write};
 use crate::wire::request::{Masks, kind};
 use crate::wire::response;
 use tfsdk::value::json::Json;
 
 impl RestResource {
     /// Sends the update, after reading the values that it must send back unchanged.
-    pub(super) async fn send_update_once(&self, write: Write<'_>) -> Result<Reply, Failure> {
+    pub(in crate::resource) async fn send_update_once(
+        &self,
+        write: Write<'_>,
+    ) -> Result<Reply, Failure> {
         let (exchange, update, arguments) = (write.exchange, write.operation, write.arguments);
         // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.
         let planned = self.private.etag();

@@ -1,10 +1,10 @@
 //! Finds an object again after an update has changed its id, as renaming does when the id is a slug of the name.
 
-use super::RestResource;
-use super::evidence::Likeness;
 use crate::declaration::Presence;
 use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation, Trait};
+use crate::resource::RestResource;
+use crate::resource::evidence::Likeness;
 use crate::value::time::creation_time;
 use crate::value::{at, declared, fill, put};
 use tfsdk::Value;

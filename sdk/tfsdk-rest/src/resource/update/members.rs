@@ -1,12 +1,12 @@
 //! Updates sets whose elements are added and removed by one request each, as in `PUT /teams/{id}/members/{user}`.
 
-use super::{RestResource, write::Write};
 use crate::convergence::is_respelled;
 use crate::declaration::{Attribute, Body, Kind, Operation, Step};
 use crate::exchange::ledger::Outcome;
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply, check_types};
 use crate::failure::Failure;
+use crate::resource::{RestResource, write::Write};
 use crate::value::{changed, collection, elements, identifying, member, put};
 use crate::wire::request::{Content, Decision, Phase};
 use std::collections::BTreeSet;
@@ -14,7 +14,7 @@ use tfsdk::Value;
 use tfsdk_conventions::placeholder;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Edit {
+pub(in crate::resource) enum Edit {
     Add,
     Remove,
 }
@@ -29,7 +29,12 @@ impl Edit {
     }
 
     /// The values for the path and query of the request for one `element` of `attribute`.
-    pub(super) fn arguments(self, known: &Value, attribute: &Attribute, element: &Value) -> Value {
+    pub(in crate::resource) fn arguments(
+        self,
+        known: &Value,
+        attribute: &Attribute,
+        element: &Value,
+    ) -> Value {
         let mut arguments = known.clone();
         let one = Value::object([(self.placeholder(), element.clone())]);
         put(&mut arguments, attribute.name, one);
@@ -39,15 +44,15 @@ impl Edit {
 
 /// For each set to change, the managed elements that the server has so far.
 #[derive(Debug)]
-pub(super) struct Applied(Vec<(&'static Attribute, Value)>);
+pub(in crate::resource) struct Applied(Vec<(&'static Attribute, Value)>);
 
 impl Applied {
-    pub(super) fn is_due(&self) -> bool {
+    pub(in crate::resource) fn is_due(&self) -> bool {
         !self.0.is_empty()
     }
 
     /// Writes the sets to `state`, so that after a failure it has only the changes that succeeded.
-    pub(super) fn keep_in(self, state: &mut Value) {
+    pub(in crate::resource) fn keep_in(self, state: &mut Value) {
         for (attribute, value) in self.0 {
             put(state, attribute.name, value);
         }
@@ -104,13 +109,13 @@ impl RestResource {
     }
 
     /// Whether `operation` adds or removes one element of a set.
-    pub(super) fn edits_members(&self, operation: &Operation) -> bool {
+    pub(in crate::resource) fn edits_members(&self, operation: &Operation) -> bool {
         let edits = |one| [Edit::Add, Edit::Remove].map(|edit| self.performs(operation, one, edit));
         let attributes = self.declaration.attributes.iter();
         attributes.flat_map(edits).any(|is_edit| is_edit)
     }
 
-    pub(super) fn member_request(
+    pub(in crate::resource) fn member_request(
         &self,
         attribute: &Attribute,
         edit: Edit,
@@ -120,12 +125,12 @@ impl RestResource {
         all.find(|operation| self.performs(operation, attribute, edit))
     }
 
-    pub(super) fn has_members(&self, attribute: &Attribute) -> bool {
+    pub(in crate::resource) fn has_members(&self, attribute: &Attribute) -> bool {
         self.member_request(attribute, Edit::Add).is_some()
     }
 
     /// The sets that `plan` changes, with their elements in `prior`.
-    pub(super) fn changed_members(&self, plan: &Value, prior: &Value) -> Applied {
+    pub(in crate::resource) fn changed_members(&self, plan: &Value, prior: &Value) -> Applied {
         let attributes = self.declaration.attributes.iter();
         let sets = attributes.filter(|one| self.has_members(one));
         let changes = |one: &&Attribute| {
@@ -140,7 +145,7 @@ impl RestResource {
 
     /// Adds and removes elements until each set in `applied` is as planned, and records the progress there. Returns
     /// whether there was such a set.
-    pub(super) async fn write_members(
+    pub(in crate::resource) async fn write_members(
         &self,
         exchange: &Exchange<'_>,
         content: Content<'_>,
