@@ -44,15 +44,19 @@ async fn a_new_object_is_waited_for_without_a_list() {
         .as_object_mut()
         .unwrap()
         .remove("get");
-    let mut api = api(&document, "", hiding(404)).await;
-    let config = json!({"name": "a"});
-    api.apply(&config).await;
-    api.store().count = 3;
-    api.plan(&config).await.expect_empty();
-    api.store().count = usize::MAX;
-    api.lines();
-    assert_eq!(api.plan(&config).await.action, Action::Create);
-    assert_eq!(api.lines(), ["GET /widgets/w1"]);
+    // The default is 15 seconds of real time, so only the longer limit has to outlast pauses.
+    let patient = "resources: {widget: {consistency: {read_retry: 10m}}}";
+    for (mapping, missed_reads) in [("", 1), (patient, 3)] {
+        let mut api = api(&document, mapping, hiding(404)).await;
+        let config = json!({"name": "a"});
+        api.apply(&config).await;
+        api.store().count = missed_reads;
+        api.plan(&config).await.expect_empty();
+        api.store().count = usize::MAX;
+        api.lines();
+        assert_eq!(api.plan(&config).await.action, Action::Create);
+        assert_eq!(api.lines(), ["GET /widgets/w1"]);
+    }
 }
 
 #[tokio::test]

@@ -46,6 +46,9 @@ static PATIENT: Provider = provider(&[&Resource::new("kiosk_drink", DRINK, &FREE
 
 const TEA: &str = "kiosk_drink.tea";
 
+/// A response time in which parallel requests overlap even on a busy machine.
+const OVERLAP_MS: u64 = 1_000;
+
 fn at(stand: &str) -> Value {
     json!({"stand": stand})
 }
@@ -64,6 +67,7 @@ async fn blocks<const N: usize>(declaration: &'static Provider, url: &str) -> [C
 async fn all_blocks_together_make_no_more_calls_at_once_than_allowed() {
     let server = server::start();
     let [mut a, mut b, mut c, mut d] = blocks(&AT_ONCE, &server.url).await;
+    server.state().delay_ms = OVERLAP_MS;
     let (a, b, c, d) = tokio::join!(
         a.apply(TEA, at("a")),
         b.apply(TEA, at("b")),
@@ -85,13 +89,17 @@ async fn all_blocks_together_keep_the_pace() {
         core.refresh(TEA).await.unwrap();
         core.destroy(TEA).await.unwrap();
     };
+    let begin = Instant::now();
     tokio::join!(life(&mut a), life(&mut b));
     let arrived = server.state().arrived.clone();
     assert!(arrived.len() >= 6, "{arrived:?}");
-    for (first, sixth) in arrived.iter().zip(&arrived[5..]) {
-        let between = sixth.duration_since(*first);
-        // The way to the server is not always equally long.
-        assert!(between > Duration::from_millis(900), "{between:?}");
+    // Measured from the start, because a busy machine can delay a request but not hasten one.
+    for (earlier_requests, arrival) in (0..).zip(arrived) {
+        let after = arrival.duration_since(begin);
+        assert!(
+            after >= Duration::from_secs(earlier_requests / 5),
+            "{after:?}"
+        );
     }
 }
 
@@ -99,6 +107,7 @@ async fn all_blocks_together_keep_the_pace() {
 async fn what_has_one_key_is_worked_on_by_one_at_a_time() {
     let server = server::start();
     let [mut a, mut b, mut c] = blocks(&ALONE, &server.url).await;
+    server.state().delay_ms = OVERLAP_MS;
     let life = async |core: &mut Core, [first, second]: [&str; 2]| {
         core.apply(TEA, at(first)).await.unwrap();
         core.apply(TEA, at(second)).await.unwrap();
@@ -118,16 +127,18 @@ async fn what_has_one_key_is_worked_on_by_one_at_a_time() {
 async fn waiting_for_a_turn_takes_no_longer_than_the_operation_may() {
     let server = server::start();
     let [mut a, mut b] = blocks(&HASTY, &server.url).await;
-    server.state().delay_ms = 4_000;
+    server.state().delay_ms = 15_000;
     let begin = Instant::now();
     let (_, failed) = tokio::join!(a.apply(TEA, at("a")), async {
-        tokio::time::sleep(Duration::from_millis(300)).await;
+        while server.requests().is_empty() {
+            tokio::time::sleep(Duration::from_millis(10)).await;
+        }
         b.apply(TEA, at("b"))
             .await
             .map_err(|failure| (failure.to_string(), begin.elapsed()))
     });
     let (failure, after) = failed.unwrap_err();
-    assert!(after < Duration::from_millis(3_500), "{after:?}");
+    assert!(after < Duration::from_millis(14_000), "{after:?}");
     assert!(
         failure.contains("was not sent because the operation took too long")
             && failure.contains("the provider sends at most 1 request at a time"),
@@ -150,7 +161,8 @@ async fn a_server_that_wants_more_time_than_there_is_is_not_waited_for() {
         server.state().throttled = (1, "3600");
         let begin = Instant::now();
         let failure = core.apply(TEA, at("a")).await.unwrap_err().to_string();
-        assert!(begin.elapsed() < Duration::from_secs(2));
+        assert!(begin.elapsed() < Duration::from_secs(120));
+        assert_eq!(server.state().arrived.len(), 1);
         assert!(
             failure.contains("429")
                 && failure.contains("asks to wait 3600 s")
