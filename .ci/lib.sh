@@ -10,8 +10,6 @@ unset LIFECYCLE_TERRAFORM TERRAFORM_BINARY UPDATE
 export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 3))}
 # Terraform runs thousands of times, for a moment each. This spares it most of its garbage collections.
 export GOGC=400
-# Lets rustc's allocator use huge pages, which saves processor time.
-export MALLOC_CONF=thp:always,metadata_thp:always
 # Gitea runs as another user, who may not be able to enter the checkout.
 export TEST_SERVERS_CACHE=${TEST_SERVERS_CACHE:-${TMPDIR:-/tmp}/provider-gen-servers}
 export "CARGO_TARGET_$(rustc --print host-tuple | tr 'a-z-' 'A-Z_')_RUNNER=$PWD/.ci/timed"
