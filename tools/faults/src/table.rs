@@ -74,7 +74,7 @@ const INTRODUCTION: &str = "\
 Each cell runs a provider against a server that fails one request, then applies again with a healthy server. The fault occurs once or
 persists; the last two columns add Ctrl-C, or kill the provider, during the request. In a fault's name, `done` means that the server
 processed the request. In every cell the second apply succeeds, the next plan is empty, and no object is lost, falsely recorded or
-silently orphaned. Faults with the same results share a row.
+silently orphaned. Faults with the same results share a row, and such operations a table. A version moves only with `If-Match`.
 
 `UPDATE=1 cargo test -p faults -- --ignored` writes this page, and a test keeps it current.
 
@@ -92,47 +92,87 @@ silently orphaned. Faults with the same results share a row.
 ";
 
 fn document(done: &[(Cell, Verdict)]) -> Matrix {
-    let mut text = INTRODUCTION.to_owned();
-    let mut wrong = Vec::new();
+    let mut tables: Vec<Table> = Vec::new();
     for operation in Operation::ALL {
-        text.push_str(&format!(
-            "\n## {}\n\n| fault | once | persistent | and Ctrl-C | and killed |\n| --- | --- | --- | --- | --- |\n",
-            operation.title()
-        ));
-        // Faults with the same results share a row.
-        let mut rows: Vec<(Vec<_>, String)> = Vec::new();
-        for fault in Fault::ALL
-            .into_iter()
-            .filter(|fault| operation.supports(*fault))
-        {
-            let mut results = String::new();
-            let row = done
-                .iter()
-                .filter(|(cell, _)| cell.operation == operation && cell.fault == fault);
-            for (cell, verdict) in row {
-                let word = match verdict.problems.is_empty() {
-                    true => verdict.label.to_owned(),
-                    false => format!("**WRONG: {}**", verdict.label),
-                };
-                results.push_str(&format!(" {word} |"));
-                if !verdict.problems.is_empty() {
-                    let why = verdict.problems.join("\n  ");
-                    let cell = (cell.operation, cell.fault, cell.moment);
-                    wrong.push(format!("{cell:?} ({}):\n  {why}", verdict.label));
-                }
-            }
-            match rows.iter().position(|(_, other)| *other == results) {
-                Some(index) => rows[index].0.push(fault.title()),
-                None => rows.push((vec![fault.title()], results)),
-            }
-        }
-        for (faults, results) in rows {
-            text.push_str(&format!("| {} |{results}\n", faults.join("; ")));
+        let table = Table::of(operation, done);
+        match tables.iter_mut().find(|other| other.agrees_with(&table)) {
+            Some(other) => other.merge(table),
+            None => tables.push(table),
         }
     }
     Matrix {
-        text,
-        wrong,
+        text: INTRODUCTION.to_owned() + &String::from_iter(tables.iter().map(Table::text)),
+        wrong: problems(done),
         cells: done.len(),
+    }
+}
+
+fn problems(done: &[(Cell, Verdict)]) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for (cell, verdict) in done {
+        if !verdict.problems.is_empty() {
+            let why = verdict.problems.join("\n  ");
+            let cell = (cell.operation, cell.fault, cell.moment);
+            wrong.push(format!("{cell:?} ({}):\n  {why}", verdict.label));
+        }
+    }
+    wrong
+}
+
+/// The results of operations that behave alike.
+struct Table {
+    titles: Vec<&'static str>,
+    /// The printed cells for each of [`Fault::ALL`]; empty for a fault that does not apply.
+    results: [String; Fault::ALL.len()],
+}
+
+impl Table {
+    fn of(operation: Operation, done: &[(Cell, Verdict)]) -> Self {
+        let results = Fault::ALL.map(|fault| {
+            done.iter()
+                .filter(|(cell, _)| cell.operation == operation && cell.fault == fault)
+                .map(|(_, verdict)| match verdict.problems.is_empty() {
+                    true => format!(" {} |", verdict.label),
+                    false => format!(" **WRONG: {}** |", verdict.label),
+                })
+                .collect()
+        });
+        Self {
+            titles: vec![operation.title()],
+            results,
+        }
+    }
+
+    fn agrees_with(&self, other: &Self) -> bool {
+        let mut pairs = self.results.iter().zip(&other.results);
+        pairs.all(|(own, other)| own == other || own.is_empty() || other.is_empty())
+    }
+
+    fn merge(&mut self, other: Self) {
+        self.titles.extend(other.titles);
+        for (own, other) in self.results.iter_mut().zip(other.results) {
+            if own.is_empty() {
+                *own = other;
+            }
+        }
+    }
+
+    fn text(&self) -> String {
+        let mut rows: Vec<(Vec<String>, &String)> = Vec::new();
+        for (fault, results) in Fault::ALL.into_iter().zip(&self.results) {
+            match rows.iter_mut().find(|(_, other)| *other == results) {
+                Some((faults, _)) => faults.push(fault.title()),
+                None if results.is_empty() => {}
+                None => rows.push((vec![fault.title()], results)),
+            }
+        }
+        let mut text = format!(
+            "\n## {}\n\n| fault | once | persistent | and Ctrl-C | and killed |\n| --- | --- | --- | --- | --- |\n",
+            self.titles.join("; ")
+        );
+        for (faults, results) in rows {
+            text.push_str(&format!("| {} |{results}\n", faults.join("; ")));
+        }
+        text
     }
 }
