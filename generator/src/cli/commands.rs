@@ -5,12 +5,14 @@ use clap::{Parser, Subcommand};
 
 const TOUR: &str = "\
 Examples:
-  gen install --spec openapi.yaml        # use the provider with Terraform, without Rust
   gen init --spec openapi.yaml           # draft mapping.yaml
-  gen guide                              # learn to correct it
-  gen coverage --spec openapi.yaml       # see what is used and what is not
+  gen test --spec openapi.yaml           # test each resource on a mock, or with --live URL
+  gen guide                              # learn to correct the mapping
   gen explain pet --spec openapi.yaml    # see why, and what to write to change it
-  gen provider --spec openapi.yaml       # write the crate";
+  gen coverage --spec openapi.yaml       # see what is used and what is not
+  gen install --spec openapi.yaml        # use the provider with Terraform, without Rust
+  gen provider --spec openapi.yaml       # write the crate
+  gen diff CRATE --spec openapi.yaml     # see what a new document would change";
 
 /// Turns an OpenAPI document into a complete Terraform provider.
 #[derive(Debug, Parser)]

@@ -49,6 +49,26 @@ const INSTALL: &str = "install";
 const UNINSTALL: &str = "uninstall";
 const GUIDE: &str = "guide";
 
+/// The order in `gen --help`: the commands of the README's tour come first.
+const ORDER: [&str; 16] = [
+    "init",
+    "test",
+    GUIDE,
+    "explain",
+    "coverage",
+    INSTALL,
+    "mock",
+    "provider",
+    "diff",
+    "preview",
+    "import",
+    UNINSTALL,
+    "model",
+    "schema",
+    "completions",
+    "man",
+];
+
 /// Runs the command of this process.
 pub fn main() -> ExitCode {
     main_built_from(None)
@@ -118,12 +138,12 @@ fn command() -> clap::Command {
         };
         command.mut_arg("beside", |beside| beside.hide(true).value_parser(refuse))
     };
-    ["coverage", "explain", "mock", "test"]
-        .into_iter()
-        .fold(Arguments::command(), |all, name| {
-            all.mut_subcommand(name, without_old_provider)
-        })
-        .subcommand(install.display_order(0))
-        .subcommand(uninstall)
-        .subcommand(guide.display_order(3))
+    let mut all = Arguments::command().subcommands([install, uninstall, guide]);
+    for name in ["coverage", "explain", "mock", "test"] {
+        all = all.mut_subcommand(name, without_old_provider);
+    }
+    for (position, name) in ORDER.into_iter().enumerate() {
+        all = all.mut_subcommand(name, |command| command.display_order(position));
+    }
+    all
 }

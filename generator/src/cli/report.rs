@@ -96,13 +96,17 @@ pub fn shell_word(path: &std::path::Path) -> String {
     let text = path.display().to_string();
     if text.is_empty() {
         ".".to_owned()
-    } else if text
-        .chars()
-        .all(|c| c.is_alphanumeric() || "/._-".contains(c))
-    {
-        text
     } else {
-        format!("'{}'", text.replace('\'', r"'\''"))
+        shell_quoted(&text)
+    }
+}
+
+pub fn shell_quoted(word: &str) -> String {
+    let is_plain = |letter: char| letter.is_alphanumeric() || "/._-:=".contains(letter);
+    if word.chars().all(is_plain) {
+        word.to_owned()
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
     }
 }
 

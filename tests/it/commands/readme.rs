@@ -81,6 +81,25 @@ fn the_first_command_writes_a_crate_that_git_and_the_workspace_ignore() {
 }
 
 #[test]
+fn the_help_begins_with_the_commands_of_the_tour_in_their_order() {
+    let output = Command::new(build::program("gen")).arg("--help").output();
+    let help = String::from_utf8(output.unwrap().stdout).unwrap();
+    let (_, commands) = help.split_once("Commands:\n").expect("commands");
+    let names = commands
+        .lines()
+        .map_while(|line| line.strip_prefix("  ")?.split(' ').next());
+    let listed = Vec::from_iter(names.filter(|name| !name.is_empty()));
+
+    let (_, tour) = README.split_once("## Tour").expect("a tour");
+    let (tour, _) = tour.split_once("\n## ").expect("a further section");
+    let position = |name: &&str| tour.find(&format!("gen {name}"));
+    let mut toured = listed.clone();
+    toured.retain(|name| position(name).is_some());
+    toured.sort_by_key(position);
+    assert_eq!(listed[..9], toured);
+}
+
+#[test]
 fn the_picture_shows_what_gen_prints() {
     // Each `text` element is a line of the terminal.
     let mut shown = String::new();

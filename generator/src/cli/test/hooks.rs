@@ -189,14 +189,11 @@ pub fn command(input: &InputArguments, model: &Provider) -> String {
 }
 
 fn for_shell(word: &str) -> String {
-    let is_plain = |letter: char| letter.is_alphanumeric() || "/._-:=".contains(letter);
     if word.contains("://") && word.contains(['@', '?']) {
         // It may have a credential.
         "URL".to_owned()
-    } else if word.chars().all(is_plain) {
-        word.to_owned()
     } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
+        report::shell_quoted(word)
     }
 }
 
