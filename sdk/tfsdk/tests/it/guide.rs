@@ -38,12 +38,13 @@ fn folder(name: &str) -> PathBuf {
 }
 
 #[test]
-fn the_guide_shows_the_whole_example() {
+fn the_guide_quotes_the_example() {
     let example = include_str!("../../examples/notes.rs");
-    let (_, program) = example.split_once("\n\n").unwrap();
-    let (program, tests) = program.split_once("\n#[cfg(test)]").unwrap();
-    assert_eq!(blocks("rust,no_run"), [program]);
-    assert_eq!(blocks("rust,ignore"), [format!("#[cfg(test)]{tests}")]);
+    let excerpts = blocks("rust,ignore");
+    assert_eq!(excerpts.len(), 3);
+    for excerpt in excerpts {
+        assert!(example.contains(&excerpt), "{excerpt}");
+    }
 }
 
 #[tokio::test]

@@ -76,7 +76,7 @@ blocks! {
         "block": Flag => "Users write `timeouts` as a block, not as an attribute.";
     }
     CONSISTENCY: "For APIs whose reads lag behind writes." {
-        "read_retry": Value::Duration => "How long a new object may be missing. Default: `30s`.";
+        "read_retry": Value::Duration => "How long a new object may be missing. Default: `30s`; without `consistency`, 15 seconds.";
         "reads_alike": Whole(1, 20) => "How many reads in a row must agree after a write. Default: 1.";
     }
     LOOKUPS: "The data sources of a resource." {
