@@ -1,4 +1,4 @@
-//! The benchmarks that `docs/measurements.md` reports: `cargo run --release --package bench -- PART...`.
+//! The benchmarks that `scripts/README.md` lists: `cargo run --release --package bench -- PART...`.
 //!
 //! Each part measures its baseline in the same run. For `generation` and `lifecycle` that is another commit, whose programs
 //! are in the folder `BASELINE`; for `build`, it is the checkout `BASELINE_SOURCES`.

@@ -74,7 +74,8 @@ const INTRODUCTION: &str = "\
 Each cell runs a provider against a server that fails one request, then applies again with a healthy server. The fault occurs once or
 persists; the last two columns add Ctrl-C, or kill the provider, during the request. In a fault's name, `done` means that the server
 processed the request. In every cell the second apply succeeds, the next plan is empty, and no object is lost, falsely recorded or
-silently orphaned. Faults with the same results share a row, and such operations a table. A version moves only with `If-Match`.
+silently orphaned. Faults with the same results share a row, and operations with the same results a table.
+The fault `version moved` applies only with `If-Match`.
 
 `UPDATE=1 cargo test -p faults -- --ignored` writes this page, and a test keeps it current.
 
