@@ -131,6 +131,7 @@ async fn waiting_for_a_turn_takes_no_longer_than_the_operation_may() {
     let begin = Instant::now();
     let (_, failed) = tokio::join!(a.apply(TEA, at("a")), async {
         while server.requests().is_empty() {
+            assert!(begin.elapsed() < Duration::from_secs(60), "no request");
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
         b.apply(TEA, at("b"))
