@@ -1,12 +1,12 @@
 # note[G307]: 2 attributes of `relay` may be secrets, but are not marked sensitive
-#   --> openapi.yaml:48:9
+#   --> openapi.yaml:53:9
 #    |
-# 48 |         boarding_pass: {type: string}
+# 53 |         boarding_pass: {type: string}
 #    |         ^^^^^^^^^^^^^ `boarding_pass`
 #    |
-#   ::: openapi.yaml:49:9
+#   ::: openapi.yaml:54:9
 #    |
-# 49 |         signing_key: {type: string, description: "The id of the key that signs."}
+# 54 |         signing_key: {type: string, description: "The id of the key that signs."}
 #    |         ----------- `signing_key`
 #    |
 #    = help: add `resources: {relay: {attributes: {boarding_pass: {sensitive: true}}}}` to the mapping to hide it, or the same with `false` if it is not a secret
@@ -21,6 +21,24 @@ resources:
   yard_hall:
     at: /halls
     attributes:
+      door:
+        wire: door
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: always
+        returned: always
+        sensitive: true
+        equality: exact
+        description: The password of the door.
+        reasons:
+        - rule: presence.required
+          because: the create request requires it
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
+        - rule: sensitive.described
+          because: 'its name, description or example is that of a secret; `sensitive: false` shows it'
       id:
         wire: id
         kind: string
@@ -36,6 +54,21 @@ resources:
           because: the object is never updated
         - rule: identity.path_parameter
           because: it fills the path parameter `{id}`
+      lock:
+        wire: lock
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: always
+        returned: always
+        equality: exact
+        description: The name of the stored password.
+        reasons:
+        - rule: presence.required
+          because: the create request requires it
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
       name:
         wire: name
         kind: string
@@ -50,6 +83,23 @@ resources:
           because: the create request requires it
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+      pem:
+        wire: pem
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: always
+        returned: never
+        sensitive: true
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the create request requires it
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
+        - rule: sensitive.described
+          because: 'its name, description or example is that of a secret; `sensitive: false` shows it'
     operations:
       create:
         method: POST

@@ -25,14 +25,19 @@ components:
   schemas:
     New:
       type: object
-      required: [name]
+      required: [name, door, pem, lock]
       properties:
         name: {type: string}
+        door: {type: string}
+        pem: {type: string, example: "<REDACTED>"}
+        lock: {type: string, description: "The name of the stored password."}
     Hall:
       type: object
       properties:
         id: {type: string}
         name: {type: string}
+        door: {type: string, description: "The password of the door."}
+        lock: {type: string, description: "The password to look up."}
     Relay:
       type: object
       required: [cvv, db_pass, priv_key, md5, header, database, prompt, boarding_pass, signing_key, email, d, endpoint, hall_id, secret_id, jwk]

@@ -1,13 +1,8 @@
-# note[G307]: 4 attributes of `lamp` may be secrets, but are not marked sensitive
+# note[G307]: 3 attributes of `lamp` may be secrets, but are not marked sensitive
 #   --> openapi.yaml:30:9
 #    |
 # 30 |         cookie: {type: [string, "null"]}
 #    |         ^^^^^^ `cookie`
-#    |
-#   ::: openapi.yaml:23:9
-#    |
-# 23 |         dsn: {type: [string, "null"], example: "<redacted>"}
-#    |         --- `dsn`
 #    |
 #   ::: openapi.yaml:24:9
 #    |
@@ -61,14 +56,15 @@ resources:
         plan: as_configured
         sent: always
         returned: never
+        sensitive: true
         equality: exact
-        example:
-          string: <redacted>
         reasons:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: returned.masked
           because: responses mask it, so the configured value is kept
+        - rule: sensitive.described
+          because: 'its name, description or example is that of a secret; `sensitive: false` shows it'
       groups:
         wire: groups
         kind:

@@ -3,8 +3,11 @@
 use super::{Decided, Facts};
 use crate::infer;
 use crate::lexicon::secrets;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::field::secrets::is_masked;
 use crate::mapping::version::Rule;
 use crate::model::Kind;
+use crate::openapi::Schema;
 use crate::source::Tree;
 use tfsdk_conventions::is_listed;
 
@@ -32,10 +35,24 @@ fn is_evident(facts: &Facts<'_>) -> bool {
     if *facts.kind == Kind::Integer {
         return facts.name.contains("cv") && secrets::is_named(facts.name, description);
     }
-    let example = schema.example.as_ref().and_then(Tree::as_str);
+    let is_shown_elsewhere = || {
+        facts.shapes.all().any(|one| is_shown(facts.name, one)) || is_masked_argument(facts.shapes)
+    };
     facts.kind.innermost().is_text()
         && (secrets::is_named(facts.name, description)
-            || secrets::is_described(facts.name, description)
-            || example.is_some_and(secrets::is_shown_by)
-            || secrets::is_shown_by(description))
+            || is_shown(facts.name, schema)
+            || is_shown_elsewhere() && !secrets::is_denied(facts.name, description))
+}
+
+/// Whether the description or the example in one body shows a secret.
+fn is_shown(name: &str, schema: &Schema) -> bool {
+    let example = schema.example.as_ref().and_then(Tree::as_str);
+    secrets::is_described(name, &schema.description)
+        || example.is_some_and(secrets::is_shown_by)
+        || secrets::is_shown_by(&schema.description)
+}
+
+/// A mask that only responses have is no secret, but the value that a request sends in its place is one.
+fn is_masked_argument(shapes: &Shapes) -> bool {
+    shapes.request().is_some() && shapes.all().any(|one| is_masked(one))
 }

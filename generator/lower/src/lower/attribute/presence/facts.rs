@@ -16,6 +16,7 @@ pub struct Facts<'a> {
     pub name: &'a str,
     /// The request's schema, or else the response's.
     pub schema: &'a Schema,
+    pub shapes: &'a Shapes,
     pub kind: &'a Kind,
     pub updatable: Updatable,
     pub server_defaults: ServerDefaults,
@@ -55,7 +56,7 @@ impl<'a> Facts<'a> {
     /// The facts that follow from `shapes` alone; the others are false or empty.
     pub fn of(
         api: &Api,
-        shapes: &Shapes,
+        shapes: &'a Shapes,
         schema: &'a Schema,
         kind: &'a Kind,
         scope: &Scope,
@@ -63,6 +64,7 @@ impl<'a> Facts<'a> {
         Self {
             name: "",
             schema,
+            shapes,
             kind,
             updatable: scope.updatable,
             server_defaults: scope.server_defaults,
