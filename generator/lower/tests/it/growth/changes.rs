@@ -161,6 +161,23 @@ fn a_property_is_sent_and_read_in_its_new_spelling() {
 }
 
 #[test]
+fn a_query_parameter_is_no_old_spelling_of_a_property() {
+    let [old, new] = ["", SIZE].map(|sent| {
+        let mut document = document(Api { sent, item: &["get", "patch", "delete"], ..with("Label: {type: string}") });
+        document["paths"]["/drinks"]["post"] = yaml("{summary: Create a drink, parameters: [{name: label, in: query, schema: {type: string}}]}");
+        document
+    });
+    let first = Run::first_of(&old, BAR);
+    assert_eq!(first.drink().attributes["label"].wire, "label");
+    let run = first.regenerated(&new, BAR, &[]);
+    assert_eq!(run.breaks, NONE);
+    assert_eq!(
+        run.drink().attributes["label"],
+        first.drink().attributes["label"]
+    );
+}
+
+#[test]
 fn a_new_tag_is_sent_if_the_variant_is_evident_and_is_breaking_otherwise() {
     let api = Api {
         both: SIZE,

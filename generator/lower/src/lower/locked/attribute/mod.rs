@@ -136,7 +136,7 @@ impl Merge<'_> {
         if !scope.is_newly_read && equivalence::attributes(locked, inferred) {
             return inferred.clone();
         }
-        let locked = &*wire::properties(locked, &scope.place);
+        let locked = &*wire::properties(locked, inferred, &scope.place);
         let unfolded = unfolded::of(locked, inferred).filter(|_| !self.is_reshaped());
         let candidates = unfolded.as_ref().unwrap_or(inferred);
         let Pairs {

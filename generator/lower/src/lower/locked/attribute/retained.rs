@@ -71,7 +71,7 @@ impl Merge<'_> {
 
     /// The locked members that still work; `None` if the API has removed them all.
     fn members(&self, address: &str, locked: &Attribute, place: &Place) -> Option<AttributeMap> {
-        let members = wire::properties(locked.kind.object()?, place);
+        let members = wire::properties(locked.kind.object()?, &AttributeMap::default(), place);
         let all = members.iter().filter_map(|(name, one)| {
             // A discriminator need not be a property of its variant.
             let kept = match one.presence == Presence::Constant && locked.inline {

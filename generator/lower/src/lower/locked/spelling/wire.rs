@@ -150,7 +150,12 @@ fn are_unrelated(old: &str, new: &str) -> bool {
 }
 
 /// The `locked` members of the object at `place`, with the spelling that each body has for their properties.
-pub fn properties<'a>(locked: &'a AttributeMap, place: &Place<'_>) -> Cow<'a, AttributeMap> {
+/// A spelling that an `inferred` member still sends stays, since it may be that of a parameter.
+pub fn properties<'a>(
+    locked: &'a AttributeMap,
+    inferred: &AttributeMap,
+    place: &Place<'_>,
+) -> Cow<'a, AttributeMap> {
     let [sent, read] = [
         place.create.clone().join(place.update.clone()),
         place.read.clone(),
@@ -165,11 +170,16 @@ pub fn properties<'a>(locked: &'a AttributeMap, place: &Place<'_>) -> Cow<'a, At
             .any(|one| one.wire == *new && one.request_property() != old);
         (!is_taken && !new.contains(['/', '~'])).then(|| new.clone())
     };
+    let is_still_sent = |old: &Attribute| {
+        let mut sent = inferred.values().filter(|one| is_sent(one));
+        sent.any(|one| request_location(one) == request_location(old))
+    };
     let mut members = Cow::Borrowed(locked);
     for (name, old) in locked.iter().filter(|(_, one)| !one.inline) {
         let to = is_sent(old)
             .then(|| respelled(&sent, request_location(old)))
-            .flatten();
+            .flatten()
+            .filter(|_| !is_still_sent(old));
         let from = old
             .is_readable()
             .then(|| respelled(&read, &old.wire))
