@@ -2,6 +2,7 @@
 
 use super::{api, attempt, core, drinks, next, upgraded};
 use fake_api::FakeApi;
+use generator::evolve::diff;
 use generator::model::Provider;
 use serde_json::{Value as Json, json};
 use std::sync::Arc;
@@ -231,4 +232,37 @@ async fn every_format_and_the_identity_import_to_a_clean_plan() -> Result<(), Fa
         "{error}"
     );
     Ok(())
+}
+
+/// The identity calls `metadata.name` just `name`, until an attribute has that name.
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform"]
+async fn terraform_reads_an_identity_whose_attribute_has_lost_its_short_name() {
+    const NESTED: &str =
+        "metadata: {type: object, required: [name], properties: {name: {type: string}}}";
+    const ENTRY: &str = "identity: [id, metadata.name]";
+    let old = drinks(None, NESTED, ENTRY);
+    let new = drinks(
+        Some(&old),
+        &format!("{NESTED}, name: {{type: string}}"),
+        ENTRY,
+    );
+    let breaks = diff(&old, &new).into_iter().filter(|one| one.breaking);
+    assert_eq!(
+        Vec::from_iter(breaks.map(|one| one.what)),
+        ["has `metadata_name` instead of `name` in its identity"]
+    );
+
+    let api = FakeApi::rest();
+    let config = json!({
+        "terraform": {"required_providers": {"bar": {"source": "acme/bar"}}},
+        "provider": {"bar": {"endpoint": api.url}},
+        "resource": {"bar_drink": {"a": {"metadata": {"name": "tea"}}}},
+    });
+    let mut workspace = Workspace::new();
+    workspace.write("main.tf.json", &config.to_string());
+    workspace.env("TF_REATTACH_PROVIDERS", &served(&old).await);
+    workspace.apply().success();
+    workspace.env("TF_REATTACH_PROVIDERS", &served(&new).await);
+    workspace.expect_empty_plan();
 }

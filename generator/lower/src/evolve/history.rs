@@ -217,8 +217,8 @@ fn upgrade(
             .retain(|step| !upgrade.stated.contains(step));
     }
     new.schema_version = new.schema_version.max(old.schema_version);
-    let identity = |resource: &Resource| BTreeSet::from_iter(resource.identity().to_vec());
-    if derived.retyped || !derived.steps.is_empty() || identity(old) != identity(new) {
+    let [before, after] = [old, new].map(|one| BTreeSet::from_iter(one.identity_names()));
+    if derived.retyped || !derived.steps.is_empty() || before != after {
         new.schema_version = version;
         all.entry(version)
             .or_default()

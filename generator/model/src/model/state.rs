@@ -127,6 +127,24 @@ impl Resource {
             stated => stated,
         }
     }
+
+    /// The address of each attribute of the identity, with its name there, as the runtime derives it: `metadata.name` is
+    /// `name`, or `metadata_name` if that is taken.
+    #[doc(hidden)]
+    pub fn identity_names(&self) -> Vec<(&str, String)> {
+        let mut names = Vec::<(&str, String)>::new();
+        for address in self.identity() {
+            if names.iter().any(|(known, _)| known == address) {
+                continue;
+            }
+            let last = address.rsplit('.').next().unwrap_or(address);
+            let is_taken =
+                self.attributes.contains_key(last) || names.iter().any(|(_, name)| name == last);
+            let name = if is_taken { address } else { last };
+            names.push((address, name.replace('.', "_")));
+        }
+        names
+    }
 }
 
 /// The attributes that an import format such as `{stand}/{id}` names.

@@ -134,10 +134,7 @@ fn parts(resource: &Resource) -> Option<Vec<Part<'_>>> {
     let in_id = import_names(formats.first()?)
         .unwrap_or_else(|_| resource.import.iter().map(String::as_str).collect());
     let mut parts = Vec::<Part>::new();
-    for path in resource.identity() {
-        if parts.iter().any(|part| part.name == *path) {
-            continue;
-        }
+    for (path, name) in resource.identity_names() {
         let mut steps = path.split('.');
         let outermost = resource.attributes.get(steps.next()?)?;
         let attribute = steps.try_fold(outermost, |outer, step| outer.kind.object()?.get(step))?;
@@ -148,13 +145,10 @@ fn parts(resource: &Resource) -> Option<Vec<Part<'_>>> {
         if !is_scalar || attribute.sensitive || attribute.write_only {
             return None;
         }
-        let last = path.rsplit('.').next()?;
-        let is_taken =
-            resource.attributes.contains_key(last) || parts.iter().any(|part| part.name == last);
         parts.push(Part {
-            name: if is_taken { path } else { last }.replace('.', "_"),
+            name,
             attribute,
-            required: in_id.contains(&path.as_str()) && !resource.from_provider.contains_key(path),
+            required: in_id.contains(&path) && !resource.from_provider.contains_key(path),
         });
     }
     (!parts.is_empty()).then_some(parts)

@@ -8,8 +8,9 @@ use crate::evolve::{pairs, simulate};
 use crate::model::{
     Attribute, Attributes, Migration, Nesting, OnDestroy, Predecessor, Presence, Resource, Upgrade,
 };
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+const IDENTITY_ADVICE: &str = "Update `identity` in `import` blocks.";
 const REIMPORT_ADVICE: &str = "Remove its objects from the state and import them again.";
 
 /// Records in `log` all changes between two versions of a resource.
@@ -200,7 +201,18 @@ fn identity(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     });
     if from != to {
         let what = format!("is identified by {to} instead of {from}");
-        log.breaking("", Rule::Id, &what, "Update `identity` in `import` blocks.");
+        log.breaking("", Rule::Id, &what, IDENTITY_ADVICE);
+    }
+    let names = BTreeMap::from_iter(new.identity_names());
+    for (address, from) in old.identity_names() {
+        if let Some(to) = names.get(address).filter(|to| **to != from) {
+            let what = format!(
+                "has {} instead of {} in its identity",
+                code(to),
+                code(&from)
+            );
+            log.breaking("", Rule::Id, &what, IDENTITY_ADVICE);
+        }
     }
 }
 
