@@ -183,7 +183,8 @@ impl<'a> Host<'a> {
         }
         read.envelope = tree::pointer(&proof.envelope);
         let read = Some(read).filter(|_| !proof.lacks_key);
-        if let Some((index, _)) = &self.modelled {
+        if let Some((index, modelled)) = &self.modelled {
+            let can_clean_up = modelled.delete.is_some() && !self.is_assumed;
             self.fixture.context.server.update(*index, |object| {
                 (object.read, object.list) = if is_by_key {
                     (read, None)
@@ -191,6 +192,7 @@ impl<'a> Host<'a> {
                     (None, read)
                 };
                 object.delete = Some(route.clone()).filter(|_| deletes);
+                object.as_modelled = can_clean_up.then(|| Box::new(modelled.clone()));
                 (object.writes, object.is_searched) = (vec![route.clone()], true);
                 object.ids.retain(|known| {
                     id.iter()

@@ -64,6 +64,9 @@ impl Server {
     /// The object as it is journaled, without secrets. If its id is a secret, it is found again by its marker.
     fn record_of(&self, index: usize) -> Object {
         let mut object = self.object(index);
+        if let (None, Some(modelled)) = (&object.delete, object.as_modelled.take()) {
+            object = *modelled;
+        }
         if object.stage == Stage::Rejected {
             object.stage = Stage::Uncertain;
         }

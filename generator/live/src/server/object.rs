@@ -59,6 +59,9 @@ pub struct Object {
     /// Whether its routes come from `gen-search` instead of the model.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_searched: bool,
+    /// The same object with the model's routes, which the journal has until the search tries a delete.
+    #[serde(skip)]
+    pub(crate) as_modelled: Option<Box<Object>>,
     /// The responses by which the mapping knows that it is gone.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub gone: Vec<Gone>,
@@ -161,6 +164,7 @@ impl Object {
             writes: writes.map(route).collect(),
             soft_delete: resource.soft_delete.clone(),
             is_searched: false,
+            as_modelled: None,
             gone: operations
                 .read
                 .iter()

@@ -35,6 +35,7 @@ enum Moment {
     Request(usize),
     /// Unlike a count, this does not depend on how the run's jobs interleave.
     FirstRule,
+    FirstUpdate,
 }
 
 fn hazards() -> impl Strategy<Value = Hazards> {
@@ -83,6 +84,7 @@ impl Trial {
             let moment = kill.take_if(|(moment, _)| match moment {
                 Moment::Request(at) => *at == count,
                 Moment::FirstRule => line == "POST /rules",
+                Moment::FirstUpdate => line.starts_with("PUT ") || line.starts_with("PATCH "),
             });
             let response = match moment {
                 Some((_, false)) => (503, Json::Null),
@@ -209,9 +211,8 @@ fn each_known_failure_still_occurs_on_its_seed() {
     }
 }
 
-#[test]
-fn a_cleanup_must_delete_and_not_only_report() {
-    let hazards = Hazards {
+fn harmless() -> Hazards {
+    Hazards {
         widgets: Behaviour::default(),
         key: Key::Word,
         collision: Collision::Conflicts,
@@ -219,8 +220,22 @@ fn a_cleanup_must_delete_and_not_only_report() {
         lists_rules: true,
         describes_rules: true,
         refers_to_disk: false,
-    };
-    let mut trial = Trial::start(hazards, Some((Moment::Request(20), true)));
+    }
+}
+
+#[test]
+fn a_cleanup_deletes_an_object_whose_update_was_being_searched() {
+    let mut trial = Trial::start(harmless(), Some((Moment::FirstUpdate, true)));
+    trial.kill();
+    let journal = trial.project.read("gen-live-journal.json");
+    assert!(journal.is_some() && !trial.world().own_objects().is_empty());
+    trial.clean_up().unwrap();
+    assert_eq!(trial.world().harm, None);
+}
+
+#[test]
+fn a_cleanup_must_delete_and_not_only_report() {
+    let mut trial = Trial::start(harmless(), Some((Moment::Request(20), true)));
     trial.kill();
     let all = trial.world().own_objects().into_iter();
     let all =
