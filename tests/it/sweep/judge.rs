@@ -333,6 +333,10 @@ impl Judge<'_> {
             (None, _) if !is_due && (old.is_null() || self.draw.is_create_only(field)) => {
                 (Kind::UnconfiguredValueChanged, either)
             }
+            // An import reads the `false` that a removal has left, so its plan shows that removal again.
+            (None, Some(Key::Optional)) if self.transition.step == Step::Import && old == false => {
+                (Kind::UnconfiguredValueChanged, cleared)
+            }
             (None, _) if !is_due => (Kind::UnconfiguredValueChanged, vec![old]),
             (None, _) if field.has(Key::Members) && !field.has(Key::OwnListed) => {
                 (Kind::UnconfiguredValueChanged, vec![old])
