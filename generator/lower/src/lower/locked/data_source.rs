@@ -9,7 +9,7 @@ use super::index::is_same_call;
 use super::place::Place;
 use super::request::Request;
 use super::spelling::wire;
-use super::{Locked, without_prefix};
+use super::{Locked, new_scopes, without_prefix};
 use crate::check;
 use crate::compare::equivalence;
 use crate::infer::Proposal;
@@ -31,6 +31,7 @@ pub fn keep(
     let Some(previous) = locked.previous else {
         return;
     };
+    let new_scopes = &new_scopes::of(context.mapping, previous.model);
     for former in previous.model.data_sources.keys() {
         let name = without_prefix(previous.model, former);
         let type_name = format!("{}_{name}", provider.name);
@@ -46,13 +47,17 @@ pub fn keep(
             .chain(old.search.iter_mut().map(|one| &mut one.list));
         wire::parameters(context.api, &locked.index, calls, &mut old.arguments);
         let old = &old;
+        // A scope that inference has added is no edit of the mapping.
+        let mut digests = Digests::of_data_source(context, own);
+        digests.set_parameters(context.mapping, new_scopes);
         let source = Source {
             context,
             locked,
             name,
             old,
             entry: own,
-            changed: Digests::of_data_source(context, own).changed_since(&old.reasons),
+            changed: digests.changed_since(&old.reasons),
+            new_scopes,
         };
         let has_operation = locked
             .index
@@ -86,6 +91,7 @@ struct Source<'a> {
     old: &'a DataSource,
     entry: Option<&'a ResourceMapping>,
     changed: Changed,
+    new_scopes: &'a [String],
 }
 
 impl Source<'_> {
@@ -234,6 +240,7 @@ impl Source<'_> {
             hooks_of: inferred.hooks_of.clone(),
             ..old.clone()
         };
+        new_scopes::add(self.new_scopes, &mut kept, inferred);
         if has_read {
             add_filters(&mut kept, inferred);
         }

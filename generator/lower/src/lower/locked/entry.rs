@@ -9,7 +9,7 @@ use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
 use crate::lower::reference::{lookup, operation_index};
 use crate::mapping::ParameterPlace;
-use crate::mapping::{Collections, ResourceMapping, ServerDefaults};
+use crate::mapping::{Collections, Mapping, ResourceMapping, ServerDefaults};
 use crate::model::{self, Fact, Provider, Reason, Resource};
 use crate::openapi::Method;
 use crate::source::{Position, Tree};
@@ -150,15 +150,25 @@ impl Digests {
         if let Some(envelope) = &context.api.envelope {
             digests.add("defaults.unwrap", &format!("{envelope:?}"));
         }
+        digests.set_parameters(mapping, &[]);
+        digests.add_all("extensions", mapping.extensions.iter());
+        digests
+    }
+
+    /// Sets the digests of the parameters that all types share, `except` for some of the provider's.
+    pub fn set_parameters(&mut self, mapping: &Mapping, except: &[String]) {
+        self.0.remove("shared parameters");
+        self.0.remove("provider.parameters");
         let shared = mapping.parameters.iter().map(|one| &one.value);
         let provided = |place| {
             mapping
                 .provider
                 .parameters
                 .keys()
+                .filter(|key| !except.contains(key))
                 .filter(move |key| mapping.provider.places(key).contains(&place))
         };
-        digests.add_all(
+        self.add_all(
             "shared parameters",
             shared
                 .chain(provided(ParameterPlace::Query))
@@ -170,9 +180,7 @@ impl Digests {
             ParameterPlace::Body,
             ParameterPlace::Header,
         ];
-        digests.add_all("provider.parameters", places.into_iter().flat_map(provided));
-        digests.add_all("extensions", mapping.extensions.iter());
-        digests
+        self.add_all("provider.parameters", places.into_iter().flat_map(provided));
     }
 
     /// Adds the digests of an entry's keys. Skips operation names, which the model has, and `attributes`, which record

@@ -20,6 +20,7 @@ mod demands;
 mod entry;
 mod fit;
 pub mod invocation;
+mod new_scopes;
 pub mod operations;
 mod place;
 pub mod removed;

@@ -183,10 +183,13 @@ fn grown(case: &Path) -> (Vec<String>, usize) {
 }
 
 /// The starts of the faults that docs/regeneration.md lists as limits. Each must occur.
-const LIMITS: [&str; 5] = [
+const LIMITS: [&str; 7] = [
     // A new summary shows that the create does harm.
     "actions-are-no-creates Words: resource `acme_settlement` was removed",
     "lookups-and-links-are-no-creates Words: resource",
+    // A new description shows a secret.
+    "described-secrets Words: data source `acme_relay`: `header` is now sensitive",
+    "described-secrets Words: resource `acme_relay`: `header` is now sensitive",
     // A new property has the name of a locked attribute, or is inside one whose type is kept.
     "kept-name-steps-on-another Properties: `acme_bed` lacks",
     "reference-with-a-type Choices: `acme_widget` lacks",
@@ -211,6 +214,30 @@ fn assert_kept(step: usize, least: usize) -> BTreeSet<&'static str> {
 #[test]
 fn a_sample_of_the_cases_grows_without_a_break() {
     assert_kept(15, 30);
+}
+
+#[test]
+fn a_data_source_keeps_its_arguments_and_takes_a_new_scope() {
+    let mut cases = crate::cases::cases().into_iter();
+    let case = cases.find(|one| one.ends_with("optional-scopes")).unwrap();
+    assert_eq!(grown(&case).0, [""; 0]);
+
+    let text = std::fs::read_to_string(case.join("openapi.yaml")).unwrap();
+    let document: Value = serde_yaml::from_str(&text).unwrap();
+    let mut read_only = document.clone();
+    for (path, method) in [("/beds", "post"), ("/beds/{id}", "put")] {
+        read_only["paths"][path]
+            .as_object_mut()
+            .unwrap()
+            .remove(method);
+    }
+    let old = model(&read_only.to_string(), "", None).unwrap();
+    let new = model(&document.to_string(), "", Some(&old)).unwrap();
+    let bed = &new.data_sources["acme_bed"];
+    assert!(!old.parameters.contains_key("x_tenant"));
+    assert!(bed.read.query.contains_key("pretty"));
+    assert_eq!(bed.from_provider["x_tenant"], "x_tenant");
+    assert!(bed.read.headers.contains_key("X-Tenant"));
 }
 
 #[test]
