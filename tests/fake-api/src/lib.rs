@@ -61,29 +61,22 @@ impl<S: Send + 'static> FakeApi<S> {
         state: S,
         respond: impl FnMut(&mut S, &Request, &Log) -> Response + Send + 'static,
     ) -> Self {
+        Self::start_boxed(listener, state, Box::new(respond))
+    }
+
+    fn start_boxed(listener: TcpListener, state: S, respond: Respond<S>) -> Self {
         let url = format!("http://{}", listener.local_addr().unwrap());
         let api = Self {
             shared: Arc::new(Shared {
                 state: Mutex::new(state),
                 log: Mutex::default(),
                 queue: Mutex::default(),
-                respond: Mutex::new(Box::new(respond)),
+                respond: Mutex::new(respond),
                 transcript: Transcript::of_this_test(&url),
             }),
             url,
         };
-        let router = api.router();
-        let caller = Handle::try_current().map(|it| it.spawn(std::future::pending::<()>()));
-        listener.set_nonblocking(true).unwrap();
-        std::thread::spawn(move || {
-            let runtime = Builder::new_current_thread().enable_all().build().unwrap();
-            runtime.block_on(async {
-                let listener = tokio::net::TcpListener::from_std(listener).unwrap();
-                let server = tokio::spawn(async { axum::serve(listener, router).await.unwrap() });
-                // The caller's task is cancelled when its runtime is dropped.
-                let _ = caller.unwrap_or(server).await;
-            });
-        });
+        serve(listener, api.router());
         api
     }
 
@@ -216,6 +209,21 @@ impl<S> Shared<S> {
         log.0.push(request);
         response
     }
+}
+
+/// Not generic, or the thread and its runtime would be compiled again for each test's closure.
+fn serve(listener: TcpListener, router: axum::Router) {
+    let caller = Handle::try_current().map(|it| it.spawn(std::future::pending::<()>()));
+    listener.set_nonblocking(true).unwrap();
+    std::thread::spawn(move || {
+        let runtime = Builder::new_current_thread().enable_all().build().unwrap();
+        runtime.block_on(async {
+            let listener = tokio::net::TcpListener::from_std(listener).unwrap();
+            let server = tokio::spawn(async { axum::serve(listener, router).await.unwrap() });
+            // The caller's task is cancelled when its runtime is dropped.
+            let _ = caller.unwrap_or(server).await;
+        });
+    });
 }
 
 fn free_port() -> TcpListener {
