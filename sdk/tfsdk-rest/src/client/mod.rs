@@ -75,7 +75,7 @@ pub(crate) struct Settings {
 pub struct Client {
     settings: Settings,
     /// One HTTP client for each server, because TLS and proxy use are fixed when it is built.
-    http: BTreeMap<&'static str, OnceCell<reqwest::Client>>,
+    http: BTreeMap<&'static str, OnceCell<transport::HttpClient>>,
     /// The number of successful responses so far.
     successes: AtomicU64,
     pub(crate) recent: recent::Recent,
@@ -321,7 +321,7 @@ impl Client {
         log.sending(&headers, credentials);
         let sender = attempt::Sender {
             client: self,
-            http,
+            http: http.as_reqwest(),
             endpoint: &endpoint,
             request,
             headers: &headers,

@@ -10,6 +10,7 @@ use crate::wire::request::{From, Request};
 use crate::wire::response::Response;
 use async_trait::async_trait;
 use http::header::{HeaderName, HeaderValue};
+use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 use tfsdk::Context;
@@ -167,6 +168,9 @@ pub(super) fn sendable(request: &HttpRequest, server: &'static str) -> Request {
     }
 }
 
+/// A trait object, or each caller's future would contain the whole HTTP stack, which the compiler checks for `Send`.
+type Sending<'a> = Pin<Box<dyn Future<Output = Result<Response, Failure>> + Send + 'a>>;
+
 impl Client {
     /// Sends `request` with the provider's authentication, retries and limits. The observer may only amend it.
     ///
@@ -183,7 +187,7 @@ impl Client {
         );
         let secrets = self.secrets(&Secrets::default());
         let context = Context::default();
-        let response = self.send_with_retries(&context, &request, &secrets).await;
+        let response = self.send_unobserved(&context, &request, &secrets).await;
         response
             .map(|response| observed(&response))
             .map_err(|failure| failure.to_string())
@@ -213,7 +217,7 @@ impl Client {
         };
         let seen = described(request, relative);
         observer.before(&seen).await.map_err(Failure::new)?;
-        let result = self.send_with_retries(context, request, secrets).await;
+        let result = self.send_unobserved(context, request, secrets).await;
         match &result {
             Ok(response) => observer.after(&seen, Ok(&observed(response))),
             Err(failure) => observer.after(&seen, Err(&failure.to_string())),
@@ -235,18 +239,25 @@ impl Client {
     }
 
     /// Sends `request` and returns the response, whatever its status.
-    pub(crate) async fn send(
-        &self,
-        context: &Context,
-        request: &Request,
-        secrets: &Secrets,
-    ) -> Result<Response, Failure> {
+    pub(crate) fn send<'a>(
+        &'a self,
+        context: &'a Context,
+        request: &'a Request,
+        secrets: &'a Secrets,
+    ) -> Sending<'a> {
         match self.observer.as_deref() {
-            Some(observer) => {
-                Box::pin(self.send_observed(observer, context, request, secrets)).await
-            }
-            None => self.send_with_retries(context, request, secrets).await,
+            Some(observer) => Box::pin(self.send_observed(observer, context, request, secrets)),
+            None => self.send_unobserved(context, request, secrets),
         }
+    }
+
+    fn send_unobserved<'a>(
+        &'a self,
+        context: &'a Context,
+        request: &'a Request,
+        secrets: &'a Secrets,
+    ) -> Sending<'a> {
+        Box::pin(self.send_with_retries(context, request, secrets))
     }
 
     /// The declared spelling of a server's attribute; empty for `endpoint`.

@@ -12,7 +12,20 @@ use rustls::ClientConfig;
 use std::error::Error;
 use std::sync::Arc;
 
-pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest::Client, Failure> {
+/// Hides reqwest's many inner types, which the compiler would check for `Sync` in each future that borrows a client.
+pub(crate) type HttpClient = Box<dyn AsReqwest>;
+
+pub(crate) trait AsReqwest: std::fmt::Debug + Send + Sync {
+    fn as_reqwest(&self) -> &reqwest::Client;
+}
+
+impl AsReqwest for reqwest::Client {
+    fn as_reqwest(&self) -> &Self {
+        self
+    }
+}
+
+pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<HttpClient, Failure> {
     let mut builder = reqwest::Client::builder()
         .tls_backend_preconfigured(tls_config(endpoint, settings)?)
         .user_agent(&settings.user_agent)
@@ -29,12 +42,13 @@ pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest:
     if let Some(socket) = endpoint.socket() {
         builder = builder.unix_socket(socket);
     }
-    builder.build().map_err(|error| {
+    let client = builder.build().map_err(|error| {
         Failure::new(format!(
             "The provider could not create its HTTP client: {}. Check the proxy and TLS settings.",
             cause(&error, &Secrets::default())
         ))
-    })
+    })?;
+    Ok(Box::new(client))
 }
 
 /// Loads the system's CA certificates only for `https`: a small container that uses plain `http` may have none.

@@ -116,7 +116,7 @@ impl TokenSource {
     /// One attempt: a `POST` of `token_request`, or else a `GET`.
     async fn attempt(
         &self,
-        http: &OnceCell<reqwest::Client>,
+        http: &OnceCell<transport::HttpClient>,
         address: &Url,
         token_request: Option<Addressed<'_>>,
         settings: &Settings,
@@ -126,6 +126,7 @@ impl TokenSource {
         let build = || async { transport::build(&endpoint, settings) };
         let http = http.get_or_try_init(build).await;
         let prepared = http
+            .map(|http| http.as_reqwest())
             .and_then(|http| Ok((http, self.prepared(http, address, token_request, settings)?)));
         let (http, request) = match prepared {
             Ok(prepared) => prepared,

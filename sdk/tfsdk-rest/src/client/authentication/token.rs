@@ -8,6 +8,7 @@ use super::oidc::{self, Identity};
 use super::{Credentials, command, file, fixed, jwt};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
+use crate::client::transport::HttpClient;
 use crate::declaration::{Flow, Grant, OidcFlow};
 use crate::failure::Failure;
 use crate::value::secrets::{Learned, Secrets};
@@ -32,7 +33,7 @@ pub(crate) struct TokenSource {
     pub(super) audience: OnceCell<String>,
     secrets: Secrets,
     pub(super) learned: Learned,
-    pub(super) http: OnceCell<reqwest::Client>,
+    pub(super) http: OnceCell<HttpClient>,
     state: Mutex<State>,
     /// The number of the latest token that the API has refused. The next one may have the same text.
     refused: AtomicU64,
