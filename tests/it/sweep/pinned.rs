@@ -268,3 +268,15 @@ fn a_secret_in_a_collection_that_was_set_again_does_not_go_without_a_warning() {
             .passes(&[Remove, Import, ChangeLabel, Change(0), Remove, ChangeLabel]);
     }
 }
+
+#[test]
+fn a_secret_that_an_earlier_request_sent_causes_no_warning() {
+    for update in [Update::JsonPatch, Update::Patch] {
+        for secret in [Type::List, Type::Text] {
+            draw(update, Merge::Deep, Place::Top, &[])
+                .field(secret, Omitted, &[WriteOnly])
+                .field(Type::Set, Plain, &[Then, OwnListed])
+                .passes(&[Change(1)]);
+        }
+    }
+}

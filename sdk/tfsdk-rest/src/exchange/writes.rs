@@ -61,6 +61,8 @@ pub(crate) struct Writes {
     pub object: Option<Json>,
     /// The edits of this run, which are applied to that object before it is decoded.
     pub edits: Vec<Recorded>,
+    /// The last object that lacked some of these edits, before and after they were applied.
+    pub caught_up: Option<[Json; 2]>,
     /// Whether the last error response says that something does not exist.
     pub says_absent: bool,
     /// The words of the last error response, normalised by `fold`.
@@ -115,13 +117,17 @@ impl Exchange<'_> {
 
     /// Applies the `edits` that `object` lacks, because it was read too soon after them. Returns whether there were any.
     pub(crate) fn catch_up(&self, edits: &[Recorded], object: &mut Json) -> bool {
-        let mut was_stale = false;
+        if edits.is_empty() {
+            return false;
+        }
+        let (read, mut was_stale) = (object.clone(), false);
         for one in edits {
             if one.edit.apply(object) {
                 one.secrets.teach(&self.foreign);
                 was_stale = true;
             }
         }
+        self.writes().caught_up = was_stale.then(|| [read, object.clone()]);
         was_stale
     }
 

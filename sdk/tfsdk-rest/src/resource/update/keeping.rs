@@ -167,7 +167,9 @@ impl RestResource {
             && let Some(current) = Box::pin(self.read_written(exchange, known, decision)).await
         {
             if let Some((masks, before)) = &masked {
-                secrets.extend(masks.erased(before, &current));
+                let unread = self.unread_own_secrets(exchange, masks, content.prior);
+                let lost = masks.erased(before, &current).into_iter();
+                secrets.extend(lost.filter(|path| !unread.contains(path)));
             }
             let now = kept::of(attributes, content, &current);
             let rejected = std::mem::take(&mut exchange.writes().rejected);
@@ -199,6 +201,20 @@ impl RestResource {
                 failure.to_string(),
             );
         }
+    }
+
+    /// The paths of the resource's own secrets that came from an earlier request of this run, not from the read. That
+    /// a later read lacks them too proves nothing.
+    fn unread_own_secrets(
+        &self,
+        exchange: &Exchange<'_>,
+        masks: &Masks,
+        prior: &Value,
+    ) -> Vec<String> {
+        let objects = exchange.writes().caught_up.take().unwrap_or_default();
+        let [read, mut all] = objects.map(|json| masks.erased(&json, &masks.strip(&json)));
+        all.retain(|path| !read.contains(path) && !self.is_in_foreign_element(path, prior));
+        all
     }
 
     /// Takes the properties that the write removes, and their members, out of `names`.
