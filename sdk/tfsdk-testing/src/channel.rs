@@ -1,15 +1,14 @@
 //! The gRPC transport from the simulated Terraform core to a provider: HTTP/2 over any stream, or direct calls in this
 //! process.
 
-use hyper::body::Incoming;
 use hyper::client::conn::http2;
 use hyper_util::rt::{TokioExecutor, TokioIo};
-use std::convert::Infallible;
 use std::future::Future;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll};
-use tfplugin6::proto::provider_server::{Provider, ProviderServer};
+use tfplugin6::handler::{self, Handler};
+use tfplugin6::proto::provider_server::Provider;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tonic::body::Body;
 use tonic::codegen::{Service, http};
@@ -21,10 +20,7 @@ pub(crate) const MESSAGE_LIMIT: usize = 256 << 20;
 #[derive(Clone)]
 pub(crate) enum Channel {
     Http(http2::SendRequest<Body>),
-    Direct(
-        Arc<dyn Provider>,
-        Arc<dyn Fn(http::Request<Body>) -> Reply + Send + Sync>,
-    ),
+    Direct(Arc<dyn Provider>, Arc<dyn Handler>),
 }
 
 type Reply = Pin<Box<dyn Future<Output = Result<http::Response<Body>, hyper::Error>> + Send>>;
@@ -50,36 +46,13 @@ impl Channel {
     /// Hands the encoded messages to `service` without a connection.
     pub(crate) fn direct(service: impl Provider) -> Self {
         let service = Arc::new(service);
-        let server = server(service.clone());
-        Self::Direct(
-            service,
-            Arc::new(move |request| {
-                let response = server.clone().call(request);
-                Box::pin(async move { response.await.map_err(|never| match never {}) })
-            }),
-        )
+        Self::Direct(service.clone(), handler::decoding(service))
     }
 
     /// A connection to `service`, which is served on the current runtime.
     pub(crate) async fn in_process(service: impl Provider) -> Result<Self, String> {
-        let (near, far) = tokio::io::duplex(256 << 10);
-        let server = server(Arc::new(service));
-        let answer = move |request: http::Request<Incoming>| {
-            let mut server = server.clone();
-            async move { Ok::<_, Infallible>(server.call(request).await.unwrap_or_else(|e| match e {})) }
-        };
-        tokio::spawn(
-            hyper::server::conn::http2::Builder::new(TokioExecutor::new())
-                .serve_connection(TokioIo::new(far), hyper::service::service_fn(answer)),
-        );
-        Self::connect(near).await
+        Self::connect(tfplugin6::in_process(service)).await
     }
-}
-
-fn server<P: Provider>(service: Arc<P>) -> ProviderServer<P> {
-    ProviderServer::from_arc(service)
-        .max_decoding_message_size(MESSAGE_LIMIT)
-        .max_encoding_message_size(MESSAGE_LIMIT)
 }
 
 impl Service<http::Request<Body>> for Channel {
@@ -97,7 +70,10 @@ impl Service<http::Request<Body>> for Channel {
     fn call(&mut self, mut request: http::Request<Body>) -> Self::Future {
         let sender = match self {
             Self::Http(sender) => sender,
-            Self::Direct(_, call) => return call(request),
+            Self::Direct(_, handler) => {
+                let response = Arc::clone(handler).call(request);
+                return Box::pin(async { Ok(response.await) });
+            }
         };
         // Generated clients name a path only; HTTP/2 wants a scheme and an authority too.
         let path = request.uri().path().to_owned();
