@@ -1,5 +1,6 @@
 //! Saves the live test's objects to a file after each change, so that `--cleanup` can delete them if the run is killed.
 
+use super::route::Parameters;
 use super::{Object, Server, Stage};
 use serde::{Deserialize, Serialize};
 
@@ -64,7 +65,10 @@ impl Server {
     /// The object as it is journaled, without secrets. If its id is a secret, it is found again by its marker.
     fn record_of(&self, index: usize) -> Object {
         let mut object = self.object(index);
-        if let (None, Some(modelled)) = (&object.delete, object.as_modelled.take()) {
+        let is_public = |id: &Parameters| id.values().all(|value| self.mask(value) == *value);
+        let can_be_found = object.list.is_some() || object.ids.iter().any(is_public);
+        let can_be_deleted = can_be_found && object.delete.is_some();
+        if !can_be_deleted && let Some(modelled) = object.as_modelled.take() {
             object = *modelled;
         }
         if object.stage == Stage::Rejected {
@@ -72,7 +76,7 @@ impl Server {
         }
         // A proven id needs no protection from the objects that existed before.
         object.existing_objects.take_if(|_| !object.ids.is_empty());
-        (object.ids).retain(|id| id.values().all(|value| self.mask(value) == *value));
+        object.ids.retain(is_public);
         for text in object.parents.values_mut().chain([&mut object.created_at]) {
             *text = self.mask(text);
         }

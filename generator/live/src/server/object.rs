@@ -59,7 +59,7 @@ pub struct Object {
     /// Whether its routes come from `gen-search` instead of the model.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_searched: bool,
-    /// The same object with the model's routes, which the journal has until the search tries a delete.
+    /// The same object with the model's routes, which the journal has until the search's own can find and delete it.
     #[serde(skip)]
     pub(crate) as_modelled: Option<Box<Object>>,
     /// The responses by which the mapping knows that it is gone.

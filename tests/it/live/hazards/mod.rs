@@ -234,6 +234,29 @@ fn a_cleanup_deletes_an_object_whose_update_was_being_searched() {
 }
 
 #[test]
+fn a_cleanup_deletes_an_object_whose_id_the_search_has_not_yet_proven() {
+    assert_eq!(check(175_584_586), Ok([].into()));
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_cleanup_deletes_everything_after_a_kill_at_each_early_request() {
+    std::thread::scope(|scope| {
+        for is_carried_out in [false, true] {
+            scope.spawn(move || {
+                for count in 1..=30 {
+                    let kill = Some((Moment::Request(count), is_carried_out));
+                    let mut trial = Trial::start(harmless(), kill);
+                    trial.kill();
+                    assert_eq!(trial.clean_up(), Ok([].into()), "{kill:?}");
+                    assert_eq!(trial.world().harm, None, "{kill:?}");
+                }
+            });
+        }
+    });
+}
+
+#[test]
 fn a_cleanup_must_delete_and_not_only_report() {
     let mut trial = Trial::start(harmless(), Some((Moment::Request(20), true)));
     trial.kill();
