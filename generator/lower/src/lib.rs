@@ -5,7 +5,7 @@
 //! state upgrades; and [`check`] validates the result. Nothing after this crate decides by OpenAPI.
 //!
 //! [`replay`] reads a stored model, and [`report`] serves `gen explain` and `gen coverage`. `audit` finds where a
-//! finished model contradicts the document, with `fit`, and `findings` gives each contradiction its repair.
+//! finished model contradicts the document, with `fit`, and `findings` asks a reviewer about that and about the guesses.
 
 mod audit;
 pub mod check;
@@ -100,6 +100,20 @@ fn lower_locked(
     inputs: &Inputs,
     sink: &mut Sink,
 ) -> (model::Provider, model::Known) {
+    lower_warned(only, api, mapping, inputs, sink).0
+}
+
+/// Like [`lower_locked`], and also returns what the diagnostics say of single types.
+fn lower_warned(
+    only: Option<lower::Part<'_>>,
+    api: &openapi::Api,
+    mapping: &mapping::Mapping,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> (
+    (model::Provider, model::Known),
+    Vec<findings::warned::Warned>,
+) {
     let lock = &inputs.lock;
     let previous = lock.previous().map(|model| {
         evolve::offers::check_names(&lock.updates, model, sink);
@@ -112,10 +126,11 @@ fn lower_locked(
     });
     let (model, known, inferred) =
         lower::lower_part(only, previous, api, mapping, &inputs.fallback_name, sink);
+    let warned = findings::warned::collect(mapping, sink);
     if !sink.has_errors() {
         evolve::offers::report(&model, inferred, mapping, sink);
     }
-    (model, known)
+    ((model, known), warned)
 }
 
 /// Deduplicates nested objects, adds state upgrades, and checks the model.
@@ -165,13 +180,14 @@ fn analyse_with(
         Ok(loaded) => loaded,
         Err(sources) => return (*sources, Err(Stopped)),
     };
-    let lowered = lower_locked(None, &api, &mapping, inputs, sink);
+    let (lowered, warned) = lower_warned(None, &api, &mapping, inputs, sink);
     review(sink);
     let model = complete(lowered, &mapping, inputs, sink);
     let sources = api.sources.clone();
     let analysis = model.map(|model| {
         let mut analysis = report::Analysis::new(api, mapping, model);
         analysis.inputs = inputs.clone();
+        analysis.warned = warned;
         analysis
     });
     (sources, analysis)

@@ -32,7 +32,7 @@ pub enum Command {
     Import(super::import::Arguments),
     /// Draft a mapping, or convert another generator's configuration
     Init(super::init::Arguments),
-    /// Show why a resource or an attribute is as it is and how to change it, or what a mapping key or a diagnostic code means
+    /// Show why a resource or an attribute is as it is and how to change it, or what a mapping key, a diagnostic code or a question's id means
     Explain(super::explain::Arguments),
     /// Serve a stateful mock of the API, from the document alone
     Mock(super::mock::Arguments),

@@ -1,4 +1,4 @@
-//! `gen coverage`: reports which operations of the document are used, ignored and unused, and which pages need a review.
+//! `gen coverage`: reports which operations of the document are used, ignored and unused, which pages need a review, and the open questions.
 
 use super::arguments::{Format, InputArguments, formats};
 use super::{DONE, WRONG, findings, input, report};
@@ -29,22 +29,22 @@ struct WithPages {
     coverage: Coverage,
     pages: Vec<PageFinding>,
     findings: Vec<Entry>,
+    questions: Vec<Entry>,
 }
 
 pub fn run(Arguments { input }: &Arguments) -> u8 {
-    let Some((mut analysis, sink)) = input::analyse(input) else {
+    let Some((analysis, sink)) = input::analyse(input) else {
         return WRONG;
     };
     let found = Findings::new(&analysis);
-    found.offer_repairs(&mut analysis.model);
     for dismissal in found.unmatched_dismissals() {
         let note = format!(
-            "`declined` has `{}`, but there is no such finding; remove it",
+            "`declined` has `{}`, but there is no such question; remove it",
             one_line(dismissal)
         );
         report::note(&note, input.format);
     }
-    let findings = found.entries();
+    let questions = found.entries();
     let coverage = Coverage::new(&analysis, &sink);
     let model = &analysis.model;
     let mut own = match examples::all(model, &input::crate_folder(input, model)) {
@@ -60,16 +60,17 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
     match input.format {
         Format::Text => {
             report::out(&coverage.text_with_pages(input.verbose, lines));
-            report::out(&findings::section(&findings, input.verbose));
+            report::out(&findings::section(&questions, input.verbose));
         }
         Format::Markdown => {
             report::out(&coverage.markdown_with_pages(input.verbose, lines));
-            report::out(&findings::markdown(&findings, input.verbose));
+            report::out(&findings::markdown(&questions, input.verbose));
         }
         Format::Json => report::json(&WithPages {
             coverage,
             pages,
-            findings,
+            findings: found.audited(),
+            questions,
         }),
         Format::Html => match coverage_page(&with_findings(coverage, &found)) {
             Ok(page) => report::out(&page),
@@ -79,18 +80,27 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
     report::enforce_strict(input, report::is_complete(&sink, &analysis.model), DONE)
 }
 
-/// The page lists a resource's findings for review, before its doubts.
+/// The page lists a resource's questions in place of its doubts. It has its own list of likely secrets.
 fn with_findings(mut coverage: Coverage, findings: &Findings) -> Coverage {
     let mut by_resource = findings.by_resource();
+    let (prefix, secrets) = (
+        format!("{}_", coverage.provider),
+        &coverage.unmarked_secrets,
+    );
     for one in &mut coverage.types {
         let own = by_resource.remove(&one.address).into_iter().flatten();
+        let name = one.address.strip_prefix(&prefix).unwrap_or_default();
+        let own = own.filter(|question| {
+            let secret = question.id.strip_prefix("secret.shown/");
+            secret.is_none_or(|address| !secrets.contains(&format!("{name}.{address}")))
+        });
         let doubts = own.map(|finding| Doubt {
             rule: finding.id,
             because: finding.message,
             confidence: Confidence::High,
             alternatives: [finding.repair, vec![finding.dismissal]].concat(),
         });
-        one.doubts.splice(..0, doubts);
+        one.doubts = doubts.collect();
     }
     coverage
 }

@@ -1,12 +1,11 @@
-//! Prints findings, the contradictions between a provider and its document, for several commands.
+//! Prints the open questions for several commands.
 
-use super::report;
 use gen_lower::findings::Entry;
 
 /// The most entries that are printed without `--verbose`.
 const SHOWN: usize = 10;
 
-/// A titled list; empty without findings.
+/// A titled list; empty without questions.
 pub fn section(entries: &[Entry], is_verbose: bool) -> String {
     if entries.is_empty() {
         return String::new();
@@ -30,10 +29,7 @@ pub fn markdown(entries: &[Entry], is_verbose: bool) -> String {
 }
 
 fn title(entries: &[Entry]) -> String {
-    format!(
-        "Findings: where the provider contradicts the document ({})",
-        entries.len()
-    )
+    format!("Questions ({})", entries.len())
 }
 
 fn lines(entries: &[Entry], is_verbose: bool) -> Vec<String> {
@@ -48,13 +44,5 @@ fn lines(entries: &[Entry], is_verbose: bool) -> Vec<String> {
     lines
 }
 
-/// One line that points to the list; empty without findings.
-pub fn summary(count: usize) -> String {
-    match count {
-        0 => String::new(),
-        _ => format!(
-            "{}, where the provider contradicts the document; `gen coverage` lists them with their repairs\n",
-            report::count(count, "finding")
-        ),
-    }
-}
+/// One line that points to the list.
+pub const SUMMARY: &str = "questions are open; `gen review` shows them with their repairs\n";

@@ -11,13 +11,14 @@ use crate::provider_schema::{self, ProviderSchema};
 use crate::report::{Analysis, one_line};
 use crate::source::{SourceFile, Sources, stream_name};
 use crate::{Inputs, naming};
-use gen_lower::findings::{Entry, Findings};
+use gen_lower::findings::Findings;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 const EXAMPLES: &str = "\
 Examples:
   gen init --spec openapi.yaml
+  gen init --spec openapi.yaml --verbose   # with possible data sources, actions and `ignore`, commented out
   gen init --spec openapi.yaml --name acme --mapping acme/mapping.yaml
   gen init --spec openapi.yaml --from schema.json
   gen init --spec openapi.yaml --beside ./terraform-provider-acme_v2.7.0
@@ -168,8 +169,9 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         return Ok(WRONG);
     };
     let findings = Findings::new(&analysis);
-    draft.add_findings(&analysis, &findings);
-    draft.add_advice(&analysis, &sink);
+    if input.verbose {
+        draft.add_advice(&analysis, &sink);
+    }
     match (&predecessor, &input.beside) {
         (Some(old), Some(executable)) => {
             let folder = path.parent().unwrap_or(Path::new(""));
@@ -181,15 +183,15 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     if !arguments.print {
         save(&draft, &path)?;
     }
-    // The draft has its own comments on deletes and secrets.
+    // The review shows which resources have no delete.
     let mut warnings = Sink::default();
-    let is_not_in_draft =
+    let is_shown =
         |one: &&Diagnostic| one.severity == Severity::Warning && one.code != Code::NoDelete;
-    for warning in sink.diagnostics().iter().filter(is_not_in_draft) {
+    for warning in sink.diagnostics().iter().filter(is_shown) {
         warnings.push(warning.clone());
     }
     report::diagnostics(&warnings, &analysis.api.sources, input);
-    print_result(arguments, &draft, &analysis, &findings.entries(), &path);
+    print_result(arguments, &draft, &analysis, &findings, &path);
     Ok(report::enforce_strict(
         input,
         draft.not_carried.is_empty(),
@@ -324,7 +326,7 @@ fn print_result(
     arguments: &Arguments,
     draft: &Draft,
     analysis: &Analysis,
-    findings: &[Entry],
+    findings: &Findings,
     path: &Path,
 ) {
     let (input, model) = (&arguments.input, &analysis.model);
@@ -334,7 +336,8 @@ fn print_result(
             "mapping": draft.text(),
             "overlay": draft.overlay,
             "resources": model.resources.keys().collect::<Vec<_>>(),
-            "findings": findings,
+            "findings": findings.audited(),
+            "questions": findings.entries(),
             "not_carried_over": draft.not_carried,
         }));
     }
@@ -374,19 +377,14 @@ fn print_result(
         ));
     }
     report::out(&format!(
-        "{}: {}, {} to check, {} more commented out\n{}next: gen test {}\n\
+        "{}: {}, {} commented out, {}\nnext: gen review {}\n\
          `gen guide` shows how to correct the mapping; yaml-language-server completes it from {SCHEMA_FILE}\n\
          `gen provider --no-lock` writes the crate; after the first release leave out `--no-lock`,\n\
          so that names stay and states are upgraded\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
-        model
-            .resources
-            .values()
-            .filter(|one| !one.doubts.is_empty())
-            .count(),
-        model.candidates.len(),
-        super::findings::summary(findings.len()),
+        report::count(model.candidates.len(), "candidate"),
+        report::count(findings.entries().len(), "question"),
         input.spelled().join(" "),
     ));
 }

@@ -43,7 +43,7 @@ fn generate_once(
     read: &mut Vec<PathBuf>,
 ) -> u8 {
     let mut document = None;
-    let mut findings = 0;
+    let mut findings = gen_lower::findings::Tally::default();
     let understood = match &arguments.model {
         Some(path) => regenerate::replayed(path, &arguments.input, &lock),
         None => input::understand_reviewed(
@@ -56,7 +56,7 @@ fn generate_once(
                     .tests
                     .then(|| test_document(api, files::MARKER));
             },
-            &mut |api, mapping, model| findings = gen_lower::findings::count(api, mapping, model),
+            &mut |api, mapping, model| findings = gen_lower::findings::tally(api, mapping, model),
         ),
     };
     let Some(Understood {
@@ -124,7 +124,7 @@ fn generate_once(
 #[derive(Clone, Copy)]
 struct News<'a> {
     changes: &'a [Change],
-    findings: usize,
+    findings: gen_lower::findings::Tally,
     stale: &'a Stale,
 }
 
@@ -157,7 +157,9 @@ fn output_crate(
             report::skipped_limit(arguments.input.verbose)
         },
     );
-    summary += &super::findings::summary(findings);
+    if findings.has_questions {
+        summary += super::findings::SUMMARY;
+    }
     let is_noted = !changes.is_empty() || changelog.was_amended();
     let noted = |old: Option<&str>| changelog.amend(old, changes);
     let progress = Progress::start("rendering the crate");
@@ -225,7 +227,7 @@ fn output_crate(
                 "custom": model.custom,
                 "skipped": model.skipped,
                 "changes": changes,
-                "findings": findings,
+                "findings": findings.findings,
                 "written": written.changed,
                 "removed": written.removed,
                 "unchanged": written.unchanged,

@@ -125,7 +125,7 @@ pub fn run(arguments: &Arguments) -> u8 {
         Err(problem) => return report::problem(&problem, input.format),
     };
     never_read.retain(|name, paths| reports.contains_key(name) && !paths.is_empty());
-    let found = findings.by_resource();
+    let (found, questions) = (findings.audited_by_resource(), findings.by_resource());
     let causes = causes::of(&reports, &found, &analysis);
     let failed = reports
         .values()
@@ -139,18 +139,18 @@ pub fn run(arguments: &Arguments) -> u8 {
     let unrun = needing_crate(&reports, &analysis);
     if input.format == Format::Json {
         report::json(
-            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json(), "findings": found, "causes": causes}),
+            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json(), "findings": found, "questions": questions, "causes": causes}),
         );
     } else {
         reports.retain(|name, _| !unrun.contains(&name.as_str()));
-        report::out(&text::table(&reports, &found));
+        report::out(&text::table(&reports, &questions));
         report::out(&text::unverified(&never_read));
         report::out(&text::details(&reports, &causes, input.verbose));
         report::out(&findings::section(&findings.entries(), input.verbose));
         report::out(&examples.text());
         report::out(&format!(
             "\n{passed} passed, {failed} failed, {skipped} skipped{}\n",
-            text::passed_with_findings(&reports, &found)
+            text::passed_with_questions(&reports, &questions)
         ));
     }
     hooks::print_unrun(
@@ -216,7 +216,12 @@ fn test(
     if !arguments.record {
         contradictions::skip_explained(&mut reports, &contradictions);
         stricter::repeat_refused(&mut reports, arguments, analysis, tests)?;
-        guesses::skip_disputed(&mut reports, &findings.by_resource(), analysis, tests)?;
+        guesses::skip_disputed(
+            &mut reports,
+            &findings.audited_by_resource(),
+            analysis,
+            tests,
+        )?;
     }
     bar.finish_and_clear();
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {

@@ -1,81 +1,41 @@
-//! Writes the parts of the `gen init` mapping that come from inference: the resources, and comments on doubts, possible
-//! secrets and unused operations.
+//! Writes the parts of the `gen init` mapping that come from inference: the resources, the candidates, and on request
+//! the lines that the mapping could also have.
 
 use super::Draft;
 use super::node::Node;
 use crate::infer;
-use crate::model::{Doubt, Fact};
 use crate::report::{Analysis, Coverage, Status};
-use crate::source::quote::{flow, scalar};
+use crate::source::quote::scalar;
+use gen_lower::findings::would_orphan;
 use std::collections::BTreeMap;
 
 pub fn resources(draft: &mut Draft, analysis: &Analysis) {
     let resources = draft.root.entry("resources");
     resources
-        .introduce("Change a key to rename a resource. To drop one, move its name to `ignore`.");
-    let mut all: Vec<_> = analysis.model.resources.iter().collect();
-    all.sort_by_key(|(_, resource)| !resource.doubts.is_empty());
-    for (name, resource) in all {
+        .introduce("Change a key to rename a resource. To drop one, move its name to `ignore`. Candidates are commented out.");
+    for (name, resource) in &analysis.model.resources {
         resources
             .entry(analysis.short(name))
             .entry("at")
             .text(&resource.at);
     }
     for (name, candidate) in &analysis.model.candidates {
-        let doubts = Doubt::summary(&candidate.doubts);
-        let why = format!("Not generated unless listed: {doubts}.");
-        resources
-            .entry(name)
-            .introduce(&why)
-            .suggested()
-            .text(&candidate.at);
+        let gravest = candidate.doubts.iter().min_by_key(|one| one.confidence);
+        let because = gravest.map_or("", |one| &one.because);
+        if would_orphan(candidate) {
+            resources.suggest(&format!(
+                "# {name}, at {}, needs `id` or `find`: {because}",
+                candidate.at
+            ));
+        } else {
+            let entry = resources.entry(name).suggested();
+            entry.annotate(because).text(&candidate.at);
+        }
     }
 }
 
 pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
-    let updates = analysis.model.unused_updates();
-    for (name, resource) in &analysis.model.resources {
-        let entry = root.entry("resources").entry(analysis.short(name));
-        let is_doubted = resource.doubts.iter().any(|one| one.is(Fact::UpdateUnused));
-        if let Some(calls) = updates.get(name.as_str()).filter(|_| !is_doubted) {
-            entry.remark(&format!(
-                "Some changes replace the object, although there is {calls}. Name what updates it under `update` or `then`."
-            ));
-        }
-        for doubt in &resource.doubts {
-            entry.remark(&format!("Check: {}.", doubt.because));
-            match doubt.alternatives.len() {
-                0 => {}
-                1 => entry.remark(
-                    "If this line is right for the API, uncomment it to dismiss \
-                    the check.",
-                ),
-                _ => entry.remark(
-                    "If one of these lines is right for the API, uncomment it to \
-                    dismiss the check.",
-                ),
-            }
-            for line in &doubt.alternatives {
-                entry.suggest(line);
-            }
-        }
-    }
     refresh(root, analysis);
-    let rules = root.entry("rules");
-    if !coverage.unmarked_secrets.is_empty() {
-        rules.introduce(
-            "These may be secrets, and plans show them. Set `sensitive: false` for any that is not.",
-        );
-    }
-    for secret in &coverage.unmarked_secrets {
-        let line = format!(
-            "- {{match: {}, sensitive: true}}",
-            flow(&secret.replacen('.', ":", 1))
-        );
-        if !rules.suggests(&line) {
-            rules.suggest(&line);
-        }
-    }
     data_sources(root, analysis);
     unused(root, analysis, coverage);
 }
@@ -101,7 +61,10 @@ fn refresh(root: &mut Node, analysis: &Analysis) {
 }
 
 fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
-    let is_unused = |index: usize| coverage.operations[index].status == Status::Unused;
+    let candidates = coverage.candidates_of_operations();
+    let is_unused = |index: usize| {
+        coverage.operations[index].status == Status::Unused && candidates[index].is_none()
+    };
     let actions = infer::actions(
         &analysis.api,
         (0..coverage.operations.len())
@@ -134,7 +97,12 @@ fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
         }
     }
     let ignore = root.entry("ignore");
-    ignore.introduce("These operations are unused. List them here to pass `--strict`.");
+    ignore.introduce(
+        "These candidates and operations are unused. List them here to pass `--strict`.",
+    );
+    for name in analysis.model.candidates.keys() {
+        ignore.suggest(&format!("- {}", scalar(name)));
+    }
     for (tag, by_reason) in by_tag {
         for (reason, calls) in by_reason {
             ignore.remark(&format!("{tag}: {reason}."));

@@ -3,7 +3,6 @@
 
 mod annotations;
 mod dikhan;
-mod findings;
 mod hashicorp;
 mod inferred;
 mod node;
@@ -108,23 +107,15 @@ impl Draft {
         self.not_carried.len() > before
     }
 
-    /// Adds comments only. Call it before [`Self::add_advice`], so that a repair comes before the lines of a doubt.
-    pub(crate) fn add_findings(
-        &mut self,
-        analysis: &Analysis,
-        found: &gen_lower::findings::Findings,
-    ) {
-        findings::add(&mut self.root, analysis, found);
-    }
-
-    /// Adds comments only. `analysis` and `sink` are those of the draft with its resources.
+    /// Adds the lines that the mapping could also have, commented out. `analysis` and `sink` are those of the draft with
+    /// its resources.
     pub fn add_advice(&mut self, analysis: &Analysis, sink: &Sink) {
         inferred::advise(&mut self.root, analysis, &Coverage::new(analysis, sink));
     }
 
     pub fn text(&self) -> String {
         let mut text = format!("# yaml-language-server: $schema={SCHEMA_FILE}\n");
-        text += "# `gen guide` introduces this file. `gen explain NAME` shows what is inferred for a resource, and how to change it.\n";
+        text += "# `gen guide` introduces this file. `gen review` shows what each resource will do, and the open questions.\n";
         if !self.not_carried.is_empty() {
             text += "#\n# Not carried over:\n";
         }

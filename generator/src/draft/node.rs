@@ -13,6 +13,8 @@ pub struct Node {
     value: Option<String>,
     entries: Vec<Node>,
     above: Vec<String>,
+    /// A comment after the value, on its line.
+    beside: Option<String>,
     /// Comments after the entries.
     below: Vec<Remark>,
     commented_out: bool,
@@ -92,6 +94,12 @@ impl Node {
         self
     }
 
+    /// Adds a comment on the line of its value.
+    pub fn annotate(&mut self, prose: &str) -> &mut Self {
+        self.beside = Some(one_line(prose));
+        self
+    }
+
     /// Adds a comment below the entry.
     pub fn remark(&mut self, prose: &str) {
         self.below.push(Remark::Prose(prose.to_owned()));
@@ -100,10 +108,6 @@ impl Node {
     /// Adds a commented-out line of YAML below the entry.
     pub fn suggest(&mut self, line: &str) {
         self.below.push(Remark::Line(line.to_owned()));
-    }
-
-    pub fn suggests(&self, line: &str) -> bool {
-        (self.below.iter()).any(|one| matches!(one, Remark::Line(own) if own == line))
     }
 
     /// Comments out the deepest entry on `path`, and returns its keys; `None` if it was commented out already.
@@ -182,7 +186,10 @@ impl Node {
         };
         text += &format!("{margin}{mark}{}:", scalar(&self.key));
         if let Some(value) = value {
-            return format!("{text} {value}\n");
+            return match &self.beside {
+                Some(prose) => format!("{text} {value}  # {prose}\n"),
+                None => format!("{text} {value}\n"),
+            };
         }
         if self.is_flow {
             return format!("{text} {}\n", self.flow_map());
@@ -222,7 +229,7 @@ mod tests {
         #[test]
         fn any_text_is_read_back_and_no_comment_becomes_an_entry(text in "(?s).{0,20}|[ -~\n]{0,12}") {
             let mut root = Node::default();
-            root.entry("block").introduce(&text).text(&text);
+            root.entry("block").introduce(&text).annotate(&text).text(&text);
             root.entry("flow").list([&text]);
             root.entry("advice").suggest(&text);
             let sources = Sources::default();

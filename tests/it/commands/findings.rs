@@ -1,4 +1,4 @@
-//! Findings in each command, and the verdicts of `gen test` that depend on them.
+//! Questions in each command, and the verdicts of `gen test` that depend on them.
 
 use super::{Project, assert_has};
 use serde_json::{Value, json};
@@ -63,7 +63,7 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
     let project = project(&unawaited());
     project.write("mapping.yaml", "version: 4");
     for command in [
-        "init --print",
+        "init --print --format json",
         "coverage",
         "coverage --format markdown",
         "explain kiln",
@@ -80,11 +80,11 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
     );
     assert_has(
         &project.text("test"),
-        &["1 finding: state.unawaited", "1 passed with findings"],
+        &["1 question: state.unawaited", "1 passed with questions"],
     );
     assert_has(
         &project.text("provider --out out --sdk 1 --strict"),
-        &["1 finding, where"],
+        &["questions are open"],
     );
     assert_eq!(
         project.json("test")["findings"]["acme_kiln"][0]["id"],
@@ -100,35 +100,30 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
 }
 
 #[test]
-fn the_lines_of_a_draft_work_when_they_are_uncommented() {
+fn a_draft_counts_its_questions_and_leaves_them_to_the_review() {
     let project = project(&unawaited());
-    project.text("init");
-    let draft = project.read("mapping.yaml");
-    let repaired = draft.replace(&format!("# {WAIT}"), WAIT);
-    let (start, declined) = draft.split_once("# declined:").expect("a dismissal");
-    let dismissed = format!("{start}declined:{}", declined.replace("\n# ", "\n"));
-    for mapping in [repaired, dismissed] {
-        project.write("mapping.yaml", &mapping);
-        assert_eq!(project.json("coverage")["findings"], json!([]), "{mapping}");
+    assert_has(&project.text("init"), &["1 question\nnext: gen review"]);
+    assert!(project.read("mapping.yaml").ends_with("  kiln: /kilns\n"));
+    let question = &project.json("coverage")["questions"][0];
+    for line in [&question["repair"][0], &question["dismissal"]] {
+        project.write("mapping.yaml", line.as_str().expect("a line"));
+        assert_eq!(project.json("coverage")["questions"], json!([]), "{line}");
     }
 }
 
 #[test]
-fn text_of_the_document_stays_text_in_a_finding() {
+fn text_of_the_document_stays_text_in_a_question_and_a_remark() {
     let hostile = "x\u{1b}[2J\n# heading";
     let mut document = kilns(json!({}));
-    document["paths"]["/kilns"]["post"]["requestBody"]["content"]["application/json"]["example"] =
-        json!({hostile: 1});
+    let body =
+        &mut document["paths"]["/kilns"]["post"]["requestBody"]["content"]["application/json"];
+    body["example"] = json!({hostile: 1});
+    body["schema"]["required"] = json!(["name", format!("y{hostile}")]);
     let project = project(&document);
-    for command in [
-        "init --print",
-        "coverage",
-        "coverage --format markdown",
-        "explain kiln",
-        "test",
-    ] {
+    assert_has(&project.text("explain kiln"), &["Remarks\n  the example"]);
+    for command in ["coverage", "coverage --format markdown", "explain kiln"] {
         let text = project.text(command);
-        assert_has(&text, &["example.invalid", "heading"]);
+        assert_has(&text, &["input.unsent", "heading"]);
         assert!(
             !text.contains('\u{1b}') && !text.contains("\n# heading"),
             "{text}"
@@ -220,7 +215,7 @@ fn a_resource_without_authentication_is_tested_without_credentials() {
         &project(&document).text("test"),
         &[
             "1 passed, 0 failed, 0 skipped;",
-            "1 finding: credential.unset",
+            "1 question: credential.unset",
         ],
     );
 }
@@ -250,6 +245,7 @@ fn a_finding_fails_strict_until_it_is_repaired_or_dismissed() {
         let repair = format!("resources: {{kiln: {{{WAIT}}}}}");
         for line in [
             &repair,
+            "resources: {kiln: {wait: none}}",
             "declined: {kiln: [{state.unawaited: it is usable at once}]}",
         ] {
             project.write("mapping.yaml", &format!("version: 5\n{line}"));

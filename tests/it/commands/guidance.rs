@@ -61,6 +61,21 @@ fn a_key_is_explained_with_an_example_and_a_recipe() {
 }
 
 #[test]
+fn the_id_of_a_question_is_explained() {
+    for (id, text) in [
+        ("state.unawaited", "nothing waits"),
+        ("secret.shown/md5", "`sensitive`"),
+        ("update.assumed", "that of the create is assumed"),
+        ("read.list", "whenever a list does not show it"),
+        ("candidate", "too doubtful"),
+    ] {
+        assert_has(&without_document(&["explain", id]), &[text]);
+    }
+    let with_document = Project::new(DOCUMENT).text("explain delete.none");
+    assert_has(&with_document, &["No operation deletes"]);
+}
+
+#[test]
 fn the_commonest_meaning_of_a_key_comes_first() {
     assert!(without_document(&["explain", "wrap"]).starts_with("`wrap` (call)"));
     assert!(without_document(&["explain", "default"]).starts_with("`default` (settings)"));

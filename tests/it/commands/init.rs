@@ -13,15 +13,15 @@ fn the_draft_changes_nothing_and_is_not_overwritten() {
         &[
             "$schema=mapping.schema.json",
             "\n  bed: /v1/beds\n",
-            "  tree:\n    at: /v1/trees\n    # Check: ",
-            "\"bed:gate_pin\"",
-            "# Upkeep: no resource uses this DELETE; the mapping can assign it to one.\n#   - DELETE /v1/weeds",
+            "\n  tree: /v1/trees\n",
         ],
     );
     assert_has(
         &project.read("mapping.schema.json"),
         &["additionalProperties"],
     );
+    let draft = project.read("mapping.yaml");
+    assert!(draft.matches('#').count() < 6, "{draft}");
     assert_eq!(project.decided(), inferred);
     assert_has(&project.error("init"), &["exists already", "--force"]);
 }
@@ -29,7 +29,7 @@ fn the_draft_changes_nothing_and_is_not_overwritten() {
 #[test]
 fn the_commented_sections_work_when_uncommented() {
     let project = Project::new(GARDEN);
-    let draft = project.text("init --print");
+    let draft = project.text("init --print --verbose");
     let lines = draft.lines().map(|line| match line.strip_prefix("# ") {
         Some(rest) if rest.starts_with("  ") || rest.ends_with(':') => rest,
         _ => line,
@@ -40,7 +40,20 @@ fn the_commented_sections_work_when_uncommented() {
         coverage["total"],
         json!({"used": 8, "ignored": 1, "unused": 0})
     );
-    assert_eq!(coverage["unmarked_secrets"], json!([]));
+}
+
+#[test]
+fn a_candidate_is_one_line_that_works_when_uncommented() {
+    let post = "    post:\n";
+    let paid = format!("{post}      summary: Pay a bed\n");
+    let project = Project::new(&GARDEN.replacen(post, &paid, 1));
+    let draft = project.text("init --print --verbose");
+    assert_has(&draft, &["\n  # bed: /v1/beds  # `POST /v1/beds` "]);
+    assert!(!draft.contains(": POST /v1/beds\n"), "{draft}");
+    let reason = "because `POST /v1/beds`";
+    assert_eq!(project.text("coverage").matches(reason).count(), 1);
+    project.write("mapping.yaml", &draft.replace("# bed:", "bed:"));
+    assert!(project.json("model")["resources"]["garden_bed"].is_object());
 }
 
 #[test]
@@ -144,7 +157,7 @@ fn a_list_with_the_schema_of_the_read_is_suggested_for_refreshes() {
     let club = include_str!("club.yaml");
     let count = |document: &str| {
         Project::new(document)
-            .text("init --print")
+            .text("init --print --verbose")
             .matches("# refresh: list")
             .count()
     };

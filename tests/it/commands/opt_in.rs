@@ -13,7 +13,7 @@ fn data_sources(model: &Value) -> Vec<&str> {
 #[test]
 fn init_lists_the_other_data_sources_and_their_lines_add_them() {
     let project = Project::new(READS);
-    let draft = project.text("init --print");
+    let draft = project.text("init --print --verbose");
     let (_, section) = draft.split_once("# data_sources:\n").expect("a section");
     let lines = section.lines().map_while(|line| line.strip_prefix("# "));
     let lines = Vec::from_iter(lines).join("\n");

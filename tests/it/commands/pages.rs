@@ -315,7 +315,7 @@ fn a_wrong_handwritten_example_fails_with_its_line() {
 fn each_finding_about_a_page_ends_with_its_line() {
     let project = Project::new(DOCUMENT);
     assert_has(
-        &project.text("coverage"),
+        &project.text("coverage --verbose"),
         &[
             "Pages to review (5)\n  docs/resources/kafka_topic.md: the example needs a value for `retention`",
         ],

@@ -96,7 +96,7 @@ pub(crate) fn check_declined(model: &Provider, mapping: &Mapping, sink: &mut Sin
     let prefix = format!("{}_", model.name);
     let known = type_names(model).filter_map(|name| name.strip_prefix(&prefix));
     for (name, entry) in &mapping.provider.hooks.declined {
-        if known.clone().all(|one| one != name) {
+        if known.clone().all(|one| one != name) && !model.candidates.contains_key(name) {
             let help = nearest(known.clone(), name).map_or("remove the entry".to_owned(), |near| {
                 format!("did you mean `{near}`?")
             });

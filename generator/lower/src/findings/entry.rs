@@ -1,7 +1,7 @@
-//! A finding as reports show it, once for all resources that share it.
+//! A question as reports show it, once for all resources that share it.
 
-use super::Found;
-use super::lines::{self, Place, Repairs};
+use super::lines::{self, Repairs};
+use super::question::{Question, Topic};
 use crate::audit::Kind;
 use crate::report::one_line;
 use serde::Serialize;
@@ -18,9 +18,9 @@ pub struct Entry {
     pub resources: Vec<String>,
     /// That of the first resource.
     pub message: String,
-    /// `openapi.yaml:12:7`
+    /// `openapi.yaml:12:7`; empty if the place is not known.
     pub document: String,
-    /// Lines to merge into the mapping, which have ended the finding in a trial. Mostly there is one, or none.
+    /// Lines to merge into the mapping, which end the question. Mostly there is one, or none.
     pub repair: Vec<String>,
     /// The resources that `repair` does not help.
     pub unrepaired: Vec<String>,
@@ -28,40 +28,33 @@ pub struct Entry {
     /// Whether it is about a request or a response, which the mock follows, and not about the server's behaviour.
     #[serde(skip)]
     pub may_fail_on_mock: bool,
-    /// The repair and the dismissal for a mapping in block style.
-    #[serde(skip)]
-    pub repair_places: Vec<Place>,
-    #[serde(skip)]
-    pub dismissal_places: Vec<Place>,
 }
 
 impl Entry {
-    pub(super) fn of(group: &[&Found]) -> Self {
+    pub(super) fn of(group: &[&Question]) -> Self {
         let first = group[0];
-        let repairs = Repairs::of(group);
-        let (dismissal, dismissal_places) = lines::dismissal(group);
         let unrepaired = group.iter().filter(|one| one.repair.is_none());
         Self {
-            id: first.finding.id(),
+            id: first.id.clone(),
             resources: group.iter().map(|one| one.type_name.clone()).collect(),
-            message: one_line(&first.finding.message),
+            message: one_line(&first.message),
             document: first.document.clone(),
-            repair: repairs.lines(),
+            repair: Repairs::of(group).lines(),
             unrepaired: unrepaired.map(|one| one.type_name.clone()).collect(),
-            dismissal,
+            dismissal: lines::dismissal(group),
             may_fail_on_mock: matches!(
-                first.finding.kind,
-                Kind::KeyMissing
-                    | Kind::InputUnsent
-                    | Kind::InputOptional
-                    | Kind::BodyEnvelope
-                    | Kind::BodyType
-                    | Kind::ArgumentUnsettable
-                    | Kind::CreateEdits
-                    | Kind::UpdateRefused
+                first.topic,
+                Topic::Fault(
+                    Kind::KeyMissing
+                        | Kind::InputUnsent
+                        | Kind::InputOptional
+                        | Kind::BodyEnvelope
+                        | Kind::BodyType
+                        | Kind::ArgumentUnsettable
+                        | Kind::CreateEdits
+                        | Kind::UpdateRefused
+                )
             ),
-            repair_places: repairs.places(),
-            dismissal_places,
         }
     }
 
@@ -73,7 +66,9 @@ impl Entry {
         {
             rows.push(("likewise", names(others)));
         }
-        rows.push(("document", self.document.clone()));
+        if !self.document.is_empty() {
+            rows.push(("document", self.document.clone()));
+        }
         rows.extend(self.repair.iter().map(|line| ("repair", line.clone())));
         if self.repair.is_empty() {
             rows.push(("repair", NO_REPAIR.to_owned()));

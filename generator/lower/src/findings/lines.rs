@@ -1,31 +1,11 @@
-//! Spells the repairs and dismissals of findings as lines of the mapping.
+//! Spells the repairs and dismissals of questions as lines of the mapping.
 
-use super::{ALL, Found};
-use crate::audit::Repair;
+use super::question::{Question, Topic};
+use crate::audit::{ALL, Repair};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// More resources than these are dismissed together.
 const MOST_NAMED: usize = 3;
-
-/// Where a line goes in a mapping that is written in block style.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Place {
-    /// The keys above it.
-    pub under: Vec<String>,
-    pub line: String,
-}
-
-/// The lines of a repair that belong in the resource's entry.
-pub fn of_entry(repair: &Repair) -> Vec<String> {
-    match repair {
-        Repair::Entry(settings) => settings
-            .iter()
-            .map(|(key, value)| format!("{key}: {value}"))
-            .collect(),
-        _ => Vec::new(),
-    }
-}
 
 pub fn rule(names: &[&str], pattern: &str, settings: &[(&str, Value)]) -> Value {
     let selector = match names {
@@ -39,7 +19,7 @@ pub fn rule(names: &[&str], pattern: &str, settings: &[(&str, Value)]) -> Value 
     )
 }
 
-/// The verified repairs of findings, by the top-level key that takes them.
+/// The verified repairs of questions, by the top-level key that takes them.
 #[derive(Default)]
 pub struct Repairs {
     entries: Vec<(String, Vec<(String, Value)>)>,
@@ -48,7 +28,7 @@ pub struct Repairs {
 }
 
 impl Repairs {
-    pub fn of(group: &[&Found]) -> Self {
+    pub fn of(group: &[&Question]) -> Self {
         let mut all = Self::default();
         let mut shared: Vec<&Repair> = Vec::new();
         for (found, repair) in group
@@ -101,40 +81,22 @@ impl Repairs {
             .map(|(key, _, value)| format!("{key}: {value}"))
             .collect()
     }
-
-    pub fn places(&self) -> Vec<Place> {
-        let mut places = Vec::new();
-        for (name, settings) in &self.entries {
-            places.extend(settings.iter().map(|(key, value)| Place {
-                under: vec!["resources".to_owned(), name.clone()],
-                line: format!("{key}: {value}"),
-            }));
-        }
-        for (key, elements) in [("rules", &self.rules), ("parameters", &self.parameters)] {
-            places.extend(elements.iter().map(|element| Place {
-                under: vec![key.to_owned()],
-                line: format!("- {element}"),
-            }));
-        }
-        places
-    }
 }
 
-/// The line that dismisses a finding, and the same in block style.
-pub fn dismissal(group: &[&Found]) -> (String, Vec<Place>) {
+/// The line that dismisses a question. For a candidate, `ignore` also settles its unused operations.
+pub fn dismissal(group: &[&Question]) -> String {
+    let first = group[0];
+    if first.topic == Topic::Candidate {
+        return format!("ignore: {}", Value::list([first.name.as_str()]));
+    }
     let names = match group.len() > MOST_NAMED {
         true => vec![ALL],
         false => group.iter().map(|one| one.name.as_str()).collect(),
     };
-    let reason = Value::object([(group[0].finding.id(), "REASON".into())]);
+    let reason = Value::object([(first.id.clone(), "REASON".into())]);
     let mut line = Suggestion::at(["declined"]);
-    let mut places = Vec::new();
     for name in names {
         line = line.set(name, Value::list([reason.clone()]));
-        places.push(Place {
-            under: vec!["declined".to_owned(), name.to_owned()],
-            line: format!("- {reason}"),
-        });
     }
-    (line.line(), places)
+    line.line()
 }

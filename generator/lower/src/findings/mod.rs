@@ -1,220 +1,244 @@
-//! Reports where a model contradicts its document. Findings are computed in each run and never stored.
+//! The one list of what may be wrong with a provider. It is computed in each run and never stored.
 //!
-//! `crate::audit` finds them. Here the mapping's `declined` dismisses some, `trial` keeps the repairs that work, `lines`
-//! spells those, and `entry` joins the findings that resources share.
+//! A `question` comes from a finding of `crate::audit`, from the model's `doubts` and candidates, or from a diagnostic
+//! (`warned`); reports of one fault are merged. The mapping answers some, `trial` keeps the repairs that work, `lines`
+//! spells those, and `entry` joins the questions that resources share.
 
+mod doubts;
 mod entry;
 mod lines;
+mod question;
 mod trial;
+pub(crate) mod warned;
 
+pub use doubts::would_orphan;
 pub use entry::Entry;
-pub use lines::Place;
 
-use crate::audit::{ALL, Audit, Finding, Kind, Repair};
+use crate::audit::{ALL, Audit};
 use crate::diagnostic::{Code, Diagnostic, line_and_column};
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
-use crate::model::{Fact, Provider, Topic};
+use crate::model::Provider;
 use crate::openapi::Api;
-use crate::report::Analysis;
-use crate::source::{self, Sources};
+use crate::report::{Analysis, one_line};
+use crate::source;
+use question::{Question, Topic, Weight};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// A finding of one resource.
-#[derive(Debug)]
-struct Found {
-    type_name: String,
-    /// The type name without the provider's prefix, and the name of its entry in the mapping.
-    name: String,
-    entry: String,
-    finding: Finding,
-    /// `openapi.yaml:12:7`
-    document: String,
-    /// The first of the finding's repairs that has ended it in a trial.
-    repair: Option<Repair>,
-}
+use warned::Warned;
 
 #[derive(Debug, Default)]
 pub struct Findings {
-    /// The worst first.
-    all: Vec<Found>,
-    /// The dismissals in the mapping that match no finding, as `name: id`.
+    /// Those that the mapping does not answer, the worst first.
+    all: Vec<Question>,
+    /// The dismissals in the mapping that match nothing, as `name: id`.
     unmatched: Vec<String>,
 }
 
-/// How many entries [`Findings::entries`] would have. It tries no repair.
-pub fn count(api: &Api, mapping: &Mapping, model: &Provider) -> usize {
-    let mut all = audit(api, model, &|_| true);
-    all.retain(|one| !is_dismissed(mapping, one));
-    BTreeSet::from_iter(all.iter().map(|one| one.finding.id())).len()
+/// What is open in a model, without the cost of trying repairs.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Tally {
+    /// How many entries [`Findings::audited`] would have.
+    pub findings: usize,
+    /// Whether a resource has a question, apart from those that diagnostics ask.
+    pub has_questions: bool,
 }
 
-/// The warnings by which findings fail `--strict`, if the mapping's version has that rule.
+pub fn tally(api: &Api, mapping: &Mapping, model: &Provider) -> Tally {
+    let mut all = of_types(api, model, &[], &|_| true);
+    all.retain(|one| !one.is_answered(mapping));
+    Tally {
+        findings: grouped(all.iter().filter(|one| one.is_finding)).len(),
+        has_questions: all.iter().any(is_asked),
+    }
+}
+
+/// The warnings by which the open questions of the audit fail `--strict`, if the mapping's version has that rule.
 pub fn warnings(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Diagnostic> {
     if !mapping.follows(Rule::StrictFindings) {
         return Vec::new();
     }
-    let mut all = audit(api, model, &|_| true);
-    all.retain(|one| !is_dismissed(mapping, one));
-    let warnings = grouped(&all).into_iter().map(|group| {
+    let all = of_types(api, model, &[], &|_| true);
+    let open = all
+        .iter()
+        .filter(|one| one.is_finding && is_asked(one) && !one.is_answered(mapping));
+    let warnings = grouped(open).into_iter().map(|group| {
         let entry = Entry::of(&group);
-        let message = format!("{}: {} [{}]", entry::names(&entry.resources), entry.message, entry.id);
-        Diagnostic::warning(Code::Lint, message)
-            .at(&group[0].finding.position, "")
-            .help(format!(
-                "`gen coverage` prints a repair if one is known; if the resource is right, write `{}`",
-                entry.dismissal
-            ))
+        let names = entry::names(&entry.resources);
+        let message = format!("{names}: {} [{}]", entry.message, entry.id);
+        let warning = Diagnostic::warning(Code::Lint, message).help(format!(
+            "`gen coverage` prints a repair if one is known; if the resource is right, write `{}`",
+            entry.dismissal
+        ));
+        match &group[0].position {
+            Some(position) => warning.at(position, ""),
+            None => warning,
+        }
     });
     warnings.collect()
 }
 
-/// By their ids: the worst first, and then the most frequent.
-fn grouped(all: &[Found]) -> Vec<Vec<&Found>> {
-    let mut groups = BTreeMap::<_, Vec<&Found>>::new();
-    for one in all {
-        groups.entry(one.finding.id()).or_default().push(one);
+fn is_asked(question: &Question) -> bool {
+    question.weight == Weight::Question
+}
+
+/// By their ids: the worst first, and then the most frequent. Each candidate has its own reason, and stays alone.
+fn grouped<'a>(all: impl Iterator<Item = &'a Question>) -> Vec<Vec<&'a Question>> {
+    let mut groups = BTreeMap::<_, Vec<&Question>>::new();
+    for question in all {
+        let candidate = (question.topic == Topic::Candidate).then_some(&question.name);
+        let group = groups.entry((&question.id, candidate)).or_default();
+        group.push(question);
     }
     let mut groups = Vec::from_iter(groups.into_values());
-    groups.sort_by_key(|group| (group[0].finding.kind, std::cmp::Reverse(group.len())));
+    groups.sort_by_key(|group| (group[0].topic, std::cmp::Reverse(group.len())));
     groups
 }
 
-fn audit(api: &Api, model: &Provider, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Found> {
+/// All that may be wrong with the wanted types of a model, whatever the mapping answers.
+fn of_types(
+    api: &Api,
+    model: &Provider,
+    warned: &[Warned],
+    is_wanted: &dyn Fn(&str) -> bool,
+) -> Vec<Question> {
     let audit = Audit::new(api, model);
-    let prefix = format!("{}_", model.name);
-    let mut all = Vec::new();
+    let mut by_type = BTreeMap::<String, Vec<Question>>::new();
     for (type_name, resource) in model.resources.iter().filter(|(name, _)| is_wanted(name)) {
-        all.extend(
-            audit
-                .resource(type_name, resource)
-                .into_iter()
-                .map(|finding| Found {
-                    type_name: type_name.clone(),
-                    name: type_name
-                        .strip_prefix(&prefix)
-                        .unwrap_or(type_name)
-                        .to_owned(),
-                    entry: model.entry_of(type_name).to_owned(),
-                    finding,
-                    document: String::new(),
-                    repair: None,
-                }),
-        );
+        let findings = audit.resource(type_name, resource).into_iter();
+        let mut own =
+            Vec::from_iter(findings.map(|one| Question::of_finding(model, type_name, one)));
+        doubts::add(model, type_name, resource, &mut own);
+        by_type.insert(type_name.clone(), own);
+    }
+    for warning in warned {
+        let type_name = warning.type_name(model);
+        if is_wanted(&type_name) {
+            warning.add(model, by_type.entry(type_name).or_default());
+        }
+    }
+    by_type.into_values().flatten().collect()
+}
+
+/// The same with the candidates.
+fn of_analysis(analysis: &Analysis, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Question> {
+    let model = &analysis.model;
+    let mut all = of_types(&analysis.api, model, &analysis.warned, is_wanted);
+    for (name, candidate) in &model.candidates {
+        if is_wanted(&format!("{}_{name}", model.name)) {
+            all.push(doubts::of_candidate(analysis, name, candidate));
+        }
     }
     all
 }
 
-fn is_dismissed(mapping: &Mapping, found: &Found) -> bool {
-    let dismissed = &mapping.provider.hooks.dismissed;
-    found.finding.is_dismissed(dismissed, &found.name)
-}
-
-fn unmatched(mapping: &Mapping, all: &[Found]) -> Vec<String> {
+fn unmatched(mapping: &Mapping, all: &[Question]) -> Vec<String> {
     let mut lines = Vec::new();
     for (name, ids) in &mapping.provider.hooks.dismissed {
         let own = all.iter().filter(|one| name == ALL || one.name == *name);
-        let known = BTreeSet::from_iter(own.map(|one| one.finding.id()));
-        lines.extend(
-            ids.iter()
-                .filter(|id| !known.contains(*id))
-                .map(|id| format!("{name}: {id}")),
-        );
+        let known = BTreeSet::from_iter(own.flat_map(Question::ids));
+        let unknown = ids.iter().filter(|id| !known.contains(id));
+        lines.extend(unknown.map(|id| format!("{name}: {id}")));
     }
     lines
 }
 
-fn locate(sources: &Sources, all: &mut [Found]) {
-    let wanted = all
-        .iter()
-        .map(|one| (one.finding.position.clone(), source::Place::Key));
-    sources.locate_all(&Vec::from_iter(wanted));
-    for one in all {
-        let (file, bytes) = sources.locate(&one.finding.position, source::Place::Key);
-        let file = sources.file(file);
-        let (line, column) = line_and_column(&file.text, bytes.start);
-        one.document = format!("{}:{line}:{column}", file.path.display());
+/// A question without a place of its own gets that of the create.
+fn locate(analysis: &Analysis, all: &mut [Question]) {
+    for question in all.iter_mut().filter(|one| one.position.is_none()) {
+        let resource = analysis.model.resources.get(&question.type_name);
+        let create = resource.and_then(|one| analysis.documented(&one.operations.create));
+        question.position = create.map(|one| one.position.clone());
+    }
+    let sources = &analysis.api.sources;
+    let positions = all.iter().filter_map(|one| one.position.clone());
+    sources.locate_all(&Vec::from_iter(
+        positions.map(|position| (position, source::Place::Key)),
+    ));
+    for question in all {
+        if let Some(position) = &question.position {
+            let (file, bytes) = sources.locate(position, source::Place::Key);
+            let file = sources.file(file);
+            let (line, column) = line_and_column(&file.text, bytes.start);
+            question.document = format!("{}:{line}:{column}", file.path.display());
+        }
     }
 }
 
 impl Findings {
-    /// Those of all resources.
+    /// Those of all types and candidates.
     pub fn new(analysis: &Analysis) -> Self {
-        let all = audit(&analysis.api, &analysis.model, &|_| true);
+        let all = of_analysis(analysis, &|_| true);
         Self {
             unmatched: unmatched(&analysis.mapping, &all),
             ..Self::with_repairs(analysis, all)
         }
     }
 
-    /// Those of some resources, by type name.
+    /// Those of some, by type name. That of a candidate is the one that it would have.
     pub fn of_some(analysis: &Analysis, is_wanted: &dyn Fn(&str) -> bool) -> Self {
-        Self::with_repairs(analysis, audit(&analysis.api, &analysis.model, is_wanted))
+        Self::with_repairs(analysis, of_analysis(analysis, is_wanted))
     }
 
-    fn with_repairs(analysis: &Analysis, mut all: Vec<Found>) -> Self {
+    fn with_repairs(analysis: &Analysis, mut all: Vec<Question>) -> Self {
+        let is_open = |one: &Question| !one.is_answered(&analysis.mapping);
         trial::verify(analysis, &mut all, &|one| {
-            !is_dismissed(&analysis.mapping, one)
+            is_open(one) && (is_asked(one) || one.is_finding)
         });
-        all.retain(|one| !is_dismissed(&analysis.mapping, one));
-        locate(&analysis.api.sources, &mut all);
-        all.sort_by_key(|one| one.finding.kind);
+        all.retain(is_open);
+        locate(analysis, &mut all);
+        all.sort_by_key(|one| one.topic);
         Self {
             all,
             unmatched: Vec::new(),
         }
     }
 
-    /// One entry for each finding, however many resources share it: the worst first, and then the most frequent.
+    /// One entry for each open question, however many resources share it: the worst first, and then the most frequent.
     pub fn entries(&self) -> Vec<Entry> {
-        let groups = grouped(&self.all);
-        groups.iter().map(|group| Entry::of(group)).collect()
+        self.joined(is_asked)
     }
 
-    /// The findings of each resource on their own, by type name.
+    /// The open questions of each type on their own, by type name.
     pub fn by_resource(&self) -> BTreeMap<String, Vec<Entry>> {
+        self.apart(is_asked)
+    }
+
+    /// What a reviewer should know and need not answer, by type name.
+    pub fn remarks(&self) -> BTreeMap<String, Vec<String>> {
         let mut all = BTreeMap::<_, Vec<_>>::new();
-        for one in &self.all {
-            all.entry(one.type_name.clone())
-                .or_default()
-                .push(Entry::of(&[one]));
+        for remark in self.all.iter().filter(|one| one.weight == Weight::Remark) {
+            let own = all.entry(remark.type_name.clone()).or_default();
+            own.push(one_line(&remark.message));
         }
         all
+    }
+
+    /// Like [`Self::entries`], for the findings of the audit, be they questions or remarks. JSON has them as `findings`.
+    pub fn audited(&self) -> Vec<Entry> {
+        self.joined(|one| one.is_finding)
+    }
+
+    /// The same for each resource on its own.
+    pub fn audited_by_resource(&self) -> BTreeMap<String, Vec<Entry>> {
+        self.apart(|one| one.is_finding)
     }
 
     pub fn unmatched_dismissals(&self) -> &[String] {
         &self.unmatched
     }
 
-    /// Makes each doubt offer its repair before the line that only dismisses it. For reports: a stored model has none.
-    pub fn offer_repairs(&self, model: &mut Provider) {
-        let doubts = model.resources.values_mut().flat_map(|one| &mut one.doubts);
-        for doubt in doubts.filter(|one| one.is(Fact::UpdateUnused)) {
-            doubt.alternatives.reverse();
+    fn joined(&self, is_wanted: fn(&Question) -> bool) -> Vec<Entry> {
+        let groups = grouped(self.all.iter().filter(|one| is_wanted(one)));
+        groups.iter().map(|group| Entry::of(group)).collect()
+    }
+
+    fn apart(&self, is_wanted: fn(&Question) -> bool) -> BTreeMap<String, Vec<Entry>> {
+        let mut all = BTreeMap::<_, Vec<_>>::new();
+        for question in self.all.iter().filter(|one| is_wanted(one)) {
+            let own = all.entry(question.type_name.clone()).or_default();
+            own.push(Entry::of(&[question]));
         }
-        for found in &self.all {
-            let topic = match found.finding.kind {
-                Kind::StateUnawaited => Topic::WAIT,
-                Kind::KeyMissing => Topic::IDENTITY,
-                Kind::CreateEdits => Topic::CREATE,
-                Kind::BodyEnvelope => Topic::READ,
-                _ => continue,
-            };
-            let lines = found.repair.iter().flat_map(lines::of_entry);
-            let ([line], Some(resource)) = (
-                &Vec::from_iter(lines)[..],
-                model.resources.get_mut(&found.type_name),
-            ) else {
-                continue;
-            };
-            for doubt in resource
-                .doubts
-                .iter_mut()
-                .filter(|one| topic.has_rule(&one.rule))
-            {
-                doubt.alternatives.retain(|other| other != line);
-                doubt.alternatives.insert(0, line.clone());
-            }
-        }
+        all
     }
 }

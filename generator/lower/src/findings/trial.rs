@@ -1,11 +1,14 @@
-//! Tries the repairs of findings: lowers the resources again with each, and keeps it only if the finding is gone and no
-//! other has come. One lowering tries a repair for every resource, so their number does not grow with the API.
+//! Tries the repairs of questions: lowers the resources again with each, and keeps it only if the question is gone, no
+//! finding has come, and no object can be orphaned. One lowering tries a repair for every resource, so their number does
+//! not grow with the API.
 
-use super::{Found, lines};
-use crate::audit::{Audit, Repair};
+use super::question::{Question, Topic};
+use super::warned::Warned;
+use super::{lines, of_types};
+use crate::audit::{Kind, Repair};
 use crate::diagnostic::{Diagnostic, Severity, Sink, Target};
 use crate::mapping::{self, Mapping};
-use crate::model::Provider;
+use crate::model::{AttributeMap, OnDestroy, Presence, Provider, Resource};
 use crate::report::Analysis;
 use crate::source::{Pointer, Tree};
 use crate::{check, lower};
@@ -15,18 +18,21 @@ use tfsdk_conventions::suggestion::Value;
 /// A repair that these do not reach is not offered.
 const MOST_LOWERINGS: usize = 24;
 
-/// One repair of the finding with this index.
+/// No finding is about a deeper attribute.
+const DEEPEST_REPAIR: usize = 6;
+
+/// One repair of the question with this index.
 #[derive(Clone)]
 struct Attempt {
     index: usize,
     repair: Repair,
 }
 
-/// Sets the `repair` of each wanted finding that has a working one.
-pub fn verify(analysis: &Analysis, all: &mut [Found], is_wanted: &dyn Fn(&Found) -> bool) {
+/// Sets the `repair` of each wanted question that has a working one.
+pub fn verify(analysis: &Analysis, all: &mut [Question], is_wanted: &dyn Fn(&Question) -> bool) {
     let mut waiting = Vec::new();
     for (index, found) in all.iter().enumerate().filter(|(_, one)| is_wanted(one)) {
-        let repairs = found.finding.repairs.iter().cloned();
+        let repairs = found.attempts.iter().cloned();
         waiting.extend(repairs.map(|repair| Attempt { index, repair }));
     }
     let mut lowerings = MOST_LOWERINGS;
@@ -41,7 +47,7 @@ pub fn verify(analysis: &Analysis, all: &mut [Found], is_wanted: &dyn Fn(&Found)
 }
 
 /// Takes one attempt for each entry of the mapping, or several if they are rules for different attributes.
-fn next_round(all: &[Found], waiting: &mut Vec<Attempt>) -> Vec<Attempt> {
+fn next_round(all: &[Question], waiting: &mut Vec<Attempt>) -> Vec<Attempt> {
     let mut taken = BTreeMap::<&str, Vec<Repair>>::new();
     let is_taken = |attempt: &mut Attempt| {
         let others = taken.entry(&all[attempt.index].entry).or_default();
@@ -60,11 +66,11 @@ fn next_round(all: &[Found], waiting: &mut Vec<Attempt>) -> Vec<Attempt> {
 #[derive(Clone, Copy)]
 struct Trial<'a> {
     analysis: &'a Analysis,
-    all: &'a [Found],
+    all: &'a [Question],
 }
 
 impl Trial<'_> {
-    /// The attempts that end their findings. One error spoils a whole lowering, so it is repeated without the attempts
+    /// The attempts that end their questions. One error spoils a whole lowering, so it is repeated without the attempts
     /// that the error points at, or else in halves.
     fn working(self, mut round: Vec<Attempt>, lowerings: &mut usize) -> Vec<Attempt> {
         while !round.is_empty() && *lowerings > 0 {
@@ -73,7 +79,7 @@ impl Trial<'_> {
             let Some(written) = Written::new(self, &round) else {
                 break;
             };
-            let model = self.lower(&written, &round, &mut sink);
+            let (model, warned) = self.lower(&written, &round, &mut sink);
             let is_blamed = written.blamed(&sink);
             let count = round.len();
             let blameless = round
@@ -82,7 +88,7 @@ impl Trial<'_> {
                 .filter(|(_, is_blamed)| !is_blamed);
             round = blameless.map(|(attempt, _)| attempt).collect();
             if !sink.has_errors() {
-                return self.successful(&model, round);
+                return self.successful(&model, &warned, round);
             }
             if round.len() == count {
                 if count == 1 {
@@ -100,7 +106,12 @@ impl Trial<'_> {
     }
 
     /// The model in which the resources of `round` are lowered with their repairs.
-    fn lower(self, written: &Written, round: &[Attempt], sink: &mut Sink) -> Provider {
+    fn lower(
+        self,
+        written: &Written,
+        round: &[Attempt],
+        sink: &mut Sink,
+    ) -> (Provider, Vec<Warned>) {
         let analysis = self.analysis;
         let added = mapping::read(&analysis.api.sources, written.file, sink);
         let mut mapping: Mapping = analysis.mapping.clone();
@@ -112,39 +123,71 @@ impl Trial<'_> {
             names: &names.collect(),
             proposed: &analysis.proposed,
         };
-        let (mut model, _) =
-            crate::lower_locked(Some(only), &analysis.api, &mapping, &analysis.inputs, sink);
+        let ((mut model, _), warned) =
+            crate::lower_warned(Some(only), &analysis.api, &mapping, &analysis.inputs, sink);
         model.skipped.clone_from(&analysis.model.skipped);
-        model
+        (model, warned)
     }
 
-    fn successful(self, model: &Provider, mut round: Vec<Attempt>) -> Vec<Attempt> {
-        let audit = Audit::new(&self.analysis.api, model);
-        let known = self
-            .all
-            .iter()
-            .map(|one| (one.type_name.as_str(), one.finding.id()));
-        let known = BTreeSet::from_iter(known);
-        let mut remaining = BTreeMap::new();
+    fn successful(
+        self,
+        model: &Provider,
+        warned: &[Warned],
+        mut round: Vec<Attempt>,
+    ) -> Vec<Attempt> {
+        let names = round.iter().map(|one| &*self.all[one.index].type_name);
+        let names = BTreeSet::from_iter(names);
+        let remaining = of_types(&self.analysis.api, model, warned, &|name| {
+            names.contains(name) && model.resources.get(name).is_some_and(check::is_sound)
+        });
+        let known = BTreeSet::from_iter(self.all.iter().flat_map(keys));
+        let worsened = remaining.iter().filter(|one| {
+            let is_fault = one.is_finding || is_untracked(one);
+            is_fault && !known.contains(&(&one.type_name, &one.id))
+        });
+        let worsened = BTreeSet::from_iter(worsened.map(|one| &one.type_name));
+        let remaining = BTreeSet::from_iter(remaining.iter().flat_map(keys));
         round.retain(|attempt| {
-            let found = &self.all[attempt.index];
-            let name = found.type_name.as_str();
-            let ids = remaining.entry(name).or_insert_with(|| {
-                let resource = model
-                    .resources
-                    .get(name)
-                    .filter(|one| check::is_sound(one))?;
-                Some(Vec::from_iter(
-                    audit.resource(name, resource).iter().map(|one| one.id()),
-                ))
-            });
-            ids.as_ref().is_some_and(|ids| {
-                !ids.contains(&found.finding.id())
-                    && ids.iter().all(|id| known.contains(&(name, id.clone())))
-            })
+            let Question { type_name, id, .. } = &self.all[attempt.index];
+            let before = self.analysis.model.resources.get(type_name);
+            let Some((before, after)) = before.zip(model.resources.get(type_name)) else {
+                return false;
+            };
+            check::is_sound(after)
+                && !remaining.contains(&(type_name, id))
+                && !worsened.contains(type_name)
+                && !leaves_more_objects(before, after)
         });
         round
     }
+}
+
+/// Its type name with each of its ids.
+fn keys(question: &Question) -> impl Iterator<Item = (&String, &String)> {
+    question.ids().map(|id| (&question.type_name, id))
+}
+
+fn is_untracked(question: &Question) -> bool {
+    super::is_asked(question) && question.topic == Topic::Fault(Kind::KeyMissing)
+}
+
+/// Without a delete, each replacement leaves the old object on the server.
+fn leaves_more_objects(before: &Resource, after: &Resource) -> bool {
+    after.on_destroy == OnDestroy::Forget
+        && (before.on_destroy != OnDestroy::Forget
+            || starts_replacing(&before.attributes, &after.attributes, DEEPEST_REPAIR))
+}
+
+/// Whether an argument that was updated in place now forces replacement.
+fn starts_replacing(before: &AttributeMap, after: &AttributeMap, depth: usize) -> bool {
+    before.iter().any(|(name, old)| {
+        let Some(new) = after.get(name) else {
+            return false;
+        };
+        let members = old.kind.object().zip(new.kind.object());
+        new.replaces && !old.replaces && old.presence != Presence::Computed
+            || depth > 1 && members.is_some_and(|(old, new)| starts_replacing(old, new, depth - 1))
+    })
 }
 
 /// A mapping file with the repairs of one round.

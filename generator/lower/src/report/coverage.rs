@@ -6,6 +6,7 @@ mod types;
 use super::Analysis;
 use super::entity::Entity;
 use crate::diagnostic::{Code, Sink};
+use crate::lower::why_held_back;
 use crate::model::Candidate;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -95,6 +96,20 @@ impl Coverage {
             schemas,
             live: None,
         }
+    }
+}
+
+impl Coverage {
+    /// For each operation, the candidate that would use it.
+    #[doc(hidden)]
+    pub fn candidates_of_operations(&self) -> Vec<Option<&str>> {
+        let all = self.candidates.iter();
+        let reasons = all.map(|(name, one)| (why_held_back(name, one), name.as_str()));
+        let reasons = BTreeMap::from_iter(reasons);
+        let operations = self.operations.iter();
+        operations
+            .map(|one| reasons.get(&one.reason).copied())
+            .collect()
     }
 }
 

@@ -25,6 +25,7 @@ pub struct Analysis {
     pub(crate) proposed: std::rc::Rc<crate::lower::Proposed>,
     /// The lock and the names under which a repair is tried.
     pub(crate) inputs: crate::Inputs,
+    pub(crate) warned: Vec<crate::findings::warned::Warned>,
 }
 
 impl Analysis {
@@ -43,6 +44,7 @@ impl Analysis {
             operations,
             proposed: Default::default(),
             inputs: Default::default(),
+            warned: Vec::new(),
         }
     }
 

@@ -1,7 +1,8 @@
-//! `gen explain`: prints why a type or an attribute is as it is, or what a mapping key or a diagnostic code means.
+//! `gen explain`: prints why a type or an attribute is as it is, or what a mapping key, a diagnostic code or the id of a question means.
 
 mod codes;
 mod keys;
+mod questions;
 mod requests;
 
 use super::arguments::{Format, InputArguments};
@@ -18,13 +19,14 @@ Examples:
   gen explain pet.owner.email --spec openapi.yaml
   gen explain data.acme_pets --spec openapi.yaml --format json
   gen explain soft_delete
-  gen explain G403";
+  gen explain G403
+  gen explain state.unawaited";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("spec", |spec| spec.required_unless_present(clap::builder::Resettable::Reset)))]
 pub struct Arguments {
-    /// A resource, or `data.`, `action.` or `ephemeral.` and a type; the provider's prefix is optional. Or a mapping key or a diagnostic code, which need no document
+    /// A resource, or `data.`, `action.` or `ephemeral.` and a type; the provider's prefix is optional. Or a mapping key, a diagnostic code or the id of a question, which need no document
     #[arg(value_name = "TYPE[.ATTRIBUTE]")]
     subject: String,
 
@@ -49,9 +51,17 @@ pub fn run(arguments: &Arguments) -> Result<u8, clap::Error> {
     if has_input {
         return Ok(explain_type(arguments));
     }
-    match KeyHelp::of(subject) {
-        meanings if !meanings.is_empty() && !arguments.requests => {
-            Ok(keys::explain(&meanings, input.format))
+    match (KeyHelp::of(subject), questions::meaning(subject)) {
+        (meanings, question) if !meanings.is_empty() && !arguments.requests => {
+            let code = keys::explain(&meanings, input.format);
+            if let (Some(question), Format::Text) = (question, input.format) {
+                report::out(&format!("\n{question}"));
+            }
+            Ok(code)
+        }
+        (_, Some(question)) if !arguments.requests => {
+            print(&question, input.format);
+            Ok(DONE)
         }
         _ => Err(clap::Error::raw(
             clap::error::ErrorKind::MissingRequiredArgument,
@@ -70,7 +80,7 @@ fn explain_type(
         input,
     }: &Arguments,
 ) -> u8 {
-    let Some((mut analysis, sink)) = input::analyse(input) else {
+    let Some((analysis, sink)) = input::analyse(input) else {
         return WRONG;
     };
     match crate::report::explain(&analysis, subject) {
@@ -80,8 +90,15 @@ fn explain_type(
                 input.format,
             );
         }
-        Ok(explanation) => print(&WithFindings::new(&mut analysis, explanation), input.format),
+        Ok(explanation) => print(
+            &WithQuestions::new(&analysis, explanation, input.format),
+            input.format,
+        ),
         Err(unknown) => {
+            if let Some(question) = questions::meaning(subject) {
+                print(&question, input.format);
+                return DONE;
+            }
             let help = match KeyHelp::of(subject).is_empty() {
                 true => unknown.help,
                 false => format!(
@@ -100,42 +117,48 @@ fn explain_type(
 }
 
 #[derive(serde::Serialize)]
-struct WithFindings {
+struct WithQuestions {
     #[serde(flatten)]
     explanation: Explanation,
     findings: Vec<Entry>,
+    questions: Vec<Entry>,
+    remarks: Vec<String>,
 }
 
-impl WithFindings {
-    /// An attribute has the findings of its resource that are about it.
-    fn new(analysis: &mut Analysis, explanation: Explanation) -> Self {
+impl WithQuestions {
+    /// An attribute has the questions of its resource that are about it.
+    fn new(analysis: &Analysis, mut explanation: Explanation, format: Format) -> Self {
         let subject = explanation.subject.clone();
         let (type_name, address) = subject.split_once('.').unwrap_or((&subject, ""));
         let found = Findings::of_some(analysis, &|name| name == type_name);
-        found.offer_repairs(&mut analysis.model);
-        let mut findings = found.entries();
-        findings.retain(|one| {
-            address.is_empty()
-                || one
-                    .id
-                    .split_once('/')
-                    .is_some_and(|(_, own)| own == address)
-        });
+        let own = |mut entries: Vec<Entry>| {
+            let is_about = |id: &str| id.split_once('/').is_some_and(|(_, own)| own == address);
+            entries.retain(|one| address.is_empty() || is_about(&one.id));
+            entries
+        };
+        // The last decisions of a resource are its doubts, which the text has as questions and remarks.
+        if let Some(resource) = analysis.model.resources.get(&subject)
+            && format != Format::Json
+        {
+            let decided = explanation.decisions.len() - resource.doubts.len();
+            explanation.decisions.truncate(decided);
+        }
         Self {
-            explanation: crate::report::explain(analysis, &subject).unwrap_or(explanation),
-            findings,
+            explanation,
+            findings: own(found.audited()),
+            questions: own(found.entries()),
+            remarks: found.remarks().remove(&subject).unwrap_or_default(),
         }
     }
 }
 
-impl std::fmt::Display for WithFindings {
+impl std::fmt::Display for WithQuestions {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(
-            out,
-            "{}{}",
-            self.explanation,
-            findings::section(&self.findings, true)
-        )
+        write!(out, "{}", self.explanation)?;
+        if !self.remarks.is_empty() {
+            writeln!(out, "\nRemarks\n  {}", self.remarks.join("\n  "))?;
+        }
+        write!(out, "{}", findings::section(&self.questions, true))
     }
 }
 

@@ -38,7 +38,7 @@ pub fn table(reports: &Reports, found: &Found) -> String {
         if let Some(own @ [worst, ..]) = found.get(name).map(Vec::as_slice) {
             reasons.push(format!(
                 "{}: {}",
-                report::count(own.len(), "finding"),
+                report::count(own.len(), "question"),
                 one_line(&worst.id)
             ));
         }
@@ -129,15 +129,15 @@ pub fn was_polling(requests: &[String]) -> bool {
     matches!(distinct.len(), 1 | 2)
 }
 
-/// The end of the last line; empty if no resource with a finding has passed.
-pub fn passed_with_findings(reports: &Reports, found: &Found) -> String {
+/// The end of the last line; empty if no resource with a question has passed.
+pub fn passed_with_questions(reports: &Reports, found: &Found) -> String {
     let own = found.keys().filter_map(|name| reports.get(name));
     match own
         .filter(|one| one.failure().is_none() && one.outcome.skipped.is_none())
         .count()
     {
         0 => String::new(),
-        count => format!("; {count} passed with findings, which the mock cannot judge"),
+        count => format!("; {count} passed with questions, which the mock cannot answer"),
     }
 }
 

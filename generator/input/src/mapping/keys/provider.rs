@@ -25,7 +25,7 @@ blocks! {
         "ignore": TEXTS => "What to leave out: a resource name, `/path`, `METHOD /path` or `tag:NAME`. `*` matches within a name or segment, `**` any number of segments.";
         "overlays": TEXTS => "The same as `provider.overlays`.";
         "extensions": List(&Words(FAMILIES)) => "The families of vendor extensions to interpret. Default: none.";
-        "declined": Map(&List(&Either(&[Text, Map(&Text)]))) => "The offers of a regeneration, and the findings as `{ID: REASON}`, that are not reported again, by type name. Findings under `\"*\"` are dismissed for all resources. Each report has the line.";
+        "declined": Map(&List(&Either(&[Text, Map(&Text)]))) => "The offers of a regeneration, and the questions as `{ID: REASON}`, that are not reported again, by type name. Questions under `\"*\"` are dismissed for all resources. Each report has the line.";
         "lint": Object(&LINT) => "Findings that should warn or fail the run.";
     }
     PROVIDER: "The provider as a whole." {

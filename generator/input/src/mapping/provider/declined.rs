@@ -1,4 +1,4 @@
-//! Parses `declined` in the mapping: the offers of a regeneration, and the findings that the author has dismissed.
+//! Parses `declined` in the mapping: the offers of a regeneration, and the questions that the author has dismissed.
 
 use super::hooks::HooksMapping;
 use crate::mapping::Placed;
@@ -7,8 +7,8 @@ use crate::source::{Position, Tree};
 
 /// Stands for all resources.
 const ALL: &str = "*";
-const FINDING: &str = "a finding with its reason, as in `{key.missing/id: REASON}`";
-const ELEMENT: &str = "an offer as its note names it, or a finding with its reason";
+const FINDING: &str = "a question with its reason, as in `{key.missing/id: REASON}`";
+const ELEMENT: &str = "an offer as its note names it, why the finding its reason";
 
 impl Reader<'_> {
     /// `declined: {drink: [size-5c1e, {state.gone: a deleted drink can be restored}]}`

@@ -13,6 +13,8 @@ mod proposals;
 mod split;
 mod unworkable;
 
+pub(crate) use proposals::why_held_back;
+
 use crate::audit::Audit;
 use crate::diagnostic::Sink;
 use crate::infer::{Proposal, real_create, safety, second_paths};

@@ -232,15 +232,19 @@ fn lower_if_confident(
 /// Returns why the resource is only a candidate.
 fn add_candidate(name: &str, resource: Resource, provider: &mut Provider) -> String {
     let Resource { at, doubts, .. } = resource;
-    let gravest = doubts.iter().min_by_key(|doubt| doubt.confidence);
-    let because = format!(
-        "confidence is {}, because {}; `{}` under `resources` confirms it",
-        Confidence::despite(&doubts).as_str(),
-        gravest.map_or("", |doubt| &doubt.because),
-        line(name, &at)
-    );
-    provider
-        .candidates
-        .insert(name.to_owned(), Candidate { at, doubts });
+    let candidate = Candidate { at, doubts };
+    let because = why_held_back(name, &candidate);
+    provider.candidates.insert(name.to_owned(), candidate);
     because
+}
+
+/// The reason for which the operations of a candidate are skipped.
+pub fn why_held_back(name: &str, Candidate { at, doubts }: &Candidate) -> String {
+    let gravest = doubts.iter().min_by_key(|doubt| doubt.confidence);
+    format!(
+        "confidence is {}, because {}; `{}` under `resources` confirms it",
+        Confidence::despite(doubts).as_str(),
+        gravest.map_or("", |doubt| &doubt.because),
+        line(name, at)
+    )
 }

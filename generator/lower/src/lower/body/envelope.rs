@@ -220,8 +220,10 @@ pub fn warn_possible_envelope(
             "the `{resource}` object may be wrapped in `{name}` in the response of `{}`",
             read.call()
         );
+        let mut warning = Diagnostic::warning(Code::Envelope, message);
+        warning.subjects = vec![format!("{resource}.{name}")];
         sink.push(
-            Diagnostic::warning(Code::Envelope, message)
+            warning
                 .at(&possible.schema, "treated as an ordinary property")
                 .help(format!(
                     "if so, write {} in the mapping; otherwise write {}",

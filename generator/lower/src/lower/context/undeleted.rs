@@ -54,6 +54,7 @@ impl WithoutDelete {
             ),
         };
         let mut warning = Diagnostic::warning(Code::NoDelete, message);
+        warning.subjects = all.iter().map(|(name, _)| name.clone()).collect();
         for (name, create) in all.iter().take(MAX_LABELS) {
             let label = match all.len() {
                 1 => "objects created here are never deleted".to_owned(),

@@ -41,6 +41,7 @@ pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), s
         ),
     )
     .at(&create.position, label);
+    diagnostic.subjects = vec![resource.clone()];
     if let Some(stated) = stated {
         diagnostic = diagnostic.at(&stated.position, "not found here either");
     }

@@ -100,6 +100,16 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
 
 /// Parses a doubt's alternative, which the model stores as YAML, into a suggestion for the resource's entry.
 fn parse_suggestion(entry: &str, alternative: &str) -> Option<Suggestion> {
+    let settings = settings_of(alternative)?.into_iter();
+    Some(
+        settings.fold(Suggestion::resource(entry), |line, (key, value)| {
+            line.set(&key, value)
+        }),
+    )
+}
+
+/// The keys that an alternative sets.
+pub fn settings_of(alternative: &str) -> Option<Vec<(String, Value)>> {
     fn value(json: Json) -> Value {
         match json {
             Json::Null => Value::Null,
@@ -111,10 +121,9 @@ fn parse_suggestion(entry: &str, alternative: &str) -> Option<Suggestion> {
         }
     }
     let keys: BTreeMap<String, Json> = crate::source::from_yaml(alternative).ok()?;
-    let keys = keys.into_iter();
-    Some(keys.fold(Suggestion::resource(entry), |line, (key, one)| {
-        line.set(&key, value(one))
-    }))
+    Some(Vec::from_iter(
+        keys.into_iter().map(|(key, one)| (key, value(one))),
+    ))
 }
 
 /// Warns of each mapped delete that does not identify a single object.

@@ -107,11 +107,9 @@ impl Lint<'_> {
             } else {
                 Diagnostic::warning
             };
-            sink.push(
-                diagnostic(Code::IdUntold, message)
-                    .at(&step_entry.position, "")
-                    .help(help),
-            );
+            let mut diagnostic = diagnostic(Code::IdUntold, message);
+            diagnostic.subjects = vec![name.clone()];
+            sink.push(diagnostic.at(&step_entry.position, "").help(help));
         }
     }
 

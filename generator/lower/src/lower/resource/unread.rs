@@ -75,8 +75,10 @@ pub fn report(subject: Subject<'_>, create: &Operation, noun: &str, missed: &str
     let name = &subject.proposal.name;
     let message = format!("no operation reads `{name}`, so {missed} not detected");
     let position = subject.entry.map_or(&create.position, |one| &one.position);
+    let mut warning = Diagnostic::warning(Code::NoRead, message);
+    warning.subjects = vec![name.clone()];
     sink.push(
-        Diagnostic::warning(Code::NoRead, message)
+        warning
             .at(position, format!("the {noun} created here cannot be read"))
             .help(
                 "if a list returns it, name that operation as the `list` of the entry's `read`, with the properties \

@@ -1,10 +1,10 @@
 //! Prints the coverage report for a terminal, or as Markdown for a pull request.
 
 use super::{Counts, Coverage, Status};
-use crate::model::{Confidence, Doubt};
+use crate::model::Confidence;
 use crate::report::one_line;
 
-/// The most lines of each list that are printed without `--verbose`.
+/// The most lines of a list that are printed without `--verbose`.
 const SHOWN: usize = 10;
 
 impl Coverage {
@@ -86,66 +86,49 @@ impl Coverage {
     }
 
     fn lists(&self, all: bool, pages: Vec<String>) -> Vec<(String, Vec<String>)> {
-        let doubtful = self.types.iter().filter(|one| !one.doubts.is_empty());
         let mut lists = vec![
             (
-                "Resources to review",
-                doubtful
-                    .map(|one| format!("{}: {}", one.address, Doubt::summary(&one.doubts)))
-                    .collect(),
+                "Unused operations",
+                self.operation_lines(Status::Unused),
+                SHOWN,
             ),
-            (
-                "Not generated until the mapping lists them",
-                self.candidates
-                    .iter()
-                    .map(|(name, one)| {
-                        format!("{name}: {}  # {}", one.at, Doubt::summary(&one.doubts))
-                    })
-                    .collect(),
-            ),
-            (
-                "Likely secrets not marked sensitive",
-                self.unmarked_secrets.clone(),
-            ),
-            ("Unused operations", self.operation_lines(Status::Unused)),
-            ("Pages to review", pages),
+            ("Pages to review", pages, 0),
         ];
         if all {
-            lists.push(("Ignored operations", self.operation_lines(Status::Ignored)));
-            lists.push(("Used operations", self.operation_lines(Status::Used)));
+            lists.push((
+                "Ignored operations",
+                self.operation_lines(Status::Ignored),
+                0,
+            ));
+            lists.push(("Used operations", self.operation_lines(Status::Used), 0));
         }
-        lists.retain(|(_, lines)| !lines.is_empty());
-        let most = if all { usize::MAX } else { SHOWN };
-        let lists = lists.into_iter().map(|(title, lines)| {
+        lists.retain(|(_, lines, _)| !lines.is_empty());
+        let lists = lists.into_iter().map(|(title, lines, most)| {
+            let most = if all { usize::MAX } else { most };
             let mut shown: Vec<_> = lines.iter().take(most).map(|line| one_line(line)).collect();
-            if lines.len() > most {
-                shown.push(format!(
-                    "and {} more: `--verbose` lists all",
-                    lines.len() - most
-                ));
+            match lines.len().saturating_sub(most) {
+                0 => {}
+                _ if shown.is_empty() => shown.push("`--verbose` lists them".to_owned()),
+                more => shown.push(format!("and {more} more: `--verbose` lists all")),
             }
             (format!("{title} ({})", lines.len()), shown)
         });
         lists.collect()
     }
 
+    /// The question about a candidate has the reason, so its operations only name it.
     fn operation_lines(&self, status: Status) -> Vec<String> {
-        let operations = self.operations.iter().filter(|one| one.status == status);
-        operations
-            .map(|one| {
-                let uses: Vec<_> = one
-                    .used_by
-                    .iter()
-                    .map(|by| format!("{} of {}", by.role, by.address))
-                    .collect();
-                format!(
-                    "{} {}: {}{}",
-                    one.method,
-                    one.path,
-                    one.reason,
-                    uses.join(", ")
-                )
-            })
-            .collect()
+        let operations = self.operations.iter().zip(self.candidates_of_operations());
+        let operations = operations.filter(|(one, _)| one.status == status);
+        let lines = operations.map(|(operation, candidate)| {
+            let uses = operation.used_by.iter();
+            let uses = Vec::from_iter(uses.map(|by| format!("{} of {}", by.role, by.address)));
+            let text = match candidate {
+                Some(name) => format!("it belongs to the candidate `{name}`"),
+                None => format!("{}{}", operation.reason, uses.join(", ")),
+            };
+            format!("{} {}: {text}", operation.method, operation.path)
+        });
+        lines.collect()
     }
 }

@@ -1,7 +1,9 @@
 //! Findings: each fault of `faults.yaml` is found, and its lines work as they are printed. The drafts have mapping
 //! version 4, because version 5 repairs many of these faults by itself.
 
-use gen_lower::findings::{Entry, Findings, count, warnings};
+mod questions;
+
+use gen_lower::findings::{Entry, Findings, tally, warnings};
 use gen_lower::report::Analysis;
 use gen_lower::{Inputs, analyse};
 use gen_model::diagnostic::Sink;
@@ -70,6 +72,10 @@ fn with_properties(document: &Value, properties: &Value) -> Value {
 }
 
 fn try_analyse(document: &Value, mapping: &Value) -> Result<Analysis, String> {
+    analyse_into(document, mapping, &mut Sink::default())
+}
+
+fn analyse_into(document: &Value, mapping: &Value, sink: &mut Sink) -> Result<Analysis, String> {
     let sources = Sources::default();
     let mapping = patched(
         &json!({"version": 4, "provider": {"name": "acme"}}),
@@ -81,16 +87,15 @@ fn try_analyse(document: &Value, mapping: &Value) -> Result<Analysis, String> {
         mapping: Some(add("mapping.json", &mapping)),
         ..Inputs::default()
     };
-    let mut sink = Sink::default();
-    let (_, analysis) = analyse(sources, &inputs, &mut sink);
+    let (_, analysis) = analyse(sources, &inputs, sink);
     analysis.map_err(|_| format!("{:?}", sink.diagnostics()))
 }
 
 fn entries(document: &Value, mapping: &Value) -> Vec<Entry> {
     let analysis = try_analyse(document, mapping).unwrap();
-    let entries = Findings::new(&analysis).entries();
+    let entries = Findings::new(&analysis).audited();
     assert_eq!(
-        count(&analysis.api, &analysis.mapping, &analysis.model),
+        tally(&analysis.api, &analysis.mapping, &analysis.model).findings,
         entries.len()
     );
     entries
@@ -184,7 +189,7 @@ fn a_dismissal_needs_a_reason_and_one_without_a_finding_is_reported() {
     )
     .unwrap_err();
     assert!(
-        error.contains("the reason why the finding does not apply"),
+        error.contains("the reason why the question does not apply"),
         "{error}"
     );
 
@@ -197,20 +202,6 @@ fn a_dismissal_needs_a_reason_and_one_without_a_finding_is_reported() {
     assert_eq!(
         analysis.model,
         try_analyse(&document, &Value::Null).unwrap().model
-    );
-}
-
-#[test]
-fn a_doubt_offers_its_repair_first() {
-    let status = "{status: {type: object, readOnly: true, properties: {phase: {type: string, enum: [PROVISIONING, READY]}}}}";
-    let mut document = with_properties(&table().document, &line(status));
-    let responses = &mut document["paths"]["/kilns"]["post"]["responses"];
-    *responses = json!({"202": responses["201"]});
-    let mut analysis = try_analyse(&document, &Value::Null).unwrap();
-    Findings::new(&analysis).offer_repairs(&mut analysis.model);
-    assert_eq!(
-        analysis.model.resources["acme_kiln"].doubts[0].alternatives,
-        ["wait: {field: status.phase, done: [READY]}", "wait: none"]
     );
 }
 
