@@ -7,8 +7,8 @@ use crate::source::{Position, Tree};
 
 /// Stands for all resources.
 const ALL: &str = "*";
-const FINDING: &str = "a question with its reason, as in `{key.missing/id: REASON}`";
-const ELEMENT: &str = "an offer as its note names it, why the finding its reason";
+const QUESTION: &str = "a question with its reason, as in `{key.missing/id: REASON}`";
+const ELEMENT: &str = "an offer as its note names it, or a question with its reason";
 
 impl Reader<'_> {
     /// `declined: {drink: [size-5c1e, {state.gone: a deleted drink can be restored}]}`
@@ -29,7 +29,7 @@ impl Reader<'_> {
                         let dismissed = hooks.dismissed.entry(name.to_string()).or_default();
                         dismissed.extend(self.dismissed(element, &place));
                     }
-                    _ if is_for_all => self.reject(&place, element, FINDING),
+                    _ if is_for_all => self.reject(&place, element, QUESTION),
                     Tree::String(offer) => offers.push(offer.to_string()),
                     _ => self.reject(&place, element, ELEMENT),
                 }
@@ -44,17 +44,17 @@ impl Reader<'_> {
     }
 
     fn dismissed(&mut self, reasons: &Tree, at: &Position) -> Vec<String> {
-        let mut findings = Vec::new();
+        let mut ids = Vec::new();
         for (id, reason) in reasons.members() {
             match reason.as_str() {
-                Some(text) if !text.trim().is_empty() => findings.push(id.to_string()),
+                Some(text) if !text.trim().is_empty() => ids.push(id.to_string()),
                 _ => self.reject(
                     &at.child(id),
                     reason,
-                    "the reason why the finding does not apply",
+                    "the reason why the question does not apply",
                 ),
             }
         }
-        findings
+        ids
     }
 }
