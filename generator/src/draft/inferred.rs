@@ -12,12 +12,15 @@ use std::collections::BTreeMap;
 pub fn resources(draft: &mut Draft, analysis: &Analysis) {
     let resources = draft.root.entry("resources");
     resources
-        .introduce("Change a key to rename a resource. To drop one, move its name to `ignore`. Candidates are commented out.");
+        .introduce("Change a key to rename a resource. To drop one, move its name to `ignore`.");
     for (name, resource) in &analysis.model.resources {
         resources
             .entry(analysis.short(name))
             .entry("at")
             .text(&resource.at);
+    }
+    if !analysis.model.candidates.is_empty() {
+        resources.introduce("Candidates are commented out. They may not be resources at all.");
     }
     for (name, candidate) in &analysis.model.candidates {
         let gravest = candidate.doubts.iter().min_by_key(|one| one.confidence);
@@ -62,20 +65,20 @@ fn refresh(root: &mut Node, analysis: &Analysis) {
 
 fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
     let candidates = coverage.candidates_of_operations();
-    let is_unused = |index: usize| {
-        coverage.operations[index].status == Status::Unused && candidates[index].is_none()
-    };
+    let is_unused = |index: usize| coverage.operations[index].status == Status::Unused;
     let actions = infer::actions(
         &analysis.api,
         (0..coverage.operations.len())
             .filter(|index| {
-                is_unused(*index) && analysis.api.operations[*index].unsupported().is_none()
+                is_unused(*index)
+                    && candidates[*index].is_none()
+                    && analysis.api.operations[*index].unsupported().is_none()
             })
             .collect(),
     );
     let section = root.entry("actions");
     section.introduce("Operations that could be actions (Terraform 1.14).");
-    let mut by_tag = BTreeMap::<&str, BTreeMap<&str, Vec<String>>>::new();
+    let mut by_tag = BTreeMap::<&str, BTreeMap<String, Vec<String>>>::new();
     for (index, operation) in analysis
         .api
         .operations
@@ -92,17 +95,16 @@ fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
             None => {
                 let covered = &coverage.operations[index];
                 let by_reason = by_tag.entry(&covered.tag).or_default();
-                by_reason.entry(&covered.reason).or_default().push(call);
+                let reason = match candidates[index] {
+                    Some(name) => format!("the candidate `{name}`"),
+                    None => covered.reason.clone(),
+                };
+                by_reason.entry(reason).or_default().push(call);
             }
         }
     }
     let ignore = root.entry("ignore");
-    ignore.introduce(
-        "These candidates and operations are unused. List them here to pass `--strict`.",
-    );
-    for name in analysis.model.candidates.keys() {
-        ignore.suggest(&format!("- {}", scalar(name)));
-    }
+    ignore.introduce("These operations are unused. List them here to pass `--strict`.");
     for (tag, by_reason) in by_tag {
         for (reason, calls) in by_reason {
             ignore.remark(&format!("{tag}: {reason}."));

@@ -114,16 +114,21 @@ fn a_draft_counts_its_questions_and_leaves_them_to_the_review() {
 #[test]
 fn text_of_the_document_stays_text_in_a_question_and_a_remark() {
     let hostile = "x\u{1b}[2J\n# heading";
-    let mut document = kilns(json!({}));
-    let body =
-        &mut document["paths"]["/kilns"]["post"]["requestBody"]["content"]["application/json"];
-    body["example"] = json!({hostile: 1});
-    body["schema"]["required"] = json!(["name", format!("y{hostile}")]);
+    let phase = json!({"type": "string", "enum": ["PROVISIONING", "READY", hostile]});
+    let burner = json!({"type": "object", "readOnly": true, "properties": {"phase": phase}});
+    let mut document = kilns(json!({"burner": burner}));
+    document["paths"]["/kilns"]["post"]["requestBody"]["content"]["application/json"]["example"] =
+        json!({hostile: 1});
     let project = project(&document);
     assert_has(&project.text("explain kiln"), &["Remarks\n  the example"]);
-    for command in ["coverage", "coverage --format markdown", "explain kiln"] {
+    for command in [
+        "coverage",
+        "coverage --format markdown",
+        "explain kiln",
+        "test",
+    ] {
         let text = project.text(command);
-        assert_has(&text, &["input.unsent", "heading"]);
+        assert_has(&text, &["state.unawaited", "heading"]);
         assert!(
             !text.contains('\u{1b}') && !text.contains("\n# heading"),
             "{text}"

@@ -1,6 +1,6 @@
 //! Spells the repairs and dismissals of questions as lines of the mapping.
 
-use super::question::{Question, Topic};
+use super::question::Question;
 use crate::audit::{ALL, Repair};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
@@ -83,12 +83,9 @@ impl Repairs {
     }
 }
 
-/// The line that dismisses a question. For a candidate, `ignore` also settles its unused operations.
+/// The line that dismisses a question.
 pub fn dismissal(group: &[&Question]) -> String {
     let first = group[0];
-    if first.topic == Topic::Candidate {
-        return format!("ignore: {}", Value::list([first.name.as_str()]));
-    }
     let names = match group.len() > MOST_NAMED {
         true => vec![ALL],
         false => group.iter().map(|one| one.name.as_str()).collect(),

@@ -87,14 +87,15 @@ impl Question {
         self.id.split_once('/').map_or("", |(_, subject)| subject)
     }
 
-    /// Takes in another report of the same fault.
-    pub fn absorb(&mut self, other: Self) {
+    /// Takes in another report of the same fault. A question keeps its id and its words rather than a remark.
+    pub fn absorb(&mut self, mut other: Self) {
+        if other.weight == Weight::Question && self.weight != Weight::Question && !self.is_finding {
+            std::mem::swap(self, &mut other);
+        }
         if other.id != self.id {
             self.aliases.push(other.id);
         }
-        if other.weight == Weight::Question {
-            self.weight = Weight::Question;
-        }
+        self.aliases.extend(other.aliases);
         for attempt in other.attempts {
             if !self.attempts.contains(&attempt) {
                 self.attempts.push(attempt);

@@ -141,9 +141,11 @@ impl Trial<'_> {
             names.contains(name) && model.resources.get(name).is_some_and(check::is_sound)
         });
         let known = BTreeSet::from_iter(self.all.iter().flat_map(keys));
+        let untracked = self.all.iter().filter(|one| is_untracked(one));
+        let untracked = BTreeSet::from_iter(untracked.map(|one| &one.type_name));
         let worsened = remaining.iter().filter(|one| {
-            let is_fault = one.is_finding || is_untracked(one);
-            is_fault && !known.contains(&(&one.type_name, &one.id))
+            one.is_finding && !known.contains(&(&one.type_name, &one.id))
+                || is_untracked(one) && !untracked.contains(&one.type_name)
         });
         let worsened = BTreeSet::from_iter(worsened.map(|one| &one.type_name));
         let remaining = BTreeSet::from_iter(remaining.iter().flat_map(keys));
@@ -174,8 +176,7 @@ fn is_untracked(question: &Question) -> bool {
 /// Without a delete, each replacement leaves the old object on the server.
 fn leaves_more_objects(before: &Resource, after: &Resource) -> bool {
     after.on_destroy == OnDestroy::Forget
-        && (before.on_destroy != OnDestroy::Forget
-            || starts_replacing(&before.attributes, &after.attributes, DEEPEST_REPAIR))
+        && starts_replacing(&before.attributes, &after.attributes, DEEPEST_REPAIR)
 }
 
 /// Whether an argument that was updated in place now forces replacement.

@@ -39,10 +39,22 @@ impl Fault {
         }
     }
 
-    /// The warning of a missing id does not know the attribute that a finding names.
+    /// The kind of the finding that reports the same fault.
+    fn kind(&self) -> Option<Kind> {
+        match self {
+            Self::NoDelete | Self::NoRead => None,
+            Self::NoId => Some(Kind::KeyMissing),
+            Self::Envelope { .. } => Some(Kind::BodyEnvelope),
+            Self::Secret { .. } => Some(Kind::SecretShown),
+        }
+    }
+
+    /// The warnings of a missing id and of an envelope do not know the attribute that a finding names.
     fn has_id(&self, id: &str) -> bool {
         match self {
-            Self::NoId => id.split('/').next() == Some(&self.id()),
+            Self::NoId | Self::Envelope { .. } => {
+                id.split('/').next() == self.kind().map(Kind::as_str)
+            }
             _ => id == self.id(),
         }
     }
@@ -119,18 +131,14 @@ impl Warned {
     }
 
     fn question(&self, model: &Provider) -> Question {
-        let (kind, repair) = match &self.fault {
-            Fault::NoDelete | Fault::NoRead => (None, None),
-            Fault::NoId => (Some(Kind::KeyMissing), None),
+        let kind = self.fault.kind();
+        let repair = match &self.fault {
+            Fault::NoDelete | Fault::NoRead | Fault::NoId => None,
             Fault::Envelope { property } => {
                 let unwrap = Value::object([("unwrap", property.as_str().into())]);
-                let repair = Repair::entry("read", unwrap);
-                (Some(Kind::BodyEnvelope), Some(repair))
+                Some(Repair::entry("read", unwrap))
             }
-            Fault::Secret { address } => {
-                let repair = Repair::rule(&[address], "sensitive", true);
-                (Some(Kind::SecretShown), Some(repair))
-            }
+            Fault::Secret { address } => Some(Repair::rule(&[address], "sensitive", true)),
         };
         let (type_name, message) = (self.type_name(model), self.message.clone());
         let topic = kind.map_or(Topic::Guess, Topic::Fault);

@@ -105,11 +105,14 @@ impl Coverage {
     pub fn candidates_of_operations(&self) -> Vec<Option<&str>> {
         let all = self.candidates.iter();
         let reasons = all.map(|(name, one)| (why_held_back(name, one), name.as_str()));
-        let reasons = BTreeMap::from_iter(reasons);
-        let operations = self.operations.iter();
-        operations
-            .map(|one| reasons.get(&one.reason).copied())
-            .collect()
+        let reasons = Vec::from_iter(reasons);
+        let candidate = |operation: &Operation| {
+            let found = reasons
+                .iter()
+                .find(|(reason, _)| operation.reason.ends_with(reason));
+            found.map(|(_, name)| *name)
+        };
+        self.operations.iter().map(candidate).collect()
     }
 }
 

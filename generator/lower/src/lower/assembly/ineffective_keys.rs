@@ -168,6 +168,8 @@ fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
         } else if key == "read" && value.as_str() == Some("always") && object.get("from").is_some()
         {
             // Mapping version 4 implies this key, but the provider's errors suggest it for all versions.
+        } else if key == "wait" && value.as_str() == Some("none") {
+            // It also answers the question whether anything should wait.
         } else if !UNCHECKED.contains(&key) || key == "description" && *at != Pointer::root() {
             all.push(place);
         }

@@ -82,6 +82,21 @@ fn a_missing_key_is_one_question_whose_dismissal_ends_its_warning() {
 }
 
 #[test]
+fn a_possible_envelope_is_one_question_whose_lines_end_its_warning() {
+    let text = include_str!("../../../../../tests/errors/G309-payload/openapi.yaml");
+    let document = line(text);
+    let (findings, codes) = ask(&document, "version: 4");
+    let entries = findings.entries();
+    assert_eq!(ids(&entries), ["body.envelope/payload"]);
+    assert!(codes.contains(&Code::Envelope));
+    for line in [&entries[0].repair[0], &entries[0].dismissal] {
+        let (findings, codes) = ask(&document, &format!("version: 4\n{line}"));
+        assert_eq!(ids(&findings.entries()), [""; 0], "{line}");
+        assert!(!codes.contains(&Code::Envelope), "{line}");
+    }
+}
+
+#[test]
 fn a_decision_is_no_question_and_declined_ends_its_warning() {
     let document = kilns(NO_DELETE);
     let (findings, codes) = ask(&document, "{}");
@@ -132,7 +147,7 @@ fn a_candidate_is_a_question_and_is_not_offered_if_it_would_lose_its_objects() {
     assert_eq!(entries[0].resources, ["acme_kiln"]);
     assert_eq!(entries[0].repair, [""; 0]);
     assert_settled(&document, &entries[0].dismissal);
-    assert_settled(&document, "declined: {kiln: [{candidate: later}]}");
+    assert_settled(&document, "ignore: [kiln]");
 
     let threshold = "generate: {confidence: high}";
     let document = with_glazes(NO_DELETE);
