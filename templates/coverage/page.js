@@ -97,6 +97,9 @@ const findings = [
 const review = () => findings.filter(one => admits(one.kind) && matches(one.name)).map(one =>
   disclosure([element("b", element("code", one.name)), element("span.badge.medium", one.kind.replace("_", " "))], one.body, true));
 
+const sheets = selected => coverage.sheets.filter(sheet => matches(...sheet)).map(([name, text]) =>
+  disclosure(element("b", element("code", name)), () => element("pre", text), name === selected));
+
 const STEPS = ["create", "plan", "update", "remove", "rename", "reference", "import", "drift", "data_source", "list", "destroy", "disappears"];
 const FAULTS = { document: "fault of the document", values: "needs other values", server: "refused by the server", parent: "fault of a parent", gen: "limit of gen" };
 const problems = result => STEPS.flatMap(step => (result.steps[step]?.failed ?? []).map(one => ({ step, ...one })));
@@ -140,6 +143,7 @@ const views = [
   ...coverage.live ? [{ name: "live", title: `Live test ${Object.keys(coverage.live.resources).length}`, filters: ["passed", "incomplete", "failed", "skipped"], rows: live }] : [],
   { name: "operations", title: `Operations ${coverage.operations.length}`, filters: STATUSES, rows: operations },
   { name: "types", title: `Types ${coverage.types.length}`, filters: ["resource", "data_source", "action", "ephemeral_resource", "high", "medium", "low"], rows: types },
+  ...coverage.sheets ? [{ name: "sheets", title: `Sheets ${coverage.sheets.length}`, filters: [], rows: sheets }] : [],
   { name: "review", title: `To review ${findings.length}`, filters: ["likely_secret", "not_generated", "doubtful"], rows: review },
 ];
 

@@ -12,6 +12,8 @@ mod unrecorded;
 mod workers;
 
 pub use coverage::coverage_page;
+#[doc(hidden)]
+pub use coverage::coverage_page_with_sheets;
 pub use page_size::PageSizes;
 pub use unrecorded::paths_of_model;
 

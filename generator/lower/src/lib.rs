@@ -10,6 +10,8 @@
 mod audit;
 pub mod check;
 mod compare;
+#[doc(hidden)]
+pub mod documented;
 pub mod evolve;
 #[doc(hidden)]
 pub mod findings;

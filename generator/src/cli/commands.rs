@@ -6,6 +6,7 @@ use clap::{Parser, Subcommand};
 const TOUR: &str = "\
 Examples:
   gen init --spec openapi.yaml           # draft mapping.yaml
+  gen review --spec openapi.yaml         # compare each resource with the document
   gen test --spec openapi.yaml           # test each resource on a mock, or with --live URL
   gen guide                              # learn to correct the mapping
   gen explain pet --spec openapi.yaml    # see why, and what to write to change it

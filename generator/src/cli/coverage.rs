@@ -4,7 +4,7 @@ use super::arguments::{Format, InputArguments, formats};
 use super::{DONE, WRONG, findings, input, report};
 use crate::examples;
 use crate::model::{Confidence, Doubt};
-use crate::render::coverage_page;
+use crate::render::coverage_page_with_sheets;
 use crate::report::{Coverage, one_line};
 use crate::view::{PageFinding, review_pages};
 use gen_lower::findings::{Entry, Findings};
@@ -72,7 +72,10 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
             findings: found.audited(),
             questions,
         }),
-        Format::Html => match coverage_page(&with_findings(coverage, &found)) {
+        Format::Html => match coverage_page_with_sheets(
+            &with_findings(coverage, &found),
+            &super::review::texts(&analysis, &found),
+        ) {
             Ok(page) => report::out(&page),
             Err(problem) => return report::problem(&problem, input.format),
         },

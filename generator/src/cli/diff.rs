@@ -3,6 +3,7 @@
 use super::arguments::{Format, InputArguments, OF_DOCUMENTS, formats};
 use super::beside::OldProvider;
 use super::proofs::{ProofArguments, Stale};
+use super::review::Reviews;
 use super::{DIFFERS, DONE, USAGE, WRONG, input, regenerate, report};
 use crate::diagnostic::Sink;
 use crate::evolve::{self, Change, Lock, changelog};
@@ -51,7 +52,8 @@ pub struct DiffArguments {
 /// new provider (`--beside`). Returns the exit code.
 pub fn diff(arguments: &DiffArguments) -> u8 {
     let input = &arguments.input;
-    let (changes, new) = match changes(arguments) {
+    let mut reviews = Reviews::open(input, arguments.new.as_deref().unwrap_or(Path::new("")));
+    let (changes, new) = match changes(arguments, &mut reviews) {
         Ok(found) => found,
         Err(code) => return code,
     };
@@ -73,6 +75,7 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         Ok(stale) => stale,
         Err(problem) => return report::problem(&problem, input.format),
     };
+    let reviews = reviews.count(input, &new.model, &folder);
     let breaking = changes.iter().filter(|change| change.breaking).count();
     report::out(&match input.format {
         Format::Text | Format::Html => {
@@ -83,6 +86,9 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
             if let Some(remaining) = remaining {
                 result["remaining"] = serde_json::json!(remaining);
             }
+            if reviews.has_record {
+                result = reviews.add_to(result);
+            }
             format!("{}\n", stale.add_to(result))
         }
         Format::Markdown => {
@@ -91,6 +97,9 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         }
     });
     if input.format != Format::Json {
+        if reviews.has_record {
+            report::out(&reviews.text(input.format));
+        }
         report::out(&stale.text(input.format));
     }
     stale.exit_code(if breaking == 0 { DONE } else { DIFFERS })
@@ -113,7 +122,7 @@ struct NewSide {
 }
 
 /// Loads both sides and compares them. Without OLD, the `--beside` provider is the old side. Fails with an exit code.
-fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, NewSide), u8> {
+fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<(Vec<Change>, NewSide), u8> {
     let input = &arguments.input;
     let old_side = arguments
         .old
@@ -122,7 +131,7 @@ fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, NewSide), u8> {
     match old_side.transpose()? {
         Some(OldSide::Model(old)) => {
             let lock = Lock::preview(*old);
-            let new = load_new(arguments, &lock).ok_or(WRONG)?;
+            let new = load_new(arguments, &lock, reviews).ok_or(WRONG)?;
             let previous = lock.previous().ok_or(WRONG)?;
             let moves = new
                 .old
@@ -134,7 +143,7 @@ fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, NewSide), u8> {
             ))
         }
         Some(OldSide::Schema(sources, number)) => {
-            let new = load_new(arguments, &input::lock(input)).ok_or(WRONG)?;
+            let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
             let old = provider_schema::read(&sources.file(number).tree, number, |name| {
                 name == new.model.name
             });
@@ -149,7 +158,7 @@ fn changes(arguments: &DiffArguments) -> Result<(Vec<Change>, NewSide), u8> {
             Ok((changes, new))
         }
         None => {
-            let new = load_new(arguments, &input::lock(input)).ok_or(WRONG)?;
+            let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
             let old = new.old.as_ref().ok_or_else(|| nothing_to_compare(input))?;
             Ok((old.changes(&new.model), new))
         }
@@ -181,10 +190,12 @@ fn load_old(path: &Path, input: &InputArguments) -> Option<OldSide> {
 }
 
 /// Reads the model file NEW, or else builds the model from the OpenAPI document as regenerating with `lock` would.
-fn load_new(arguments: &DiffArguments, lock: &Lock) -> Option<NewSide> {
+fn load_new(arguments: &DiffArguments, lock: &Lock, reviews: &mut Reviews) -> Option<NewSide> {
     let input = &arguments.input;
     let Some(path) = &arguments.new else {
-        let input::Understood { model, old, .. } = input::understand(input, lock, &mut Vec::new())?;
+        let compare = &mut |api: &_, _: &_, model: &_| reviews.compare(api, model);
+        let input::Understood { model, old, .. } =
+            input::understand_comparing(input, lock, compare)?;
         return Some(NewSide { model, old });
     };
     let model = read(path, input, |sources, number, sink| {

@@ -1,12 +1,36 @@
-//! `gen guide`: the first part of the manual's page on mappings.
+//! `gen guide`: prints a part of the manual.
 
 use super::{DONE, report};
 
-const PAGE: &str = include_str!("../../mapping.md");
+const MAPPING: &str = include_str!("../../mapping.md");
+const REVIEW: &str = include_str!("../../review.md");
 const END: &str = "<!-- end of gen guide -->";
 
-pub fn run() -> u8 {
-    let (guide, _) = PAGE.split_once(END).unwrap_or((PAGE, ""));
-    report::out(&format!("{}\n", guide.trim_end()));
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:\n  gen guide | less\n  gen guide review")]
+pub struct Arguments {
+    /// How to write a mapping, or how to review a draft
+    #[arg(value_enum, default_value = "mapping")]
+    topic: Topic,
+}
+
+#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+pub enum Topic {
+    Mapping,
+    Review,
+}
+
+pub fn run(arguments: &Arguments) -> u8 {
+    report::out(&text(arguments.topic));
     DONE
+}
+
+/// The part of the topic's page that needs no other page.
+pub fn text(topic: Topic) -> String {
+    let page = match topic {
+        Topic::Mapping => MAPPING,
+        Topic::Review => REVIEW,
+    };
+    let (guide, _) = page.split_once(END).unwrap_or((page, ""));
+    format!("{}\n", guide.trim_end())
 }

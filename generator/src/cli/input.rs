@@ -57,6 +57,15 @@ pub fn understand(
     run(input, lock, read, |_, _| {}, &mut |_, _, _| {})
 }
 
+/// Like [`understand`], and shows the API and the model to `review`.
+pub fn understand_comparing(
+    input: &InputArguments,
+    lock: &Lock,
+    review: Review<'_>,
+) -> Option<Understood> {
+    run(input, lock, &mut Vec::new(), |_, _| {}, review)
+}
+
 /// Like [`understand`], and also checks a new provider's name. `inspect` sees the parsed API and mapping.
 pub fn understand_with(
     input: &InputArguments,

@@ -22,11 +22,14 @@ mod proofs;
 mod provider;
 mod regenerate;
 mod report;
+mod review;
 mod rust_code;
 mod sdk;
+mod skill;
 mod stubs;
 mod test;
 mod watch;
+mod whole_file;
 mod yaml_file;
 
 pub use commands::{Arguments, Command};
@@ -48,12 +51,16 @@ const DIFFERS: u8 = 3;
 const INSTALL: &str = "install";
 const UNINSTALL: &str = "uninstall";
 const GUIDE: &str = "guide";
+const REVIEW: &str = "review";
+const SKILL: &str = "skill";
 
 /// The order in `gen --help`: the commands of the README's tour come first.
-const ORDER: [&str; 16] = [
+const ORDER: [&str; 18] = [
     "init",
+    REVIEW,
     "test",
     GUIDE,
+    SKILL,
     "explain",
     "coverage",
     INSTALL,
@@ -103,8 +110,14 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
             own,
         )?));
     }
-    if matches.subcommand_matches(GUIDE).is_some() {
-        return Ok(guide::run());
+    if let Some(own) = matches.subcommand_matches(GUIDE) {
+        return Ok(guide::run(&guide::Arguments::from_arg_matches(own)?));
+    }
+    if let Some(own) = matches.subcommand_matches(REVIEW) {
+        return Ok(review::run(&review::Arguments::from_arg_matches(own)?));
+    }
+    if let Some(own) = matches.subcommand_matches(SKILL) {
+        return Ok(skill::run(&skill::Arguments::from_arg_matches(own)?));
     }
     Ok(match Arguments::from_arg_matches(&matches)?.command {
         Command::Provider(arguments) => provider::run(&arguments, commit),
@@ -129,17 +142,20 @@ fn command() -> clap::Command {
     let install = install.about("Install the provider for `terraform init`, without Rust");
     let uninstall = uninstall::Arguments::augment_args(clap::Command::new(UNINSTALL));
     let uninstall = uninstall.about("Remove the packages of a provider that `gen install` wrote");
-    let guide = clap::Command::new(GUIDE)
-        .about("Print a short guide to writing a mapping")
-        .after_help("Example:\n  gen guide | less");
+    let guide = guide::Arguments::augment_args(clap::Command::new(GUIDE));
+    let guide = guide.about("Print a short guide to writing a mapping, or to reviewing a draft");
+    let review = review::Arguments::augment_args(clap::Command::new(REVIEW));
+    let review = review.about("Show what each resource will do, beside what the document says");
+    let skill = skill::Arguments::augment_args(clap::Command::new(SKILL));
+    let skill = skill.about("Write the instructions with which a coding assistant reviews a draft");
     let without_old_provider = |command: clap::Command| {
         let refuse = |_: &str| {
             Err::<PathBuf, _>("this command works on all generated types, without an old provider")
         };
         command.mut_arg("beside", |beside| beside.hide(true).value_parser(refuse))
     };
-    let mut all = Arguments::command().subcommands([install, uninstall, guide]);
-    for name in ["coverage", "explain", "mock", "test"] {
+    let mut all = Arguments::command().subcommands([install, uninstall, guide, review, skill]);
+    for name in ["coverage", "explain", "mock", REVIEW, "test"] {
         all = all.mut_subcommand(name, without_old_provider);
     }
     for (position, name) in ORDER.into_iter().enumerate() {

@@ -7,7 +7,7 @@ use crate::files::Problem;
 use crate::model::Provider;
 use gen_live::Record;
 use serde_json::{Value as Json, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 pub const FILE: &str = "live.record.yaml";
@@ -50,6 +50,17 @@ pub fn hook_code(model: &Provider, folder: &Path, type_name: &str) -> Option<Str
         modules.push("before_request".to_owned());
     }
     super::rust_code::of_modules(&folder.join("src/hooks"), &modules)
+}
+
+/// The resources that have passed the live test as they are now. `None` without a record that can be used.
+pub fn proven(input: &InputArguments, model: &Provider, folder: &Path) -> Option<BTreeSet<String>> {
+    let record = read_record(&record_path(input, folder)).ok()?;
+    let stale = record.stale(model, &|name| hook_code(model, folder, name));
+    let unknown = BTreeSet::from_iter(record.without_digests());
+    let is_proven = |name: &&String| {
+        record.has_passed(name) && !stale.contains_key(*name) && !unknown.contains(name)
+    };
+    Some(model.resources.keys().filter(is_proven).cloned().collect())
 }
 
 /// The proofs that no longer hold.

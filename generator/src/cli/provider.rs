@@ -5,6 +5,7 @@ use super::input::{self, Understood};
 use super::progress::Progress;
 use super::proofs::Stale;
 use super::regenerate::{self, Changelog};
+use super::review::{Counts, Reviews};
 use super::stubs::{self, Stubs};
 use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
 use crate::diagnostic::Sink;
@@ -44,6 +45,10 @@ fn generate_once(
 ) -> u8 {
     let mut document = None;
     let mut findings = gen_lower::findings::Tally::default();
+    let mut reviews = Reviews::open(
+        &arguments.input,
+        arguments.out.as_deref().unwrap_or(Path::new("")),
+    );
     let understood = match &arguments.model {
         Some(path) => regenerate::replayed(path, &arguments.input, &lock),
         None => input::understand_reviewed(
@@ -56,7 +61,10 @@ fn generate_once(
                     .tests
                     .then(|| test_document(api, files::MARKER));
             },
-            &mut |api, mapping, model| findings = gen_lower::findings::tally(api, mapping, model),
+            &mut |api, mapping, model| {
+                findings = gen_lower::findings::tally(api, mapping, model);
+                reviews.compare(api, model);
+            },
         ),
     };
     let Some(Understood {
@@ -109,6 +117,7 @@ fn generate_once(
             changes: &changes,
             findings,
             stale: &stale,
+            reviews: reviews.count(&arguments.input, &model, &folder),
         };
         output_crate(arguments, &model, document, news, changelog, &folder, &sdk)
             .map(|code| stale.exit_code(code))
@@ -126,6 +135,7 @@ struct News<'a> {
     changes: &'a [Change],
     findings: gen_lower::findings::Tally,
     stale: &'a Stale,
+    reviews: Counts,
 }
 
 /// Renders the crate, and prints, compares or writes it.
@@ -137,6 +147,7 @@ fn output_crate(
         changes,
         findings,
         stale,
+        reviews,
     }: News<'_>,
     changelog: &mut Changelog,
     folder: &Path,
@@ -166,6 +177,7 @@ fn output_crate(
     if !changes.is_empty() {
         summary += &format!("{}: {}\n", changelog::FILE, regenerate::tally(changes));
     }
+    summary += &reviews.text(Format::Text);
     summary += &stale.text(Format::Text);
     if arguments.check {
         let mut comparison = Comparison::new(folder)?.or_recorded(paths_of_model)?;
@@ -182,7 +194,7 @@ fn output_crate(
             }
             Format::Json => report::out(&format!(
                 "{}\n",
-                stale.add_to(serde_json::json!({ "differences": differences }))
+                reviews.add_to(stale.add_to(serde_json::json!({ "differences": differences })))
             )),
         }
         return Ok(if differences.is_empty() {
@@ -232,7 +244,7 @@ fn output_crate(
                 "removed": written.removed,
                 "unchanged": written.unchanged,
             });
-            report::out(&format!("{}\n", stale.add_to(result)));
+            report::out(&format!("{}\n", reviews.add_to(stale.add_to(result))));
         }
     }
     Ok(DONE)

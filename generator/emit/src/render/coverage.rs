@@ -8,7 +8,24 @@ use handlebars::{Handlebars, no_escape};
 /// # Errors
 /// Only a bug in `gen`.
 pub fn coverage_page(coverage: &Coverage) -> Result<String, Problem> {
-    let data = serde_json::to_string(coverage).map_err(|error| Problem::bug(&error.to_string()))?;
+    coverage_page_with_sheets(coverage, &[])
+}
+
+/// `sheets` has the name and the text of each sheet of the review.
+#[doc(hidden)]
+pub fn coverage_page_with_sheets(
+    coverage: &Coverage,
+    sheets: &[(String, String)],
+) -> Result<String, Problem> {
+    #[derive(serde::Serialize)]
+    struct Data<'a> {
+        #[serde(flatten)]
+        coverage: &'a Coverage,
+        #[serde(skip_serializing_if = "<[_]>::is_empty")]
+        sheets: &'a [(String, String)],
+    }
+    let data = serde_json::to_string(&Data { coverage, sheets })
+        .map_err(|error| Problem::bug(&error.to_string()))?;
     let view = serde_json::json!({
         "provider": coverage.provider,
         // Inside a script element HTML knows no escapes, and `</script` or `<!--` would end it.

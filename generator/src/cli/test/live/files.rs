@@ -1,12 +1,13 @@
 //! Reads and writes the files of a live test: the mapping, its overlay, and the journal of objects to clean up.
 
+pub use crate::cli::whole_file::write;
+
 use super::problem;
 use crate::cli::arguments::InputArguments;
 use crate::cli::input;
 use crate::files::Problem;
 use crate::source;
 use gen_live::{self as live, Files, Journal, Store};
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use tfsdk_conventions::text::Encoding;
 
@@ -21,30 +22,6 @@ pub fn save_mapping(path: &Path, (text, overlay): &Files) -> Result<(), String> 
 fn rewrite(path: &Path, text: &str) -> Result<(), String> {
     let encoding = Encoding::of(&std::fs::read(path).unwrap_or_default());
     write(path, encoding.encode(text))
-}
-
-/// Replaces the file in one step, so that a kill leaves the old text or the new one.
-pub fn write(path: &Path, text: impl AsRef<[u8]>) -> Result<(), String> {
-    let text = text.as_ref();
-    let target = path.canonicalize().unwrap_or_else(|_| path.to_owned());
-    let replace = || {
-        let existing = std::fs::metadata(&target).ok();
-        if existing.as_ref().is_some_and(|one| !one.is_file()) {
-            return std::fs::write(&target, text);
-        }
-        let folder = target
-            .parent()
-            .filter(|folder| !folder.as_os_str().is_empty());
-        let usual = std::os::unix::fs::PermissionsExt::from_mode(0o644);
-        let mut builder = tempfile::Builder::new();
-        let mut file = builder
-            .permissions(existing.map_or(usual, |one| one.permissions()))
-            .tempfile_in(folder.unwrap_or(Path::new(".")))?;
-        file.write_all(text)?;
-        file.as_file().sync_data()?;
-        file.persist(&target).map(drop).map_err(|error| error.error)
-    };
-    replace().map_err(|error| format!("`{}` cannot be written: {error}", path.display()))
 }
 
 pub fn store(path: PathBuf) -> Store {

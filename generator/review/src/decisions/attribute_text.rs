@@ -1,0 +1,228 @@
+//! States one attribute's decisions in words. What holds for most attributes is left unsaid.
+
+use super::Managed;
+use crate::spelling::{self, first_words, name_of, word, words};
+use gen_model::model::{
+    Attribute, Change, Clear, Equality, Fact, Kind, Literal, Presence, Reset, Returned, Sent,
+    Validator,
+};
+use tfsdk_conventions::{fold, secret};
+
+const MOST_VALUES: usize = 12;
+
+/// `list(string), required`
+pub fn kind(attribute: &Attribute) -> String {
+    let presence = match attribute.presence {
+        Presence::Required => "required",
+        Presence::Optional | Presence::OptionalComputed => "optional",
+        Presence::Computed => "computed",
+        Presence::Constant => "constant",
+    };
+    let variant = if attribute.is_form() { " variant" } else { "" };
+    format!("{}{variant}, {presence}", type_name(&attribute.kind))
+}
+
+fn type_name(kind: &Kind) -> String {
+    match kind {
+        Kind::String | Kind::Scalar(_) => "string".to_owned(),
+        Kind::Integer => "integer".to_owned(),
+        Kind::Number => "number".to_owned(),
+        Kind::Boolean => "bool".to_owned(),
+        Kind::Json => "json".to_owned(),
+        Kind::Dynamic => "dynamic".to_owned(),
+        Kind::Object(_) => "object".to_owned(),
+        Kind::List(element) => format!("list({})", type_name(element)),
+        Kind::Set(element) => format!("set({})", type_name(element)),
+        Kind::Map(element) => format!("map({})", type_name(element)),
+    }
+}
+
+/// `chain` ends with the attribute. A member does not repeat what the objects around it state.
+pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec<String> {
+    let Some((attribute, outer)) = chain.split_last() else {
+        return Vec::new();
+    };
+    let mut details = Vec::new();
+    if attribute.presence != Presence::Computed {
+        details.extend(absence(managed, address, attribute));
+        if !outer.iter().any(|object| object.replaces) {
+            details.extend(replacement(attribute));
+        }
+        if outer.iter().all(|object| object.sent == Sent::Always) {
+            details.extend(sending(managed, address, attribute));
+        }
+        details.extend(attribute.validators.iter().filter_map(validator));
+    }
+    let is_read = managed.resource.operations.read.is_some();
+    if is_read
+        && outer
+            .iter()
+            .all(|object| object.returned == Returned::Always)
+    {
+        details.extend(reading(managed, address, attribute));
+    }
+    details.extend(places(address, attribute));
+    if attribute.sensitive {
+        details.push("sensitive".to_owned());
+    }
+    if attribute.write_only {
+        details.push("write-only".to_owned());
+    }
+    details
+}
+
+/// What happens while it is not configured.
+fn absence(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<String> {
+    let name = address.rsplit('.').next().unwrap_or(address);
+    let is_secret = attribute.sensitive || secret::is_likely(name);
+    let value = |value: &Literal| match value {
+        Literal::String(_) | Literal::Json(_) if is_secret => "(hidden)".to_owned(),
+        _ => spelling::literal(value),
+    };
+    let mut details = Vec::new();
+    if let Some(source) = managed.resource.from_provider.get(address) {
+        return vec![format!("defaults to the provider's {source}")];
+    }
+    match (&attribute.default, attribute.effective_reset()) {
+        (Some(constant), _) if attribute.presence == Presence::Constant => {
+            details.push(format!("is {}", value(constant)))
+        }
+        (Some(default), _) => details.push(format!("default {}", value(default))),
+        (None, Some(Reset::To(default))) => details.push(format!("default {}", value(default))),
+        (None, Some(_)) if attribute.is_enforced() => details.push("default false".to_owned()),
+        (None, Some(Reset::Server | Reset::Null)) => details.push("server's default".to_owned()),
+        (None, None) if attribute.presence == Presence::OptionalComputed => {
+            details.push("kept when removed".to_owned())
+        }
+        (None, Some(Reset::Empty) | None) => {}
+    }
+    match attribute.clear {
+        Clear::ByBody => {}
+        Clear::Null => details.push("removal sends null".to_owned()),
+        Clear::AlwaysNull => details.push("null is sent while it is unset".to_owned()),
+        Clear::Empty => details.push("removal sends an empty value".to_owned()),
+        Clear::Omit => details.push("removal only omits it".to_owned()),
+    }
+    details
+}
+
+fn replacement(attribute: &Attribute) -> Option<String> {
+    if attribute.replaces {
+        return Some("replaces".to_owned());
+    }
+    let any_of = |values: &[String]| match values {
+        [] => "any value".to_owned(),
+        values => words(values),
+    };
+    let changes = attribute.replaces_when.iter().map(|change| match change {
+        Change::Shrinks => "shrinks".to_owned(),
+        Change::Grows => "grows".to_owned(),
+        Change::Set => "is set".to_owned(),
+        Change::Unset => "is unset".to_owned(),
+        Change::Between { from, to } => format!("goes from {} to {}", any_of(from), any_of(to)),
+    });
+    let changes = Vec::from_iter(changes).join(" or ");
+    (!changes.is_empty()).then(|| format!("replaces when it {changes}"))
+}
+
+fn sending(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option<String> {
+    let names = |input: &str| {
+        input == address
+            || input
+                .strip_prefix(address)
+                .is_some_and(|rest| rest.starts_with('.'))
+    };
+    let mut follow_ups = managed.resource.operations.then.iter();
+    if let Some(then) = follow_ups
+        .find(|then| then.edited() == Some(address) || then.carried().into_iter().any(names))
+    {
+        let call = spelling::call(then.call.method.as_str(), &then.call.path);
+        return Some(format!("sent by {call}"));
+    }
+    let is_parameter = managed.requests().any(|call| call.inputs().any(names));
+    match attribute.sent {
+        Sent::Always => None,
+        Sent::OnCreate if attribute.replaces || attribute.presence == Presence::Constant => None,
+        Sent::OnCreate => Some("only the create sends it".to_owned()),
+        Sent::OnUpdate => Some("only the update sends it".to_owned()),
+        Sent::Never if is_parameter => None,
+        Sent::Never => Some("never sent".to_owned()),
+    }
+}
+
+fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<String> {
+    let mut details = Vec::new();
+    let is_key = managed.resource.import.iter().any(|key| key == address);
+    match (attribute.returned, attribute.presence) {
+        (Returned::Always, _) | (_, Presence::Constant) => {}
+        (Returned::Never, Presence::Computed) => details.push("not in reads".to_owned()),
+        (Returned::Never, _) if is_key => {}
+        (Returned::Never, _) => details.push("never read back".to_owned()),
+    }
+    if managed
+        .resource
+        .owns_listed
+        .iter()
+        .any(|name| name == address)
+    {
+        details.push("leaves the elements of others".to_owned());
+    }
+    if attribute.presence == Presence::Computed {
+        return details;
+    }
+    match &attribute.equality {
+        Equality::Exact | Equality::Json => {}
+        Equality::Form(format) => details.push(format!("compared as {}", name_of(format))),
+        Equality::KeyedBy(key) | Equality::MatchedBy(key) => {
+            details.push(format!("elements matched by {}", word(key)))
+        }
+        other => details.push(format!("compared as {}", name_of(other))),
+    }
+    if attribute.is(Fact::AcceptsSimilar) {
+        details.push("a similar value is no drift".to_owned());
+    }
+    details
+}
+
+/// Where the API has it, if not under its own name.
+fn places(address: &str, attribute: &Attribute) -> Vec<String> {
+    let name = address.rsplit('.').next().unwrap_or(address);
+    let mut details = Vec::new();
+    let has_place = !attribute.wire.is_empty() && !attribute.inline && !attribute.whole;
+    if !attribute.sent_at.is_empty() && attribute.sent_at != attribute.wire {
+        details.push(format!(
+            "sent at {}, read at {}",
+            word(&attribute.sent_at),
+            word(&attribute.wire)
+        ));
+    } else if has_place && fold(&attribute.wire) != fold(name) {
+        details.push(format!("at {}", word(&attribute.wire)));
+    }
+    let [read, sent] = attribute.wire_forms();
+    details.extend(sent.map(|encoding| format!("sent as {encoding}")));
+    details.extend(read.map(|encoding| format!("read as {encoding}")));
+    details
+}
+
+/// Only those that can make an argument unusable, or that show what it means.
+fn validator(validator: &Validator) -> Option<String> {
+    Some(match validator {
+        Validator::OneOf(values) => format!("one of {}", first_words(values, MOST_VALUES)),
+        Validator::Pattern(pattern) => format!("matches {}", spelling::quoted(pattern)),
+        Validator::AtLeast(bound) => format!("at least {bound}"),
+        Validator::AtMost(bound) => format!("at most {bound}"),
+        Validator::LengthAtMost(bound) => format!("at most {bound} characters"),
+        Validator::SizeAtMost(bound) => format!("at most {bound} elements"),
+        Validator::OnlyWith { attribute, values } => {
+            format!("only if {attribute} is {}", words(values))
+        }
+        Validator::NeededWith { attribute, values } => {
+            format!("required if {attribute} is {}", words(values))
+        }
+        Validator::Requires(others) => format!("requires {}", words(others)),
+        Validator::ConflictsWith(others) => {
+            format!("conflicts with {}", first_words(others, MOST_VALUES))
+        }
+        _ => return None,
+    })
+}

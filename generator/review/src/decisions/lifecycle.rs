@@ -1,0 +1,332 @@
+//! The rows of a resource's steps, and of their consequences: what is awaited, what is gone, and what replaces.
+
+use super::{About, Decided, Managed, request};
+use crate::sheet::{Label, Row, Weight};
+use crate::spelling::{self, first_words, word, words};
+use gen_model::model::{
+    Attribute, Fact, LifeStep, OnConflict, OnDestroy, Presence, Resource, Returned, Sign, Then,
+    Wait, When,
+};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
+
+/// The most names in a row that repeats what the attributes' rows state.
+const MOST_NAMES: usize = 20;
+
+pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
+    let resource = managed.resource;
+    let operations = &resource.operations;
+    let mut rows = vec![
+        create(resource),
+        read(managed),
+        update(resource),
+        destroy(resource),
+    ];
+    rows.extend(operations.then.iter().map(|then| follow_up(resource, then)));
+    if let Some(find) = &resource.find {
+        rows.push(request::row(Label::Find, "", find, Json::Null));
+    }
+    if let Some(list) = operations.list.as_ref() {
+        let mut list = request::row(Label::List, "", list, Json::Null);
+        list.row.weight = Weight::Name;
+        rows.push(list);
+    }
+    rows.extend(resource.waiting.waits.iter().map(wait));
+    rows.extend(gone(resource).map(Decided::from));
+    rows.push(import(resource).into());
+    rows.extend(settings(managed).into_iter().map(Decided::from));
+    rows
+}
+
+fn is_awaited(resource: &Resource, step: LifeStep) -> bool {
+    let mut waits = resource.waiting.waits.iter();
+    waits.any(|wait| wait.after.contains(&step))
+}
+
+fn create(resource: &Resource) -> Decided<'_> {
+    let call = &resource.operations.create;
+    let extra = json!([resource.on_conflict, resource.element]);
+    let mut decided = request::row(Label::Create, "", call, extra);
+    let mut details = Vec::new();
+    if let Some(element) = &resource.element {
+        decided.row.details.clear();
+        details.push(format!(
+            "writes the parent back with one more element in {}",
+            word(&element.at)
+        ));
+    }
+    match resource.on_conflict {
+        OnConflict::Adopt => details.push("adopts an object that exists".to_owned()),
+        OnConflict::Error => details.push("fails if the object exists".to_owned()),
+        OnConflict::AsAnswered => {}
+    }
+    if !is_awaited(resource, LifeStep::Create) {
+        details.push("nothing is awaited".to_owned());
+    }
+    decided.row.add_details(details);
+    decided
+}
+
+fn read(managed: Managed<'_>) -> Decided<'_> {
+    let Some(call) = &managed.resource.operations.read else {
+        let text =
+            "none: the object is never read back, shows no drift, and is never found to be gone";
+        return Row::new(Label::Read, "", text).deciding(Json::Null).into();
+    };
+    let from_list = Fact::RefreshesFromList.is_among(&managed.resource.reasons);
+    let mut decided = request::row(Label::Read, "", call, json!(from_list));
+    if from_list {
+        decided
+            .row
+            .add_details(["a refresh uses the list".to_owned()]);
+    }
+    decided
+}
+
+fn update(resource: &Resource) -> Decided<'_> {
+    let Some(call) = &resource.operations.update else {
+        return Row::new(Label::Update, "", "none")
+            .deciding(Json::Null)
+            .into();
+    };
+    let keeps_omitted = Fact::KeepsOmitted.is_among(&resource.reasons);
+    let extra = json!([keeps_omitted, resource.max_properties()]);
+    let mut decided = request::row(Label::Update, "", call, extra);
+    if resource.element.is_some() {
+        decided.row.details = vec!["writes the parent back with the changed element".to_owned()];
+    }
+    if keeps_omitted {
+        decided
+            .row
+            .add_details(["expects the server to keep what it omits".to_owned()]);
+    }
+    if let Some(most) = resource.max_properties() {
+        decided
+            .row
+            .add_details([format!("at most {most} of them in a request")]);
+    }
+    decided
+}
+
+fn destroy(resource: &Resource) -> Decided<'_> {
+    let decision = json!([resource.on_destroy, resource.protected_by]);
+    let text = match (&resource.on_destroy, &resource.operations.delete) {
+        (OnDestroy::Delete, Some(call)) => {
+            let mut decided = request::row(Label::Destroy, "", call, decision);
+            if resource.element.is_some() {
+                decided.row.details = vec!["writes the parent back without the element".to_owned()];
+            }
+            decided.row.add_details(protection(resource));
+            return decided;
+        }
+        (OnDestroy::Error, _) => "fails, and the object stays on the server".to_owned(),
+        (OnDestroy::Reset(values), _) => {
+            let values = values.iter().map(|(name, value)| {
+                let is_secret = resource
+                    .attributes
+                    .get(name)
+                    .is_some_and(|attribute| attribute.sensitive);
+                match is_secret {
+                    true => format!("{name} = (hidden)"),
+                    false => format!("{name} = {}", spelling::literal(value)),
+                }
+            });
+            format!(
+                "updates the object to {}",
+                Vec::from_iter(values).join(", ")
+            )
+        }
+        (OnDestroy::Forget | OnDestroy::Delete, _) => {
+            "sends nothing: the object stays on the server".to_owned()
+        }
+    };
+    let row = Row::new(Label::Destroy, "", &text).deciding(decision);
+    row.with_details(protection(resource)).into()
+}
+
+fn protection(resource: &Resource) -> Option<String> {
+    let attribute = &resource.protected_by;
+    (!attribute.is_empty()).then(|| format!("only while {attribute} is false"))
+}
+
+fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
+    let subject = format!(
+        "{} {}",
+        then.call.method.as_str(),
+        request::filled_path(&then.call)
+    );
+    // Their order matters too.
+    let position = resource
+        .operations
+        .then
+        .iter()
+        .position(|other| other == then);
+    let mut decided = request::row(
+        Label::Then,
+        &subject,
+        &then.call,
+        json!([then.when, position]),
+    );
+    let occasion = match (then.supplied(), then.edited(), then.when) {
+        ([_, ..], _, _) => format!("after each read, for {}", words(then.supplied())),
+        (_, Some(set), _) => format!("for single elements of {set}"),
+        (_, _, When::Create) => "after the create".to_owned(),
+        (_, _, When::Update) => "in an update".to_owned(),
+        (_, _, When::Either) => "after the create, and in an update".to_owned(),
+        (_, _, When::BeforeDelete) => "before the delete".to_owned(),
+        (_, _, When::Delete) => "after the delete".to_owned(),
+    };
+    decided.row.details.insert(0, occasion);
+    decided
+}
+
+fn wait(wait: &Wait) -> Decided<'_> {
+    let steps = Vec::from_iter(wait.after.iter().map(|step| step.as_str())).join(", ");
+    let polled = match &wait.sign {
+        Sign::Attribute(name) => format!("the object's {}", word(name)),
+        Sign::Gone => "the object until it is gone".to_owned(),
+        Sign::Header(name) => format!("the task at the URL in the header {}", word(name)),
+        Sign::Answer(place) => format!("the task at the URL in {}", word(place)),
+        Sign::Path(path) => format!("the task at {}", spelling::call("GET", path)),
+    };
+    let mut details = Vec::new();
+    if !wait.field.is_empty() {
+        details.push(format!("its state is in {}", word(&wait.field)));
+    }
+    for (outcome, states) in [("done", &wait.done), ("failed", &wait.fail)] {
+        if !states.is_empty() {
+            details.push(format!("{outcome}: {}", words(states)));
+        }
+    }
+    let mut decision = wait.clone();
+    decision.done.sort();
+    decision.fail.sort();
+    let row = Row::new(
+        Label::Wait,
+        &steps,
+        &format!("after {steps}: polls {polled}"),
+    );
+    Decided {
+        row: row.deciding(json!(decision)).with_details(details),
+        about: match &wait.sign {
+            Sign::Path(path) => About::Task(path),
+            _ => About::Nothing,
+        },
+    }
+}
+
+fn gone(resource: &Resource) -> Option<Row> {
+    let steps = resource.operations.steps();
+    let read = steps[1]?;
+    let mut signs = vec!["404".to_owned(), "410".to_owned()];
+    let responses = steps.iter().flatten().flat_map(|call| &call.gone);
+    let responses = BTreeSet::from_iter(responses.map(|gone| (gone.status, &gone.body)));
+    for (status, body) in &responses {
+        signs.push(match body.as_str() {
+            "" => status.to_string(),
+            body => format!("{status} with {body}"),
+        });
+    }
+    if !read.among.is_empty() {
+        signs.push("a list without it".to_owned());
+    }
+    let mark = resource.soft_delete.as_ref();
+    let mark = mark.map(|mark| (&mark.field, BTreeSet::from_iter(&mark.values)));
+    match &mark {
+        Some((field, values)) if values.is_empty() => {
+            signs.push(format!("any value in {}", word(field)))
+        }
+        Some((field, values)) => signs.push(format!("{} is one of {}", word(field), words(values))),
+        None => {}
+    }
+    let mut row = Row::new(Label::Gone, "", &signs.join(", ")).deciding(json!([responses, mark]));
+    if mark.is_none() {
+        row.add_details(["no value of the object means gone".to_owned()]);
+    }
+    Some(row)
+}
+
+fn import(resource: &Resource) -> Row {
+    let formats = &resource.state.import_formats;
+    let keys = resource.import.iter().map(|name| format!("{{{name}}}"));
+    let text = match (formats.is_empty(), resource.import.is_empty()) {
+        _ if resource.operations.read.is_none() => "not possible".to_owned(),
+        (false, _) => words(formats),
+        (true, false) => Vec::from_iter(keys).join("/"),
+        (true, true) => "a singleton, without an id".to_owned(),
+    };
+    Row::new(Label::Import, "", &text).deciding(json!([resource.import, formats]))
+}
+
+/// A row for each setting that most resources lack.
+fn settings(managed: Managed<'_>) -> Vec<Row> {
+    let (resource, waiting) = (managed.resource, &managed.resource.waiting);
+    let mut rows = Vec::new();
+    let mut add = |subject: &str, text: String, decision: Json| {
+        rows.push(Row::new(Label::Settings, subject, &text).deciding(decision));
+    };
+    if !resource.hooks.is_empty() {
+        let text = format!(
+            "hand-written hooks may change all of this: {}",
+            words(&resource.hooks)
+        );
+        add("hooks", text, json!(resource.hooks));
+    }
+    if !waiting.lock.is_empty() {
+        let text = format!("writes take turns by {}", word(&waiting.lock));
+        add("lock", text, json!(waiting.lock));
+    }
+    if let Some(consistency) = &waiting.consistency {
+        let text = format!(
+            "a new object may be missing for {} ms",
+            consistency.read_retry
+        );
+        add("consistency", text, json!(consistency));
+    }
+    if !waiting.timeouts.is_empty() {
+        let timeouts = waiting.timeouts.iter();
+        let timeouts = timeouts.map(|(step, seconds)| format!("{} {seconds} s", step.as_str()));
+        let text = format!("timeouts: {}", Vec::from_iter(timeouts).join(", "));
+        let row = Row::new(Label::Settings, "timeouts", &text).deciding(json!(waiting.timeouts));
+        rows.push(row.with_weight(Weight::Minor));
+    }
+    rows
+}
+
+/// Gathers the two consequences that the rows of the attributes state one by one.
+pub fn summaries<'a>(managed: Managed<'a>, attributes: &[Decided<'a>]) -> Vec<Decided<'a>> {
+    let outermost = |test: fn(&Attribute) -> bool, except: &[String]| {
+        let found = attributes.iter().filter(|decided| match &decided.about {
+            About::Attribute(chain) => {
+                chain.iter().position(|attribute| test(attribute)) == Some(chain.len() - 1)
+            }
+            _ => false,
+        });
+        let addresses = found.map(|decided| &decided.row.subject);
+        first_words(
+            addresses.filter(|address| !except.contains(address)),
+            MOST_NAMES,
+        )
+    };
+    let replacing = outermost(
+        |attribute| attribute.replaces || !attribute.replaces_when.is_empty(),
+        &[],
+    );
+    let unread = outermost(is_unread_argument, &managed.resource.import);
+    let mut rows = Vec::new();
+    if !replacing.is_empty() {
+        let text = format!("{replacing}: a change destroys the object and creates another");
+        rows.push(Row::new(Label::Replace, "", &text).into());
+    }
+    if !unread.is_empty() && managed.resource.operations.read.is_some() {
+        let text =
+            format!("{unread}: never read back, so no drift shows and an import lacks the value");
+        rows.push(Row::new(Label::Unread, "", &text).into());
+    }
+    rows
+}
+
+fn is_unread_argument(attribute: &Attribute) -> bool {
+    attribute.returned == Returned::Never
+        && !matches!(attribute.presence, Presence::Constant | Presence::Computed)
+}

@@ -1,0 +1,86 @@
+//! The rows that state what a provider will do. They come from the model alone.
+//!
+//! `lifecycle` has a resource's steps and their consequences, `request` the details of one request, `attributes` a row
+//! for each attribute, and `provider` the servers, credentials and scopes.
+
+mod attribute_text;
+mod attributes;
+mod lifecycle;
+mod provider;
+mod request;
+
+pub use attributes::Shapes;
+pub use provider::rows as provider;
+
+use crate::sheet::{Detail, Row};
+use gen_model::model::{Attribute, Operation, Provider, Resource};
+
+/// A row, and where its evidence is.
+pub struct Decided<'a> {
+    pub row: Row,
+    pub about: About<'a>,
+}
+
+pub enum About<'a> {
+    Request(&'a Operation),
+    /// The path at which a task is polled.
+    Task(&'a str),
+    /// An attribute after those around it.
+    Attribute(Vec<&'a Attribute>),
+    /// An argument of the provider that fills parameters.
+    Scope,
+    Nothing,
+}
+
+impl From<Row> for Decided<'_> {
+    fn from(row: Row) -> Self {
+        let about = About::Nothing;
+        Self { row, about }
+    }
+}
+
+/// A resource with its provider.
+#[derive(Clone, Copy)]
+pub struct Managed<'a> {
+    pub model: &'a Provider,
+    pub type_name: &'a str,
+    pub resource: &'a Resource,
+}
+
+impl<'a> Managed<'a> {
+    pub fn all(model: &'a Provider) -> impl Iterator<Item = Self> {
+        model
+            .resources
+            .iter()
+            .map(move |(type_name, resource)| Self {
+                model,
+                type_name,
+                resource,
+            })
+    }
+
+    /// Its name without the provider's prefix.
+    pub fn name(self) -> &'a str {
+        let rest = self.type_name.strip_prefix(&self.model.name);
+        rest.and_then(|rest| rest.strip_prefix('_'))
+            .unwrap_or(self.type_name)
+    }
+
+    /// Every request that it can send, but for the polls of tasks.
+    pub fn requests(self) -> impl Iterator<Item = &'a Operation> {
+        let operations = &self.resource.operations;
+        let steps = operations.steps().into_iter().flatten();
+        steps
+            .chain(operations.then.iter().map(|then| &then.call))
+            .chain(&self.resource.find)
+            .chain(&operations.list)
+    }
+}
+
+pub fn resource<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<Decided<'a>> {
+    let attributes = attributes::rows(managed, shapes, detail);
+    let mut rows = lifecycle::rows(managed);
+    rows.extend(lifecycle::summaries(managed, &attributes));
+    rows.extend(attributes);
+    rows
+}

@@ -1,0 +1,166 @@
+//! The rows of the provider block: servers, credentials as they are sent, scopes and constant headers.
+
+use super::{About, Decided, request};
+use crate::digest;
+use crate::sheet::{Label, Row};
+use crate::spelling::{name_of, quoted, word, words};
+use gen_model::model::{Authentication, Flow, Grant, KeyLocation, Provider};
+use serde_json::json;
+
+pub fn rows(model: &Provider) -> Vec<Decided<'_>> {
+    let mut rows = Vec::from_iter(servers(model).into_iter().map(Decided::from));
+    for (scheme, decision) in model.authentication.iter().zip(digest::credentials(model)) {
+        let row = Row::new(Label::Credential, scheme.name(), &credential(model, scheme));
+        rows.push(row.deciding(decision).into());
+    }
+    rows.extend(credentials_together(model).map(Decided::from));
+    for name in model.parameters.keys() {
+        let text = format!("{name}: set once in the provider block, for each resource that has it");
+        rows.push(Decided {
+            row: Row::new(Label::Scope, name, &text).deciding(json!(name)),
+            about: About::Scope,
+        });
+    }
+    for (name, value) in &model.headers {
+        let text = format!(
+            "every request has {}: {}",
+            word(name),
+            request::constant(name, value)
+        );
+        rows.push(
+            Row::new(Label::Header, name, &text)
+                .deciding(json!(value))
+                .into(),
+        );
+    }
+    if model.extensions.before_request {
+        let text = "a hand-written hook may change every request";
+        rows.push(
+            Row::new(Label::Settings, "hooks", text)
+                .deciding(json!(true))
+                .into(),
+        );
+    }
+    rows
+}
+
+fn servers(model: &Provider) -> Vec<Row> {
+    let others = model
+        .servers
+        .iter()
+        .map(|(name, server)| (name.as_str(), &server.default));
+    let urls = [("endpoint", &model.endpoint.default)]
+        .into_iter()
+        .chain(others);
+    let urls = urls.map(|(name, url)| {
+        let text = match url.as_str() {
+            "" => format!("{name} has no default"),
+            url => format!("{name} defaults to {}", word(&without_user(url))),
+        };
+        Row::new(Label::Server, name, &text).deciding(json!(url))
+    });
+    let variables = model.variables.iter().map(|(name, variable)| {
+        let text = match &variable.default {
+            Some(value) => format!(
+                "its variable {name} defaults to {}",
+                request::constant(name, value)
+            ),
+            None => format!("its variable {name} has no default"),
+        };
+        Row::new(Label::Server, name, &text).deciding(json!(variable.default))
+    });
+    urls.chain(variables).collect()
+}
+
+/// A URL may hold a password.
+fn without_user(url: &str) -> String {
+    let parts = url
+        .split_once("://")
+        .and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once('@')?.1)));
+    parts.map_or_else(
+        || url.to_owned(),
+        |(scheme, rest)| format!("{scheme}://{rest}"),
+    )
+}
+
+fn credential(model: &Provider, scheme: &Authentication) -> String {
+    let name = scheme.name();
+    let extension = model.extensions.schemes.get(name);
+    let sent = match scheme {
+        Authentication::ApiKey {
+            location,
+            name: key,
+            prefix,
+            ..
+        } => placed(*location, key, prefix, name),
+        Authentication::Bearer { .. } => bearer(name),
+        Authentication::Basic { .. } if extension.is_some_and(|extension| extension.digest) => {
+            "by HTTP digest authentication".to_owned()
+        }
+        Authentication::Basic {
+            username, password, ..
+        } => placed(
+            KeyLocation::Header,
+            "Authorization",
+            "Basic ",
+            &format!("base64 of {username}:{password}"),
+        ),
+        Authentication::Granted(grant) => {
+            return format!("{}: {}", words(scheme.attributes()), granted(grant));
+        }
+    };
+    format!("{}: sent {sent}", words(scheme.attributes()))
+}
+
+fn placed(location: KeyLocation, key: &str, prefix: &str, value: &str) -> String {
+    match location {
+        KeyLocation::Header => format!(
+            "as the header {}",
+            quoted(&format!("{key}: {prefix}{{{value}}}"))
+        ),
+        KeyLocation::Query => format!("in the query as {}", quoted(&format!("{key}={{{value}}}"))),
+        KeyLocation::Cookie => format!("as the cookie {}", quoted(&format!("{key}={{{value}}}"))),
+    }
+}
+
+fn bearer(value: &str) -> String {
+    placed(KeyLocation::Header, "Authorization", "Bearer ", value)
+}
+
+fn granted(grant: &Grant) -> String {
+    let mut origin = match grant.flow {
+        Flow::Command => "a token from a command".to_owned(),
+        Flow::File => "a token from a file".to_owned(),
+        _ => format!(
+            "a token by {} from {}",
+            name_of(&grant.flow),
+            word(&without_user(&grant.default_address))
+        ),
+    };
+    if !grant.scopes.is_empty() {
+        origin += &format!(
+            " with the scopes {}",
+            crate::spelling::first_words(&grant.scopes, 8)
+        );
+    }
+    let sent = match &grant.placement {
+        Some(placement) => placed(
+            placement.location,
+            &placement.name,
+            &placement.prefix,
+            "token",
+        ),
+        None => bearer("token"),
+    };
+    format!("{origin}, sent {sent}")
+}
+
+fn credentials_together(model: &Provider) -> Option<Row> {
+    let text = match (&model.authentication[..], &model.signing[..]) {
+        ([], _) => "none is sent".to_owned(),
+        ([_], _) => return None,
+        (_, []) => "any one of them is enough".to_owned(),
+        (_, sets) => format!("a request needs {}", request::alternatives(sets)),
+    };
+    Some(Row::new(Label::Credential, "", &text))
+}

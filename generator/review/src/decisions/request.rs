@@ -1,0 +1,210 @@
+//! The row of one request: what it sends, and how its response is read.
+
+use super::{About, Decided};
+use crate::sheet::{Label, Row};
+use crate::spelling::{self, word, words};
+use gen_model::model::{Argument, Body, IfMatch, Method, Operation, Pages, Told};
+use serde_json::{Value as Json, json};
+use tfsdk_conventions::{fold, secret};
+
+/// `extra` has further decisions that the row states.
+pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) -> Decided<'a> {
+    let row = Row::new(
+        label,
+        subject,
+        &spelling::call(call.method.as_str(), &call.path),
+    )
+    .deciding(json!([decision(call), extra]))
+    .with_details(parameters(call))
+    .with_details(body(call))
+    .with_details(response(call))
+    .with_details(transport(call));
+    let about = About::Request(call);
+    Decided { row, about }
+}
+
+/// The path with the names of attributes, which do not change when the document renames a parameter.
+pub fn filled_path(call: &Operation) -> String {
+    let mut parts = call.path.split('{');
+    let mut path = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (name, rest) = part.split_at(part.find(['+', '}']).unwrap_or(0));
+        let attribute = call.path_parameters.get(name).map_or(name, String::as_str);
+        path += &format!("{{{attribute}{rest}");
+    }
+    path
+}
+
+fn decision(call: &Operation) -> Json {
+    let mut call = call.clone();
+    call.path = filled_path(&call);
+    call.path_parameters.clear();
+    // The row `gone` has these.
+    call.gone.clear();
+    json!(call)
+}
+
+fn parameters(call: &Operation) -> Vec<String> {
+    let mut details = Vec::new();
+    let renamed = call
+        .path_parameters
+        .iter()
+        .filter(|(parameter, attribute)| {
+            let (parameter, attribute) = (fold(parameter), fold(attribute));
+            !parameter.ends_with(&attribute) && !attribute.ends_with(&parameter)
+        });
+    let renamed = renamed.map(|(parameter, attribute)| {
+        format!("{} is {attribute}", word(&format!("{{{parameter}}}")))
+    });
+    let renamed = Vec::from_iter(renamed);
+    if !renamed.is_empty() {
+        details.push(renamed.join(", "));
+    }
+    let locations = [
+        ("query", &call.query),
+        ("header", &call.headers),
+        ("cookie", &call.cookies),
+    ];
+    for (location, arguments) in locations {
+        let pairs = arguments
+            .iter()
+            .map(|(name, argument)| pair(name, argument));
+        if !arguments.is_empty() {
+            details.push(format!("{location} {}", Vec::from_iter(pairs).join(", ")));
+        }
+    }
+    details
+}
+
+fn pair(name: &str, argument: &Argument) -> String {
+    let value = match argument {
+        Argument::Attribute(attribute) | Argument::Styled { attribute, .. } => {
+            format!("{{{attribute}}}")
+        }
+        Argument::Constant(value) => constant(name, value),
+    };
+    format!("{}={value}", word(name))
+}
+
+/// A constant of the mapping may be a credential.
+pub fn constant(name: &str, value: &str) -> String {
+    if secret::is_conceivable(name) {
+        "(hidden)".to_owned()
+    } else {
+        word(value)
+    }
+}
+
+fn template(text: &str) -> String {
+    fn hide_secrets(value: &mut Json) {
+        match value {
+            Json::Array(elements) => elements.iter_mut().for_each(hide_secrets),
+            Json::Object(members) => {
+                for (name, member) in members {
+                    let is_constant = member.as_str().is_some_and(|text| !text.starts_with('{'));
+                    if is_constant && secret::is_masked(name) {
+                        *member = "(hidden)".into();
+                    }
+                    hide_secrets(member);
+                }
+            }
+            _ => {}
+        }
+    }
+    let mut value = serde_json::from_str(text).unwrap_or_else(|_| Json::from(text));
+    hide_secrets(&mut value);
+    value.to_string()
+}
+
+fn body(call: &Operation) -> Vec<String> {
+    let sent = match (&call.content, &call.body) {
+        (Some(whole), _) => format!("{} as the whole body", whole.attribute()),
+        (_, Body::ByMethod) if matches!(call.method, Method::Get | Method::Delete) => {
+            return Vec::new();
+        }
+        (_, Body::None) => return Vec::new(),
+        (_, Body::ByMethod) if call.method == Method::Patch => "the changed arguments".to_owned(),
+        (_, Body::Changed) => "the changed arguments".to_owned(),
+        (_, Body::ByMethod | Body::Full) => "all arguments".to_owned(),
+        (_, Body::JsonPatch) => "the changes as a JSON Patch".to_owned(),
+        (_, Body::Echo) => "the object as it was read, with the changes".to_owned(),
+        (_, Body::Only(names)) => words(names),
+        (_, Body::Fixed(text)) => template(text),
+    };
+    let mut details = vec![match call.wraps.as_str() {
+        "" => format!("sends {sent}"),
+        wraps => format!("sends {sent} inside {}", word(wraps)),
+    }];
+    if !call.media_type.is_empty() {
+        details.push(format!("as {}", word(&call.media_type)));
+    }
+    if !call.always.is_empty() && call.sends_object() {
+        details.push(format!("always with {}", words(&call.always)));
+    }
+    if call.mask.is_some() {
+        details.push("with an update mask".to_owned());
+    }
+    details
+}
+
+fn response(call: &Operation) -> Vec<String> {
+    let mut details = Vec::new();
+    if !call.unwraps.is_empty() {
+        details.push(format!("reads the response at {}", word(&call.unwraps)));
+    }
+    if let Some(whole) = &call.answers {
+        details.push(format!("the whole response is {}", whole.attribute()));
+    }
+    if !call.among.is_empty() {
+        let conditions = call.among.iter();
+        let conditions = conditions
+            .map(|(property, attribute)| format!("{} is {{{attribute}}}", word(property)));
+        let conditions = Vec::from_iter(conditions).join(" and ");
+        details.push(format!("takes the element whose {conditions}"));
+    }
+    match call.paging.as_ref().map(|paging| &paging.pages) {
+        None | Some(Pages::OnePage) if !call.among.is_empty() => {
+            details.push("reads one page".to_owned())
+        }
+        None | Some(Pages::OnePage) => {}
+        Some(pages) => details.push(match pages.parameter() {
+            Some(parameter) => format!("reads all pages by {}", word(parameter)),
+            None => "reads all pages by their links".to_owned(),
+        }),
+    }
+    match &call.told {
+        Some(Told::Header(name)) => {
+            details.push(format!("takes the id from the header {}", word(name)))
+        }
+        Some(Told::Answer(pointer)) => details.push(format!("takes the id from {}", word(pointer))),
+        None => {}
+    }
+    details
+}
+
+fn transport(call: &Operation) -> Vec<String> {
+    let mut details = Vec::new();
+    match &call.if_match {
+        Some(IfMatch::Known | IfMatch::Needed) => details.push("with If-Match".to_owned()),
+        Some(IfMatch::Field(name)) => details.push(format!("with the last {name}")),
+        None => {}
+    }
+    if !call.idempotency_key.is_empty() {
+        details.push(format!("with a new {}", word(&call.idempotency_key)));
+    }
+    if !call.server.is_empty() {
+        details.push(format!("to the provider's {}", call.server));
+    }
+    if call.anonymous {
+        details.push("without credentials".to_owned());
+    }
+    if !call.signing.is_empty() {
+        details.push(format!("authenticated by {}", alternatives(&call.signing)));
+    }
+    details
+}
+
+/// `key and secret, or token`
+pub fn alternatives(sets: &[Vec<String>]) -> String {
+    Vec::from_iter(sets.iter().map(|set| set.join(" and "))).join(", or ")
+}

@@ -1,0 +1,74 @@
+//! Digests of a model's decisions, which the records of the review and of the live test store.
+//!
+//! They are taken from the model in the form that `model.yaml` stores, which omits defaults, so a new version of `gen`
+//! gives the same ones. A change of this file makes every stored review and proof stale.
+
+use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Provider};
+use serde_json::{Value as Json, json};
+
+/// The facts that the runtime acts on, by names that never change.
+const FACTS: [(Fact, &str); 6] = [
+    (Fact::Key, "key"),
+    (Fact::MaybeReturned, "maybe_returned"),
+    (Fact::AcceptsSimilar, "similar"),
+    (Fact::SurvivesRenames, "survives_renames"),
+    (Fact::KeepsImported, "keeps_imported"),
+    (Fact::StrictlyEqual, "strict"),
+];
+
+pub fn of(mut value: Json) -> String {
+    value.sort_all_objects();
+    let hash = ring::digest::digest(&ring::digest::SHA256, value.to_string().as_bytes());
+    hash.as_ref()[..6]
+        .iter()
+        .map(|byte| format!("{byte:02x}"))
+        .collect()
+}
+
+/// How an attribute is planned, sent and compared. `object` gives the digest of its members.
+pub fn attribute(attribute: &Attribute, object: &mut dyn FnMut(&AttributeMap) -> String) -> Json {
+    let facts = FACTS.iter().filter(|(fact, _)| attribute.is(*fact));
+    json!({
+        "kind": kind(&attribute.kind, object),
+        "place": [attribute.wire, attribute.places(), attribute.inline, attribute.whole],
+        "plan": [attribute.presence, attribute.plan, attribute.default],
+        "replace": [attribute.replaces, attribute.replaces_when],
+        "exchange": [attribute.sent, attribute.returned, attribute.write_only],
+        "removal": [attribute.effective_clear(), attribute.effective_reset()],
+        "equality": attribute.equality,
+        "facts": Json::from_iter(facts.map(|(_, name)| *name)),
+    })
+}
+
+fn kind(outer: &Kind, object: &mut dyn FnMut(&AttributeMap) -> String) -> Json {
+    match outer {
+        Kind::List(element) => json!({"list": kind(element, object)}),
+        Kind::Set(element) => json!({"set": kind(element, object)}),
+        Kind::Map(element) => json!({"map": kind(element, object)}),
+        Kind::Object(attributes) => json!({"object": object(attributes)}),
+        scalar => json!(scalar),
+    }
+}
+
+/// How each credential reaches the server, in the order of `model.authentication`. The arguments and variables that
+/// supply it do not count.
+pub fn credentials(model: &Provider) -> impl Iterator<Item = Json> {
+    model.authentication.iter().map(|scheme| {
+        let name = scheme.name();
+        let is_in = |set: &Vec<String>| set.iter().any(|member| member == name);
+        let sets = Vec::from_iter(model.signing.iter().map(is_in));
+        without_sources(json!([scheme, model.extensions.schemes.get(name), sets]))
+    })
+}
+
+fn without_sources(value: Json) -> Json {
+    match value {
+        Json::Array(elements) => elements.into_iter().map(without_sources).collect(),
+        Json::Object(members) => members
+            .into_iter()
+            .filter(|(key, _)| key != "attribute" && !key.ends_with("environment"))
+            .map(|(key, member)| (key, without_sources(member)))
+            .collect(),
+        scalar => scalar,
+    }
+}

@@ -1,0 +1,368 @@
+//! What the document says of one attribute in each request, response and parameter, and where those disagree.
+
+use super::bodies::{self, Bodies, Message, Role};
+use super::{Document, examples};
+use crate::decisions::Managed;
+use crate::sheet::{Quote, Row, Weight};
+use crate::spelling::{first_words, word};
+use crate::{digest, prose};
+use gen_input::openapi::{Api, Location, Parameter, Schema};
+use gen_lower::documented::Body;
+use gen_model::model::{Attribute, Kind, Presence, Returned, Sent, Validator};
+use gen_model::source::Tree;
+use serde_json::json;
+use std::collections::BTreeSet;
+use tfsdk_conventions::stamp;
+
+/// How many bytes of a description a brief sheet quotes.
+const ARGUMENT_LIMIT: usize = 700;
+const COMPUTED_LIMIT: usize = 160;
+const MOST_VALUES: usize = 16;
+
+/// The attribute's schemas in one message.
+struct Sighting<'a> {
+    message: &'a Message<'a>,
+    body: Body,
+}
+
+pub fn add(
+    document: &Document<'_>,
+    managed: Managed<'_>,
+    bodies: &Bodies<'_>,
+    chain: &[&Attribute],
+    row: &mut Row,
+) {
+    let api = document.api;
+    let attribute = chain[chain.len() - 1];
+    let sightings = Vec::from_iter(bodies.messages.iter().map(|message| Sighting {
+        message,
+        body: message.locate(api, &row.subject, chain),
+    }));
+    let parameters = parameters(document, managed, &row.subject);
+    row.schema = specification(api, &sightings);
+
+    let mut details = Vec::new();
+    if !attribute.is_form() {
+        details.extend(differing_types(api, &sightings));
+        if parameters.is_empty() {
+            details.extend(disagreements(api, &row.subject, chain, &sightings));
+        }
+    }
+    details.extend(returned_values(attribute, &sightings));
+    if !details.is_empty() {
+        row.weight = Weight::Line;
+    }
+    row.add_details(details);
+
+    let mut quotes = Quotes {
+        limit: limit(managed, attribute, &row.subject),
+        names: [
+            row.subject.clone(),
+            attribute.wire.clone(),
+            managed.name().to_owned(),
+        ],
+        row,
+    };
+    for sighting in &sightings {
+        for schema in &sighting.body.schemas {
+            quotes.add_schema(api, sighting.message.role.as_str(), schema);
+        }
+    }
+    for parameter in parameters {
+        quotes.add_description("parameter", &parameter.description);
+    }
+}
+
+/// A computed value matters if it may be a secret or a state.
+fn limit(managed: Managed<'_>, attribute: &Attribute, address: &str) -> usize {
+    let name = address.rsplit('.').next().unwrap_or(address);
+    let is_number = matches!(
+        attribute.kind.innermost(),
+        Kind::Integer | Kind::Number | Kind::Boolean
+    );
+    let is_key = managed.resource.import.iter().any(|key| key == address);
+    let is_plain =
+        is_number || is_key || stamp::is_of_server(name) || stamp::is_set_by_changes(name, true);
+    match attribute.presence {
+        Presence::Computed if is_plain && !bodies::may_be_state(name) => 0,
+        Presence::Computed | Presence::Constant => COMPUTED_LIMIT,
+        _ => ARGUMENT_LIMIT,
+    }
+}
+
+/// The parameters that the attribute fills.
+fn parameters<'a>(
+    document: &Document<'a>,
+    managed: Managed<'_>,
+    address: &str,
+) -> Vec<&'a Parameter> {
+    let mut found = Vec::new();
+    for call in managed.resource.operations.steps().into_iter().flatten() {
+        let in_path = call
+            .path_parameters
+            .iter()
+            .map(|(name, attribute)| (Location::Path, name, Some(attribute)));
+        let in_query = call
+            .query
+            .iter()
+            .map(|(name, value)| (Location::Query, name, value.attribute()));
+        let in_headers = call
+            .headers
+            .iter()
+            .map(|(name, value)| (Location::Header, name, value.attribute()));
+        for (location, name, attribute) in in_path.chain(in_query).chain(in_headers) {
+            if attribute.is_some_and(|attribute| attribute == address) {
+                found.extend(
+                    document
+                        .operation(call)
+                        .and_then(|operation| operation.parameter_in(location, name)),
+                );
+            }
+        }
+    }
+    found
+}
+
+/// A digest of the keywords that a reviewer judges by, in each message that has the attribute.
+fn specification(api: &Api, sightings: &[Sighting<'_>]) -> String {
+    let present = sightings.iter().filter(|sighting| sighting.body.exists());
+    let keywords = present.map(|Sighting { message, body }| {
+        let flags = body
+            .schemas
+            .iter()
+            .map(|schema| (schema.read_only, schema.write_only, schema.deprecated));
+        let is_required = body.is_required && message.role.is_request();
+        json!([
+            message.role,
+            types(api, body),
+            is_required,
+            BTreeSet::from_iter(flags),
+            bodies::values(body)
+        ])
+    });
+    digest::of(keywords.collect())
+}
+
+fn types(api: &Api, body: &Body) -> BTreeSet<String> {
+    body.schemas
+        .iter()
+        .map(|schema| bodies::type_name(api, schema))
+        .collect()
+}
+
+fn differing_types(api: &Api, sightings: &[Sighting<'_>]) -> Option<String> {
+    let mut distinct: Vec<(Role, BTreeSet<String>)> = Vec::new();
+    for sighting in sightings.iter().filter(|sighting| sighting.body.exists()) {
+        let types = types(api, &sighting.body);
+        if distinct.iter().all(|(_, known)| *known != types) {
+            distinct.push((sighting.message.role, types));
+        }
+    }
+    let each = distinct.iter().map(|(role, types)| {
+        format!(
+            "{} in the {}",
+            Vec::from_iter(types.iter().cloned()).join(" or "),
+            role.as_str()
+        )
+    });
+    (distinct.len() > 1).then(|| Vec::from_iter(each).join(", "))
+}
+
+/// Where a schema has the property although the provider does not use it there, and the other way round.
+fn disagreements(
+    api: &Api,
+    address: &str,
+    chain: &[&Attribute],
+    sightings: &[Sighting<'_>],
+) -> Vec<String> {
+    let Some((attribute, outer)) = chain
+        .split_last()
+        .filter(|(own, _)| own.presence != Presence::Constant)
+    else {
+        return Vec::new();
+    };
+    let is_computed = attribute.presence == Presence::Computed;
+    let mut details = Vec::new();
+    for Sighting { message, body } in sightings {
+        let step = message.role.as_str();
+        let is_writable = body.schemas.iter().any(|schema| !schema.read_only);
+        let is_sent = chain.iter().all(|link| is_sent_by(message.role, link));
+        let is_outer_sent = outer.iter().all(|link| is_sent_by(message.role, link));
+        let is_returned = chain.iter().all(|link| link.returned == Returned::Always);
+        let is_missing = || !body.exists() && is_described_around(api, message, address, chain);
+        match message.role {
+            Role::Create | Role::Update if is_sent && is_missing() => {
+                details.push(format!("the {step}'s schema lacks it"));
+            }
+            Role::Create | Role::Update if is_sent && body.exists() && !is_writable => {
+                details.push(format!("read-only in the {step}'s schema"));
+            }
+            Role::Create | Role::Update
+                if is_sent && body.is_required && is_optional(attribute) =>
+            {
+                details.push(format!("the {step} requires it"));
+            }
+            Role::Create | Role::Update if !is_sent && is_outer_sent && is_writable => {
+                let verb = if body.is_required {
+                    "requires"
+                } else {
+                    "takes"
+                };
+                details.push(format!("the {step} {verb} it, but it is not sent"));
+            }
+            Role::Read
+                if is_returned && !is_computed && is_missing() && !is_read_elsewhere(sightings) =>
+            {
+                details.push("the read's schema lacks it".to_owned());
+            }
+            Role::Read
+                if attribute.returned == Returned::Never
+                    && body.schemas.iter().any(|schema| !schema.write_only) =>
+            {
+                details.push("the read's schema has it".to_owned());
+            }
+            _ => {}
+        }
+    }
+    details
+}
+
+fn is_optional(attribute: &Attribute) -> bool {
+    matches!(
+        attribute.presence,
+        Presence::Optional | Presence::OptionalComputed
+    ) && attribute.default.is_none()
+}
+
+fn is_sent_by(role: Role, attribute: &Attribute) -> bool {
+    match attribute.sent {
+        _ if attribute.presence == Presence::Computed => false,
+        Sent::Always => true,
+        Sent::OnCreate => role == Role::Create,
+        Sent::OnUpdate => role == Role::Update,
+        Sent::Never => false,
+    }
+}
+
+fn is_read_elsewhere(sightings: &[Sighting<'_>]) -> bool {
+    sightings
+        .iter()
+        .any(|sighting| sighting.message.role == Role::FurtherRead && sighting.body.exists())
+}
+
+/// Whether the message lists the properties of the object around the attribute.
+fn is_described_around(
+    api: &Api,
+    message: &Message<'_>,
+    address: &str,
+    chain: &[&Attribute],
+) -> bool {
+    let object = match &chain[..chain.len() - 1] {
+        [] => message.object.clone(),
+        outer @ [.., parent] => message
+            .locate(api, address, outer)
+            .inside(api, &parent.kind),
+    };
+    object.exists() && !object.is_free_form()
+}
+
+/// The values of a response, unless the row has them as its validator.
+fn returned_values(attribute: &Attribute, sightings: &[Sighting<'_>]) -> Option<String> {
+    let responses = sightings
+        .iter()
+        .filter(|sighting| !sighting.message.role.is_request());
+    let mut values =
+        BTreeSet::from_iter(responses.flat_map(|sighting| bodies::values(&sighting.body)));
+    let mut verb = "reads have";
+    for validator in &attribute.validators {
+        if let Validator::OneOf(allowed) = validator
+            && attribute.presence != Presence::Computed
+        {
+            values.retain(|value| !allowed.contains(value));
+            verb = "reads also have";
+        }
+    }
+    let is_news = !values.is_empty() && attribute.presence != Presence::Constant;
+    is_news.then(|| format!("{verb} {}", first_words(values, MOST_VALUES)))
+}
+
+/// Collects the quotes of one row.
+pub struct Quotes<'a> {
+    pub row: &'a mut Row,
+    pub limit: usize,
+    /// A text that only repeats these is shown only in a full sheet.
+    pub names: [String; 3],
+}
+
+impl Quotes<'_> {
+    pub fn add_schema(&mut self, api: &Api, source: &str, schema: &Schema) {
+        let text = if schema.description.is_empty() {
+            &schema.title
+        } else {
+            &schema.description
+        };
+        self.add_description(source, text);
+        if let Some(element) = schema.element().map(|element| api.schema(element))
+            && element.properties().is_empty()
+        {
+            self.add_description("elements", &element.description);
+        }
+        if let Some(example) = schema
+            .example
+            .as_ref()
+            .filter(|example| examples::is_telling(schema, example))
+        {
+            self.row
+                .add_quote(Quote::value("example", &examples::spelled(example)));
+        }
+        let mut keywords = Vec::new();
+        if schema.deprecated {
+            keywords.push("deprecated: true".to_owned());
+        }
+        if schema.write_only {
+            keywords.push("writeOnly: true".to_owned());
+        }
+        if schema.format == "password" {
+            keywords.push("format: password".to_owned());
+        }
+        let extensions = schema
+            .extensions
+            .iter()
+            .filter(|(name, value)| speaks_of_value(name, value));
+        keywords.extend(
+            extensions.map(|(name, value)| format!("{}: {}", word(name), examples::spelled(value))),
+        );
+        if !keywords.is_empty() {
+            self.row.add_quote(Quote {
+                source: String::new(),
+                sentences: keywords
+                    .iter()
+                    .map(|keyword| gen_lower::report::one_line(keyword))
+                    .collect(),
+                limit: self.limit,
+            });
+        }
+    }
+
+    /// The first description needs no source.
+    pub fn add_description(&mut self, source: &str, text: &str) {
+        let is_first = self.row.quotes.iter().all(|quote| quote.limit == 0);
+        let source = if is_first { "" } else { source };
+        self.row.add_prose(
+            source,
+            text,
+            self.limit,
+            &self.names.each_ref().map(String::as_str),
+        );
+    }
+}
+
+/// Most extensions only guide a code generator, by a position, a class or a name.
+fn speaks_of_value(name: &str, value: &Tree) -> bool {
+    const FOR_TOOLS: &str = "class codegen enum example go java json name nullable omitempty order position ref struct \
+        tag type varname";
+    let is_for_tools = prose::words(name)
+        .iter()
+        .any(|word| tfsdk_conventions::is_listed(word, FOR_TOOLS));
+    !is_for_tools && !matches!(value, Tree::Null | Tree::Number(_))
+}

@@ -1,0 +1,214 @@
+//! Puts the document's text beside each decision, and adds the rows that only the document gives.
+//!
+//! `operation` quotes a request's operation, `attribute` a property in each body, and `examples` what examples have beyond
+//! their schemas. `nearby` finds the unused operations of a resource, `raw` prints operations that no resource uses, and
+//! `provider` quotes the security schemes.
+
+mod attribute;
+mod bodies;
+mod examples;
+mod nearby;
+mod operation;
+mod provider;
+mod raw;
+
+use crate::decisions::{About, Decided, Managed};
+use crate::sheet::{Label, Row, Weight};
+use crate::spelling::first_words;
+use bodies::Bodies;
+use gen_input::openapi::{Api, Operation};
+use gen_lower::documented::Index;
+use gen_model::model::{self, Provider};
+use gen_model::source::{Pointer, Position, Tree};
+use std::cell::OnceCell;
+use std::collections::HashMap;
+
+/// How many bytes a brief sheet quotes of a text about the whole type or API.
+const ABOUT_LIMIT: usize = 200;
+
+/// The OpenAPI document, and how the provider uses its operations.
+pub struct Document<'a> {
+    api: &'a Api,
+    index: Index,
+    /// For each operation.
+    uses: Vec<Use<'a>>,
+    /// How many operations have each parameter.
+    parameter_counts: HashMap<&'a str, usize>,
+    surroundings: OnceCell<nearby::Surroundings>,
+}
+
+#[derive(Clone, Default)]
+struct Use<'a> {
+    /// The resources that send it, by type name.
+    resources: Vec<&'a str>,
+    status: Status,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Status {
+    #[default]
+    Used,
+    Ignored,
+    Unused,
+}
+
+impl<'a> Document<'a> {
+    pub fn new(api: &'a Api, model: &'a Provider) -> Self {
+        let index = Index::new(api);
+        let skipped = model.skipped.iter();
+        let skipped = HashMap::<_, _>::from_iter(
+            skipped.map(|skipped| (&skipped.subject, skipped.deliberate)),
+        );
+        let mut uses = Vec::from_iter(api.operations.iter().map(|operation| Use {
+            resources: Vec::new(),
+            status: match skipped.get(&operation.call()) {
+                None => Status::Used,
+                Some(true) => Status::Ignored,
+                Some(false) => Status::Unused,
+            },
+        }));
+        let mut parameter_counts = HashMap::new();
+        for parameter in api
+            .operations
+            .iter()
+            .flat_map(|operation| &operation.parameters)
+        {
+            *parameter_counts.entry(parameter.name.as_str()).or_default() += 1;
+        }
+        let mut document = Self {
+            api,
+            index,
+            uses: Vec::new(),
+            parameter_counts,
+            surroundings: OnceCell::new(),
+        };
+        for managed in Managed::all(model) {
+            for number in managed.requests().filter_map(|call| document.number(call)) {
+                if !uses[number].resources.contains(&managed.type_name) {
+                    uses[number].resources.push(managed.type_name);
+                }
+            }
+        }
+        document.uses = uses;
+        document
+    }
+
+    /// The position of a request's operation among all. Paths that differ only in a fragment, as `/#CreateQueue` does,
+    /// are distinguished by the constants that the request sends.
+    fn number(&self, call: &model::Operation) -> Option<usize> {
+        let numbers = self.index.all(call);
+        let is_meant = |number: &&usize| {
+            let path = &self.api.operations[**number].path;
+            call.arguments().any(|argument| match argument {
+                model::Argument::Constant(value) => {
+                    path.contains('#') && path.ends_with(value.as_str())
+                }
+                _ => false,
+            })
+        };
+        numbers.iter().find(is_meant).or(numbers.first()).copied()
+    }
+
+    fn operation(&self, call: &model::Operation) -> Option<&'a Operation> {
+        Some(&self.api.operations[self.number(call)?])
+    }
+
+    /// Whether so many operations have the parameter that it says nothing about one of them.
+    fn is_everywhere(&self, parameter: &str) -> bool {
+        const FEWEST: usize = 12;
+        let count = self.parameter_counts.get(parameter).copied().unwrap_or(0);
+        count >= FEWEST && 2 * count > self.api.operations.len()
+    }
+
+    /// The node at `position`, after a `$ref` within its file.
+    fn node(&self, position: &Position) -> Option<Tree> {
+        self.read_node(position, Tree::clone)
+    }
+
+    fn read_node<T>(&self, position: &Position, read: impl FnOnce(&Tree) -> T) -> Option<T> {
+        let file = self.api.sources.file(position.file);
+        let node = file.at(&position.pointer)?;
+        let target = node.get("$ref").and_then(Tree::as_str);
+        let target =
+            target.and_then(|target| file.at(&Pointer::from_fragment(target.strip_prefix('#')?)));
+        Some(read(target.unwrap_or(node)))
+    }
+
+    /// The rows of a resource's sheet.
+    pub fn resource_rows(&self, managed: Managed<'_>, decided: Vec<Decided<'_>>) -> Vec<Row> {
+        let bodies = Bodies::of(self, managed);
+        let mut rows = Vec::from_iter(self.about(managed, &bodies));
+        let mut attributes = Vec::new();
+        for Decided { mut row, about } in decided {
+            match about {
+                About::Request(call) => {
+                    rows.extend(operation::rows(self, managed, &bodies, row, call))
+                }
+                About::Task(path) => rows.push(operation::of_task(self, row, path)),
+                About::Attribute(chain) => {
+                    attribute::add(self, managed, &bodies, &chain, &mut row);
+                    attributes.push(row);
+                }
+                About::Scope | About::Nothing => {
+                    let is_gone = row.label == Label::Gone;
+                    rows.push(row);
+                    if is_gone {
+                        rows.extend(bodies.states(self.api));
+                    }
+                }
+            }
+        }
+        rows.extend(self.dropped(managed, &bodies));
+        rows.extend(nearby::rows(self, managed, &bodies));
+        rows.extend(attributes);
+        rows
+    }
+
+    /// What the document says of the object as a whole.
+    fn about(&self, managed: Managed<'_>, bodies: &Bodies<'_>) -> Option<Row> {
+        let mut row = Row::new(Label::About, "", "").as_evidence();
+        let mut texts = Vec::from_iter(bodies.object_descriptions().map(|text| ("", text)));
+        let create = self.operation(&managed.resource.operations.create);
+        if let Some(create) = create {
+            let description = self.read_node(
+                &Position::root(create.position.file).child("tags"),
+                |tags| {
+                    let tag = tags
+                        .elements()
+                        .iter()
+                        .find(|tag| create.tags.iter().any(|name| name == text_of(tag, "name")));
+                    tag.map(|tag| text_of(tag, "description").to_owned())
+                },
+            );
+            texts.extend(description.flatten().map(|text| ("tag", text)));
+        }
+        for (source, text) in texts {
+            row.add_prose(
+                source,
+                &text,
+                ABOUT_LIMIT,
+                &[managed.name(), operation::EMPTY_WORDS],
+            );
+        }
+        if row.quotes.iter().all(|quote| quote.limit == 0) {
+            row.weight = Weight::Minor;
+        }
+        (!row.quotes.is_empty()).then_some(row)
+    }
+
+    /// The properties of the read that no attribute has.
+    fn dropped(&self, managed: Managed<'_>, bodies: &Bodies<'_>) -> Option<Row> {
+        const MOST_NAMES: usize = 20;
+        let mut names = bodies.read()?.names(self.api);
+        let kept = bodies::first_steps(&managed.resource.attributes, |attribute| {
+            Some(&attribute.wire)
+        });
+        names.retain(|name| !kept.contains(name));
+        let text = format!("the read also returns {}", first_words(&names, MOST_NAMES));
+        (!names.is_empty()).then(|| Row::new(Label::Dropped, "", &text))
+    }
+}
+
+fn text_of<'t>(node: &'t Tree, key: &str) -> &'t str {
+    node.get(key).and_then(Tree::as_str).unwrap_or_default()
+}

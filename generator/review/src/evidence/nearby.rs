@@ -1,0 +1,368 @@
+//! Finds the operations near a resource that it does not use, and the other resources that write there.
+
+use super::bodies::Bodies;
+use super::{Document, Status, operation};
+use crate::decisions::Managed;
+use crate::prose;
+use crate::sheet::{Label, Row, Tracking, Weight};
+use crate::spelling::{self, first_words, words};
+use gen_input::openapi::{Api, Location, Method, Operation};
+use gen_lower::documented::Body;
+use gen_lower::infer;
+use gen_model::model::{self, Presence};
+use gen_model::naming::{self, Verb};
+use gen_model::source::Position;
+use std::collections::BTreeSet;
+use tfsdk_conventions::fold;
+
+/// How many bytes of a description a brief sheet quotes.
+const LIMIT: usize = 250;
+/// The most writes that a brief sheet describes. It names the others.
+const MOST_DESCRIBED: usize = 10;
+const MOST_INPUTS: usize = 10;
+
+/// What is compared of each operation, computed once for all resources.
+pub struct Surroundings(Vec<Neighbour>);
+
+struct Neighbour {
+    /// The path with blank parameters.
+    key: String,
+    /// The words of its last two fixed segments and of a parameter that ends it, without verbs.
+    nouns: Vec<Vec<String>>,
+    /// The words of its whole path.
+    words: Vec<String>,
+    /// For an unused write: its query parameters and top-level properties, and the schemas of its bodies.
+    inputs: Vec<String>,
+    schemas: Vec<Position>,
+}
+
+impl Surroundings {
+    fn new(document: &Document<'_>) -> Self {
+        let api = document.api;
+        let all = api
+            .operations
+            .iter()
+            .zip(&document.uses)
+            .map(|(operation, usage)| {
+                let mut neighbour = Neighbour {
+                    key: infer::key(&operation.path),
+                    nouns: nouns(&operation.path),
+                    words: prose::words(&operation.path),
+                    inputs: Vec::new(),
+                    schemas: Vec::new(),
+                };
+                if usage.status != Status::Used && operation.method != Method::Get {
+                    let (request, response) = (
+                        Body::request(api, Some(operation), ""),
+                        Body::response(api, Some(operation), ""),
+                    );
+                    neighbour.inputs = inputs(api, operation, &request);
+                    neighbour.schemas = named_schemas([&request, &response]);
+                }
+                neighbour
+            });
+        Self(all.collect())
+    }
+}
+
+fn nouns(path: &str) -> Vec<Vec<String>> {
+    let segments = Vec::from_iter(
+        path.split(['/', ':', '#'])
+            .filter(|segment| !segment.is_empty()),
+    );
+    let fixed = segments
+        .iter()
+        .rev()
+        .filter(|segment| !segment.starts_with('{'))
+        .take(2);
+    let last_parameter = segments.last().filter(|segment| segment.starts_with('{'));
+    let nouns = fixed.chain(last_parameter).map(|segment| {
+        let mut words = prose::words(segment.rsplit('=').next().unwrap_or(segment));
+        words.retain(|word| Verb::certain(word).is_none() && word != "id");
+        words
+    });
+    nouns.filter(|words| !words.is_empty()).collect()
+}
+
+fn inputs(api: &Api, operation: &Operation, request: &Body) -> Vec<String> {
+    let mut names = request.names(api);
+    names.retain(|name| {
+        let property = request.at(api, &super::bodies::pointer(name));
+        property.schemas.iter().any(|schema| !schema.read_only)
+    });
+    names.extend(
+        operation
+            .parameters_in(Location::Query)
+            .map(|parameter| parameter.name.clone()),
+    );
+    names
+}
+
+fn named_schemas<'a>(bodies: impl IntoIterator<Item = &'a Body>) -> Vec<Position> {
+    let schemas = bodies.into_iter().flat_map(|body| &body.schemas);
+    let named = schemas.filter(|schema| schema.name().is_some() && schema.properties().len() > 1);
+    named.map(|schema| schema.position.clone()).collect()
+}
+
+/// Why an operation is near, the strongest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Nearness {
+    /// At one of the resource's paths, or one step below.
+    Beside,
+    /// The resource's name is a step of its path.
+    Named,
+    Schema,
+    /// Its path has the name of an argument, and it takes the resource's id.
+    Linked,
+    /// Further below the resource's path.
+    Below,
+}
+
+/// What makes an operation near one resource.
+struct Home {
+    keys: BTreeSet<String>,
+    noun: Vec<String>,
+    schemas: Vec<Position>,
+    /// The folded names of its arguments.
+    arguments: BTreeSet<String>,
+    argument_words: BTreeSet<String>,
+    /// The words of its own paths.
+    own_words: BTreeSet<String>,
+}
+
+impl Home {
+    fn of(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) -> Self {
+        let operations = &managed.resource.operations;
+        let path = |call: &model::Operation| {
+            document
+                .operation(call)
+                .map_or(call.path.clone(), |operation| operation.path.clone())
+        };
+        let paths = Vec::from_iter(operations.steps().into_iter().flatten().map(path));
+        let mut keys = BTreeSet::from_iter(
+            paths
+                .iter()
+                .filter(|path| !path.contains('#'))
+                .map(|path| infer::key(path)),
+        );
+        keys.remove("");
+        let arguments = managed.resource.attributes.iter();
+        let arguments = Vec::from_iter(arguments.filter(|(name, attribute)| {
+            attribute.presence != Presence::Computed && !managed.resource.import.contains(name)
+        }));
+        let name = prose::words(managed.name());
+        let path_nouns = paths.iter().flat_map(|path| nouns(path));
+        let mut path_nouns =
+            path_nouns.filter(|noun| name.ends_with(noun) || noun.ends_with(&name));
+        Self {
+            keys,
+            own_words: paths.iter().flat_map(|path| prose::words(path)).collect(),
+            noun: path_nouns.next().unwrap_or_else(|| name.clone()),
+            schemas: named_schemas(
+                bodies
+                    .read()
+                    .or(bodies.messages.first().map(|create| &create.object)),
+            ),
+            arguments: arguments
+                .iter()
+                .flat_map(|(name, attribute)| [fold(name), fold(&attribute.wire)])
+                .collect(),
+            argument_words: arguments
+                .iter()
+                .flat_map(|(name, _)| prose::words(name))
+                .filter(|word| word != "id")
+                .collect(),
+        }
+    }
+
+    /// How many fixed segments the path has below the nearest of the resource's own.
+    fn depth(&self, key: &str) -> Option<usize> {
+        let depths = self.keys.iter().filter_map(|own| {
+            let rest = key.strip_prefix(own.as_str())?;
+            let steps = rest
+                .split(['/', ':', '.'])
+                .filter(|step| !step.is_empty() && *step != "{}");
+            (rest.is_empty() || rest.starts_with(['/', ':', '.'])).then(|| steps.count())
+        });
+        depths.min()
+    }
+
+    fn nearness(&self, neighbour: &Neighbour) -> Option<Nearness> {
+        let depth = self.depth(&neighbour.key);
+        let id = self.noun.concat() + "id";
+        let takes_id = || {
+            neighbour
+                .inputs
+                .iter()
+                .any(|input| fold(&naming::singular(input)) == id)
+        };
+        if depth.is_some_and(|depth| depth <= 1) {
+            Some(Nearness::Beside)
+        } else if neighbour
+            .nouns
+            .iter()
+            .any(|noun| noun.starts_with(&self.noun) && noun.len() <= self.noun.len() + 1)
+        {
+            Some(Nearness::Named)
+        } else if neighbour
+            .schemas
+            .iter()
+            .any(|schema| self.schemas.contains(schema))
+        {
+            Some(Nearness::Schema)
+        } else if takes_id() && self.is_linked(neighbour) {
+            Some(Nearness::Linked)
+        } else {
+            depth.filter(|depth| *depth == 2).map(|_| Nearness::Below)
+        }
+    }
+
+    /// Whether its path names the other side of an argument, as `/crews/{id}/sailors` does for a sailor's `crew_ids`.
+    fn is_linked(&self, neighbour: &Neighbour) -> bool {
+        let mut others = neighbour
+            .words
+            .iter()
+            .filter(|word| !self.own_words.contains(*word));
+        others.any(|word| self.argument_words.contains(word))
+    }
+
+    /// Whether its inputs, or the step that ends its path, have the name of an argument.
+    fn concerns_argument(&self, neighbour: &Neighbour) -> bool {
+        let last = neighbour
+            .nouns
+            .first()
+            .map(|noun| noun.concat())
+            .unwrap_or_default();
+        let is_last = |argument: &String| {
+            !last.is_empty()
+                && [last.clone(), format!("{last}s"), format!("{last}ids")].contains(argument)
+        };
+        self.arguments.iter().any(is_last)
+            || neighbour
+                .inputs
+                .iter()
+                .any(|input| self.arguments.contains(&fold(input)))
+    }
+}
+
+pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) -> Vec<Row> {
+    let Surroundings(neighbours) = document
+        .surroundings
+        .get_or_init(|| Surroundings::new(document));
+    let home = Home::of(document, managed, bodies);
+    let own = BTreeSet::from_iter(managed.requests().filter_map(|call| document.number(call)));
+    let mut near = Vec::new();
+    for (number, neighbour) in neighbours.iter().enumerate() {
+        let is_free = document.uses[number].resources.is_empty() && !own.contains(&number);
+        if is_free && let Some(nearness) = home.nearness(neighbour) {
+            near.push((nearness, !home.concerns_argument(neighbour), number));
+        }
+    }
+    near.sort_by_key(|(nearness, is_unrelated, number)| {
+        (
+            document.api.operations[*number].method == Method::Get,
+            *is_unrelated,
+            *nearness,
+            *number,
+        )
+    });
+
+    let mut rows = shared(document, managed, &home, neighbours);
+    let mut described = 0;
+    for (nearness, _, number) in near {
+        let (operation, status) = (
+            &document.api.operations[number],
+            document.uses[number].status,
+        );
+        // A further read or a lookup is at the resource's own paths; without a read, any may serve.
+        let lacks_read = managed.resource.operations.read.is_none();
+        let is_read = operation.method == Method::Get;
+        if is_read && !lacks_read && nearness != Nearness::Beside
+            || !is_read && status == Status::Used
+        {
+            continue;
+        }
+        let mut row = unused(operation, &neighbours[number], managed.name());
+        match status {
+            Status::Ignored if !is_read => row.add_details(["ignored".to_owned()]),
+            Status::Unused if !is_read => row.tracking = Tracking::Evidence,
+            _ if lacks_read => row.tracking = Tracking::Evidence,
+            _ => {}
+        }
+        if is_read && !lacks_read || described == MOST_DESCRIBED {
+            row.weight = Weight::Name;
+            row.quotes.iter_mut().for_each(|quote| quote.limit = 0);
+        } else {
+            described += 1;
+        }
+        rows.push(row);
+    }
+    rows
+}
+
+fn unused(operation: &Operation, neighbour: &Neighbour, noun: &str) -> Row {
+    let method = operation.method.as_str();
+    let fragment = operation
+        .path
+        .find('#')
+        .map_or("", |start| &operation.path[start..]);
+    let subject = format!("{method} {}{fragment}", neighbour.key);
+    let mut row = Row::new(
+        Label::Unused,
+        &subject,
+        &spelling::call(method, &operation.path),
+    );
+    if !neighbour.inputs.is_empty() {
+        row.add_details([format!(
+            "takes {}",
+            first_words(&neighbour.inputs, MOST_INPUTS)
+        )]);
+        row.schema = crate::digest::of(serde_json::json!(BTreeSet::from_iter(&neighbour.inputs)));
+    }
+    operation::describe(operation, &mut row, LIMIT, noun);
+    row
+}
+
+/// The writes of other resources that it sends too, or that may change one of its arguments.
+fn shared(
+    document: &Document<'_>,
+    managed: Managed<'_>,
+    home: &Home,
+    neighbours: &[Neighbour],
+) -> Vec<Row> {
+    const MOST_TITLED: usize = 6;
+    let mut rows = Vec::new();
+    for (number, neighbour) in neighbours.iter().enumerate() {
+        let (operation, users) = (
+            &document.api.operations[number],
+            &document.uses[number].resources,
+        );
+        let others = Vec::from_iter(
+            users
+                .iter()
+                .copied()
+                .filter(|user| *user != managed.type_name),
+        );
+        if operation.method == Method::Get || others.is_empty() {
+            continue;
+        }
+        let is_shared = match home.nearness(neighbour) {
+            _ if users.contains(&managed.type_name) => true,
+            Some(Nearness::Named) => home.concerns_argument(neighbour) || home.is_linked(neighbour),
+            Some(_) => home.concerns_argument(neighbour),
+            None => false,
+        };
+        if is_shared {
+            let call = spelling::call(operation.method.as_str(), &operation.path);
+            let mut row = Row::new(Label::Shared, &call, &call)
+                .with_details([format!("sent by {}", words(&others))]);
+            operation::describe(operation, &mut row, 0, managed.name());
+            rows.push(row.with_weight(if rows.len() < MOST_TITLED {
+                Weight::Line
+            } else {
+                Weight::Name
+            }));
+        }
+    }
+    rows
+}

@@ -1,0 +1,323 @@
+//! What the document says of one request's operation, and the inputs of it that the provider does not send.
+
+use super::attribute::Quotes;
+use super::bodies::{self, Bodies};
+use super::{Document, examples, text_of};
+use crate::decisions::Managed;
+use crate::sheet::{Label, Quote, Row, Weight};
+use crate::spelling::{first_words, word};
+use crate::{digest, prose};
+use gen_input::openapi::{Location, Method, Operation, Parameter};
+use gen_lower::documented::Body;
+use gen_lower::infer;
+use gen_lower::report::one_line;
+use gen_model::model;
+use gen_model::source::Position;
+use serde_json::json;
+use std::collections::BTreeSet;
+
+/// How many bytes of a description a brief sheet quotes.
+const WRITE_LIMIT: usize = 2500;
+const READ_LIMIT: usize = 500;
+const INPUT_LIMIT: usize = 250;
+const RESPONSE_LIMIT: usize = 200;
+const BODY_LIMIT: usize = 800;
+/// They add nothing to the title of an operation.
+pub const EMPTY_WORDS: &str =
+    "about allow api call can endpoint make manage operation request response single use you";
+/// A longer summary is quoted like a description.
+const LONGEST_TITLE: usize = 120;
+
+/// The request's row with its evidence, and then a row for each input that it does not send.
+pub fn rows(
+    document: &Document<'_>,
+    managed: Managed<'_>,
+    bodies: &Bodies<'_>,
+    mut row: Row,
+    call: &model::Operation,
+) -> Vec<Row> {
+    let Some(operation) = document.operation(call) else {
+        row.add_details(["the document lacks this operation".to_owned()]);
+        return vec![row];
+    };
+    let is_search = matches!(row.label, Label::List | Label::Find);
+    let limit = match row.label {
+        Label::List => 0,
+        Label::Read | Label::Find => READ_LIMIT,
+        _ => WRITE_LIMIT,
+    };
+    describe(operation, &mut row, limit, managed.name());
+    if is_search {
+        return vec![row];
+    }
+    let statuses = BTreeSet::from_iter(
+        operation
+            .responses
+            .iter()
+            .map(|response| response.status.as_str()),
+    );
+    if statuses.contains("202") {
+        row.add_details(["may return 202".to_owned()]);
+    }
+    if row.label == Label::Create && operation.success().is_none() {
+        row.add_details(["its response has no schema".to_owned()]);
+    }
+    row.schema = digest::of(json!([statuses.contains("202"), operation.deprecated]));
+    add_responses(document, operation, &mut row);
+    if let Some(quote) = examples::of_request(document, operation) {
+        row.add_quote(quote);
+    }
+    let is_object_read =
+        row.label == Label::Read || row.label == Label::Create && operation.success().is_none();
+    if is_object_read && let Some(quote) = examples::of_response(document, operation) {
+        row.add_quote(quote);
+    }
+    let step = row.key();
+    let mut rows = vec![row];
+    rows.extend(unsent_parameters(document, &step, call, operation));
+    if let Some(message) = bodies.request_of(call) {
+        let (object, names) = message.top_level(&managed.resource.attributes);
+        rows.extend(unsent_properties(document, &step, object, &names));
+    } else if matches!(call.body, model::Body::None | model::Body::ByMethod) && !call.sends_object()
+    {
+        let object = Body::request(document.api, Some(operation), "");
+        rows.extend(unsent_properties(
+            document,
+            &step,
+            &object,
+            &BTreeSet::new(),
+        ));
+    }
+    rows
+}
+
+/// Adds the title and the description. `noun` is what a description may repeat without saying anything.
+pub fn describe(operation: &Operation, row: &mut Row, limit: usize, noun: &str) {
+    if operation.summary.len() <= LONGEST_TITLE {
+        row.title = one_line(&operation.summary);
+    } else {
+        row.add_quote(Quote::prose("", &operation.summary, limit));
+    }
+    let verbs = match operation.method {
+        Method::Get => "fetch get list read retrieve return show",
+        Method::Post => "create created",
+        Method::Put | Method::Patch => "update updated",
+        Method::Delete => "delete deleted",
+    };
+    // Without a title, even an empty sentence is the best that there is.
+    let names = if row.title.is_empty() {
+        &[][..]
+    } else {
+        &[noun, verbs, EMPTY_WORDS]
+    };
+    row.add_prose("", &operation.description, limit, names);
+    if let (Some(id), true) = (
+        &operation.id,
+        operation.summary.is_empty() && operation.description.is_empty(),
+    ) {
+        row.add_details([format!("operationId {}", word(id))]);
+    }
+    if operation.deprecated {
+        row.add_details(["deprecated".to_owned()]);
+    }
+}
+
+/// The descriptions of the request body, and of the responses that can be particular to one operation.
+pub fn add_responses(document: &Document<'_>, operation: &Operation, row: &mut Row) {
+    /// Shorter ones are such as "The widget was not found."
+    const FEWEST_WORDS: usize = 7;
+    let responses = operation.position.child("responses");
+    let statuses = document.read_node(&responses, |node| {
+        BTreeSet::from_iter(node.members().iter().map(|(status, _)| status.to_string()))
+    });
+    let description = |position: &Position| {
+        let text = document.read_node(position, |node| text_of(node, "description").to_owned());
+        text.unwrap_or_default()
+    };
+    row.add_prose(
+        "body",
+        &description(&operation.position.child("requestBody")),
+        BODY_LIMIT,
+        &[EMPTY_WORDS],
+    );
+    for status in statuses.unwrap_or_default() {
+        if !status.starts_with(['2', '4'])
+            || ["401", "402", "403", "406", "415", "429"].contains(&status.as_str())
+        {
+            continue;
+        }
+        let text = description(&responses.child(&status));
+        let words = text.split_whitespace().count();
+        let is_conflict = ["409", "412", "423"].contains(&status.as_str()) && words > 2;
+        let says_little = words < FEWEST_WORDS && text.is_ascii() && !is_conflict;
+        row.add_quote(Quote::prose(
+            &word(&status),
+            &text,
+            if says_little { 0 } else { RESPONSE_LIMIT },
+        ));
+    }
+}
+
+pub fn of_task(document: &Document<'_>, mut row: Row, path: &str) -> Row {
+    let key = infer::key(path.split('?').next().unwrap_or(path));
+    let mut operations = document.api.operations.iter();
+    let Some(operation) = operations
+        .find(|operation| operation.method == Method::Get && infer::key(&operation.path) == key)
+    else {
+        return row;
+    };
+    describe(operation, &mut row, READ_LIMIT, "task");
+    let task = Body::response(document.api, Some(operation), "");
+    for name in task.names(document.api) {
+        let values = bodies::values(&task.at(document.api, &bodies::pointer(&name)));
+        if prose::words(&name)
+            .iter()
+            .any(|word| word == "status" || word == "state")
+            && !values.is_empty()
+        {
+            row.schema = digest::of(json!([row.schema, values]));
+            row.add_details([format!(
+                "its {} has {}",
+                word(&name),
+                first_words(values, 16)
+            )]);
+        }
+    }
+    row
+}
+
+fn unsent_parameters(
+    document: &Document<'_>,
+    step: &str,
+    call: &model::Operation,
+    operation: &Operation,
+) -> Vec<Row> {
+    let is_sent = |parameter: &Parameter| {
+        let name = &parameter.name;
+        match parameter.location {
+            Location::Path => true,
+            Location::Query => {
+                call.query.contains_key(name) || call.pages_by(name) || is_mask(call, name)
+            }
+            Location::Header => {
+                let is_version = call.if_match.is_some() && name.eq_ignore_ascii_case("if-match");
+                call.headers.contains_key(name) || *name == call.idempotency_key || is_version
+            }
+            Location::Cookie => call.cookies.contains_key(name),
+        }
+    };
+    let mut parameters = Vec::from_iter(
+        operation
+            .parameters
+            .iter()
+            .filter(|parameter| !is_sent(parameter)),
+    );
+    parameters.sort_by_key(|parameter| &parameter.name);
+    let rows = parameters.into_iter().map(|parameter| {
+        let mut row = of_parameter(document, Label::Unsent, step, parameter).as_evidence();
+        if document.is_everywhere(&parameter.name) {
+            row.weight = Weight::Minor;
+        } else if operation.method == Method::Get && !parameter.required {
+            row.weight = Weight::Name;
+            row.quotes.iter_mut().for_each(|quote| quote.limit = 0);
+        }
+        row
+    });
+    rows.collect()
+}
+
+fn is_mask(call: &model::Operation, name: &str) -> bool {
+    matches!(&call.mask, Some(model::Mask::Joined(own) | model::Mask::Repeated(own)) if own == name)
+}
+
+pub fn of_parameter(
+    document: &Document<'_>,
+    label: Label,
+    step: &str,
+    parameter: &Parameter,
+) -> Row {
+    let location = match parameter.location {
+        Location::Path => "path",
+        Location::Query => "query",
+        Location::Header => "header",
+        Location::Cookie => "cookie",
+    };
+    let name = format!("{location} {}", word(&parameter.name));
+    let mut body = Body::of(
+        parameter
+            .schema
+            .iter()
+            .map(|schema| document.api.schema(schema)),
+    );
+    body.is_required = parameter.required;
+    of_input(
+        document,
+        Row::new(label, &format!("{step} {name}"), &name),
+        &body,
+        &parameter.description,
+    )
+}
+
+fn unsent_properties(
+    document: &Document<'_>,
+    step: &str,
+    object: &Body,
+    sent: &BTreeSet<String>,
+) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for name in object
+        .names(document.api)
+        .into_iter()
+        .filter(|name| !sent.contains(name))
+    {
+        let body = object.at(document.api, &bodies::pointer(&name));
+        if body.is_required || body.schemas.iter().any(|schema| !schema.read_only) {
+            let name = format!("property {}", word(&name));
+            let row = Row::new(Label::Unsent, &format!("{step} {name}"), &name).as_evidence();
+            rows.push(of_input(document, row, &body, ""));
+        }
+    }
+    rows
+}
+
+/// Completes the row of a parameter or a property that has no attribute.
+pub fn of_input(document: &Document<'_>, mut row: Row, body: &Body, description: &str) -> Row {
+    let api = document.api;
+    let types = BTreeSet::from_iter(
+        body.schemas
+            .iter()
+            .map(|schema| bodies::type_name(api, schema)),
+    );
+    let values = bodies::values(body);
+    let default = body
+        .schemas
+        .iter()
+        .find_map(|schema| schema.default.as_ref().map(examples::spelled));
+    row.schema = digest::of(json!([types, body.is_required, values, default]));
+    let mut details = Vec::from_iter(types);
+    if body.is_required {
+        details.push("required".to_owned());
+    }
+    if body.schemas.iter().any(|schema| schema.read_only) {
+        details.push("read-only".to_owned());
+    }
+    if !values.is_empty() {
+        details.push(format!("one of {}", first_words(values, 12)));
+    }
+    if !tfsdk_conventions::secret::is_masked(&row.text) {
+        details.extend(default.map(|default| format!("default {default}")));
+    }
+    if !details.is_empty() {
+        row.add_details([details.join(", ")]);
+    }
+    let mut quotes = Quotes {
+        limit: INPUT_LIMIT,
+        names: [row.text.clone(), String::new(), String::new()],
+        row: &mut row,
+    };
+    quotes.add_description("", description);
+    for schema in &body.schemas {
+        quotes.add_schema(api, "", schema);
+    }
+    row
+}

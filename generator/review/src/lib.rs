@@ -1,0 +1,25 @@
+//! The sheets of `gen review`: what a provider will do, beside what its document says. This crate decides nothing.
+//!
+//! A sheet is a list of rows. `decisions` writes them from the model alone, and `evidence` adds the document's text and
+//! the operations nearby. `record` stores the rows that a reviewer has accepted, and compares later ones with them by the
+//! digests of `digest`. `review` chooses the sheets of a run and gives each its state, and `print` lays them out.
+//!
+//! Only `gen` uses this crate, so its items are no stable API.
+#![doc(hidden)]
+
+mod decisions;
+pub mod digest;
+mod evidence;
+mod print;
+mod prose;
+mod record;
+mod review;
+mod sheet;
+mod spelling;
+mod tally;
+
+pub use print::text;
+pub use record::Record;
+pub use review::{Review, Subject};
+pub use sheet::{Detail, Sheet, State};
+pub use tally::Tally;

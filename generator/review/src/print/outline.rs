@@ -1,0 +1,232 @@
+//! Chooses the lines of a whole sheet. Attributes that an earlier sheet of the run has shown are only named.
+
+use super::Line;
+use super::quotes::Passage;
+use crate::sheet::{Detail, Label, Row, Sheet, SheetKind, Weight};
+use crate::spelling::{first_words, quoted};
+use std::collections::{HashMap, HashSet};
+
+/// A brief sheet shows as many levels of attributes as fit into so many rows.
+const MOST_ATTRIBUTES: usize = 70;
+/// Two resources are of one shape if they share so many attributes.
+const FEWEST_SHARED: usize = 5;
+const MOST_NAMES: usize = 25;
+
+/// What the earlier sheets of the run have shown.
+#[derive(Default)]
+pub struct Earlier {
+    /// The first attribute with each shape of members, as `acme_pet.owner`.
+    shapes: HashMap<String, String>,
+    /// Each sheet's name, with the fingerprints of the attributes that it has printed.
+    attributes: Vec<(String, HashSet<String>)>,
+}
+
+pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
+    let is_attribute = |row: &&Row| row.label == Label::Attribute && !row.subject.contains(' ');
+    let (attributes, others): (Vec<&Row>, Vec<&Row>) = sheet.rows.iter().partition(is_attribute);
+    let mut lines = Vec::new();
+    for group in others.chunk_by(|left, right| left.label == right.label) {
+        lines.extend(group_lines(group, sheet.detail));
+    }
+    if !attributes.is_empty() {
+        lines.push(Line::Own("attributes".to_owned()));
+        lines.extend(attribute_lines(sheet, attributes, earlier));
+    }
+    lines
+}
+
+/// What the provider's sheet still shows once it is accepted.
+pub fn resource_list(sheet: &Sheet) -> Vec<Line> {
+    let resources = sheet.rows.iter().filter(|row| row.label == Label::Resource);
+    let mut lines = group_lines(&Vec::from_iter(resources), sheet.detail);
+    let candidates = sheet
+        .rows
+        .iter()
+        .filter(|row| row.label == Label::Candidate);
+    let candidates = first_words(candidates.map(|row| &row.subject), MOST_NAMES);
+    if sheet.kind == SheetKind::Provider && !candidates.is_empty() {
+        lines.insert(0, Line::Own(labelled(Label::Candidate, &candidates)));
+    }
+    lines
+}
+
+fn labelled(label: Label, text: &str) -> String {
+    let name: &str = label.into();
+    match label {
+        // These belong to the request above them.
+        Label::Unsent => format!("  {name} {text}"),
+        Label::Attribute => format!("  {text}"),
+        Label::Operation => text.to_owned(),
+        _ => format!("{name:<8} {text}"),
+    }
+}
+
+/// Rows with one label.
+fn group_lines(rows: &[&Row], detail: Detail) -> Vec<Line> {
+    let mut lines = Vec::new();
+    let mut names = Vec::new();
+    for row in rows {
+        match (detail, row.weight) {
+            (Detail::Brief, Weight::Minor) => {}
+            (Detail::Brief, Weight::Name) => names.push(row.text.as_str()),
+            _ => {
+                let indent = if matches!(row.label, Label::Unsent | Label::Attribute) {
+                    "    "
+                } else {
+                    "  "
+                };
+                lines.push(Line::Own(labelled(row.label, &statement(row))));
+                lines.extend(passages(row, indent, detail));
+            }
+        }
+    }
+    if let Some(first) = rows.first().filter(|_| !names.is_empty()) {
+        let mut text = names[..names.len().min(MOST_NAMES)].join(", ");
+        if names.len() > MOST_NAMES {
+            text += &format!(" … {} more", names.len() - MOST_NAMES);
+        }
+        lines.push(Line::Own(labelled(first.label, &text)));
+    }
+    lines
+}
+
+fn statement(row: &Row) -> String {
+    let mut text = row.text.clone();
+    if !row.title.is_empty() {
+        text = format!("{text} {}", quoted(&row.title))
+            .trim_start()
+            .to_owned();
+    }
+    for detail in &row.details {
+        text += "; ";
+        text += detail;
+    }
+    text
+}
+
+fn passages(row: &Row, indent: &str, detail: Detail) -> Vec<Line> {
+    let passages = row
+        .quotes
+        .iter()
+        .filter_map(|quote| Passage::of(quote, indent, detail));
+    passages.map(Line::Quoted).collect()
+}
+
+fn attribute_lines(sheet: &Sheet, rows: Vec<&Row>, earlier: &mut Earlier) -> Vec<Line> {
+    let mut rows = Vec::from_iter(rows.into_iter().cloned());
+    let mut lines = Vec::new();
+    if sheet.detail == Detail::Brief {
+        refer_to_earlier_objects(&mut rows, earlier);
+        cut_deep_members(&sheet.argument, &mut rows);
+        for row in rows.iter().filter(|row| !row.shape.is_empty()) {
+            let address = format!("{}.{}", sheet.name, row.subject);
+            earlier.shapes.entry(row.shape.clone()).or_insert(address);
+        }
+        lines.extend(refer_to_earlier_sheet(&sheet.name, &mut rows, earlier));
+    }
+    let mut computed = Vec::new();
+    for row in &rows {
+        let quotes = passages(row, "    ", sheet.detail);
+        if sheet.detail == Detail::Brief && row.weight == Weight::Name && quotes.is_empty() {
+            computed.push(&row.subject);
+        } else {
+            lines.push(Line::Own(format!("  {}: {}", row.subject, row.statement())));
+            lines.extend(quotes);
+        }
+    }
+    if !computed.is_empty() {
+        lines.push(Line::Own(format!(
+            "  also computed: {}",
+            crate::spelling::words(computed)
+        )));
+    }
+    lines
+}
+
+fn depth(row: &Row) -> usize {
+    row.subject.matches('.').count()
+}
+
+/// How many of the rows after `rows[0]` are its members, at any depth.
+fn member_count(rows: &[Row]) -> usize {
+    rows[1..]
+        .iter()
+        .take_while(|row| depth(row) > depth(&rows[0]))
+        .count()
+}
+
+fn refer_to_earlier_objects(rows: &mut Vec<Row>, earlier: &Earlier) {
+    const FEWEST_MEMBERS: usize = 3;
+    let mut position = 0;
+    while position < rows.len() {
+        let members = member_count(&rows[position..]);
+        if let Some(first) = earlier
+            .shapes
+            .get(&rows[position].shape)
+            .filter(|_| members >= FEWEST_MEMBERS)
+        {
+            rows[position].add_details([format!("members as in {first}")]);
+            rows.drain(position + 1..=position + members);
+        }
+        position += 1;
+    }
+}
+
+/// Replaces the rows below the last level that fits by the names of its members.
+fn cut_deep_members(argument: &str, rows: &mut Vec<Row>) {
+    let mut depths = Vec::from_iter(
+        rows.iter()
+            .filter(|row| row.weight == Weight::Line)
+            .map(depth),
+    );
+    depths.sort_unstable();
+    let Some(deepest) = depths
+        .get(MOST_ATTRIBUTES)
+        .map(|first_cut| first_cut.saturating_sub(1))
+    else {
+        return;
+    };
+    for position in 0..rows.len() {
+        let members = &rows[position + 1..][..member_count(&rows[position..])];
+        if depth(&rows[position]) == deepest && !members.is_empty() {
+            let direct = members.iter().filter(|member| depth(member) == deepest + 1);
+            let names = first_words(
+                direct.filter_map(|member| member.subject.rsplit('.').next()),
+                MOST_NAMES,
+            );
+            let hint = format!("… see `gen review {argument}.{}`", rows[position].subject);
+            rows[position].add_details([format!("has {names} {hint}")]);
+            rows[position].shape.clear();
+        }
+    }
+    rows.retain(|row| depth(row) <= deepest);
+}
+
+/// Removes the rows that the most similar earlier sheet has printed alike, and returns the line that names them.
+fn refer_to_earlier_sheet(name: &str, rows: &mut Vec<Row>, earlier: &mut Earlier) -> Option<Line> {
+    let fingerprint = |row: &Row| {
+        let quotes = row.quotes.iter().filter(|quote| quote.limit > 0);
+        let quotes = String::from_iter(quotes.map(|quote| quote.sentences.concat()));
+        format!("{}\n{}\n{quotes}", row.subject, row.statement())
+    };
+    let own = Vec::from_iter(rows.iter().map(fingerprint));
+    let shared =
+        |printed: &HashSet<String>| own.iter().filter(|row| printed.contains(*row)).count();
+    let similar = earlier
+        .attributes
+        .iter()
+        .rev()
+        .max_by_key(|(_, printed)| shared(printed));
+    let mut line = None;
+    if let Some((other, printed)) =
+        similar.filter(|(_, printed)| shared(printed) >= FEWEST_SHARED.max(own.len() / 3))
+    {
+        let same = Vec::from_iter(rows.extract_if(.., |row| printed.contains(&fingerprint(row))));
+        let names = crate::spelling::words(same.iter().map(|row| &row.subject));
+        line = Some(Line::Own(format!("  as in {other}: {names}")));
+    }
+    earlier
+        .attributes
+        .push((name.to_owned(), rows.iter().map(fingerprint).collect()));
+    line
+}

@@ -1,0 +1,446 @@
+//! One run of `gen review`: finds what the user has named, and builds each sheet with its state and its questions.
+
+use crate::decisions::{self, Managed, Shapes};
+use crate::evidence::Document;
+use crate::record::{Accepted, Change, Comparison, Record};
+use crate::sheet::{Detail, Label, Row, Sheet, SheetKind, State};
+use crate::spelling::{count, first_words, word};
+use crate::tally::Tally;
+use gen_lower::findings::{Entry, Findings};
+use gen_lower::report::{Analysis, one_line};
+use gen_model::diagnostic::nearest;
+use gen_model::model::{Candidate, Method, OnDestroy};
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What a sheet is about.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Subject {
+    Provider,
+    /// By type name.
+    Resource(String),
+    /// A type name, and the address of one of its attributes.
+    Attribute(String, String),
+    Candidate(String),
+    /// `/path` or `METHOD /path`.
+    Operations(String),
+}
+
+pub struct Review<'a> {
+    analysis: &'a Analysis,
+    document: Document<'a>,
+    shapes: Shapes,
+    record: &'a Record,
+    /// The type names of the resources that have passed the live test as they are now.
+    proven: &'a BTreeSet<String>,
+}
+
+/// The questions and the remarks of some resources, by type name.
+#[derive(Default)]
+struct Asked {
+    questions: BTreeMap<String, Vec<Entry>>,
+    remarks: BTreeMap<String, Vec<String>>,
+}
+
+impl Asked {
+    fn of(findings: &Findings) -> Self {
+        Self {
+            questions: findings.by_resource(),
+            remarks: BTreeMap::new(), // findings.remarks(),
+        }
+    }
+}
+
+impl<'a> Review<'a> {
+    pub fn new(analysis: &'a Analysis, record: &'a Record, proven: &'a BTreeSet<String>) -> Self {
+        Self {
+            analysis,
+            document: Document::new(&analysis.api, &analysis.model),
+            shapes: Shapes::default(),
+            record,
+            proven,
+        }
+    }
+
+    fn managed(&self, name: &str) -> Option<Managed<'a>> {
+        let all = || Managed::all(&self.analysis.model);
+        let by_type_name = all().find(|managed| managed.type_name == name);
+        by_type_name.or_else(|| all().find(|managed| managed.name() == name))
+    }
+
+    pub fn resources(&self) -> Vec<Subject> {
+        let names = self.analysis.model.resources.keys();
+        names.cloned().map(Subject::Resource).collect()
+    }
+
+    /// How a user names it.
+    pub fn name(&self, subject: &Subject) -> String {
+        match subject {
+            Subject::Provider => "provider".to_owned(),
+            Subject::Resource(name) => self.analysis.short(name).to_owned(),
+            Subject::Attribute(name, address) => format!("{}.{address}", self.analysis.short(name)),
+            Subject::Candidate(name) | Subject::Operations(name) => name.clone(),
+        }
+    }
+
+    /// # Errors
+    /// The nearest name or path, if there is one.
+    pub fn find(&self, name: &str) -> Result<Subject, Option<String>> {
+        let model = &self.analysis.model;
+        if name.contains('/') {
+            let path = name.rsplit(' ').next().unwrap_or(name);
+            return match self.document.select(name).is_empty() {
+                false => Ok(Subject::Operations(name.to_owned())),
+                true => Err(nearest(self.document.paths(), path).map(one_line)),
+            };
+        }
+        let (type_name, address) = name.split_once('.').unwrap_or((name, ""));
+        if let Some(managed) = self.managed(type_name) {
+            if address.is_empty() {
+                return Ok(Subject::Resource(managed.type_name.to_owned()));
+            }
+            let rows = self.rows(managed, Detail::Full);
+            let addresses = rows
+                .iter()
+                .filter(|row| row.label == Label::Attribute)
+                .map(|row| row.subject.as_str());
+            return match addresses.clone().any(|known| known == address) {
+                true => Ok(Subject::Attribute(
+                    managed.type_name.to_owned(),
+                    address.to_owned(),
+                )),
+                false => {
+                    Err(nearest(addresses, address).map(|address| format!("{type_name}.{address}")))
+                }
+            };
+        }
+        let short = self.analysis.short(name);
+        if let Some(name) = [name, short]
+            .into_iter()
+            .find(|name| model.candidates.contains_key(*name))
+        {
+            return Ok(Subject::Candidate(name.to_owned()));
+        }
+        if name == "provider" || name == model.name {
+            return Ok(Subject::Provider);
+        }
+        let known = Managed::all(model)
+            .map(Managed::name)
+            .chain(model.candidates.keys().map(String::as_str));
+        Err(nearest(known, short).map(str::to_owned))
+    }
+
+    pub fn sheets(&self, subjects: &[Subject], detail: Detail) -> Vec<Sheet> {
+        let findings = match subjects.contains(&Subject::Provider) {
+            true => Findings::new(self.analysis),
+            false => Findings::of_some(self.analysis, &|name| {
+                subjects.contains(&Subject::Resource(name.to_owned()))
+            }),
+        };
+        self.sheets_with(subjects, &findings, detail)
+    }
+
+    /// `findings` must cover the subjects.
+    pub fn sheets_with(
+        &self,
+        subjects: &[Subject],
+        findings: &Findings,
+        detail: Detail,
+    ) -> Vec<Sheet> {
+        let asked = Asked::of(findings);
+        let mut sheets = Vec::new();
+        for subject in subjects {
+            match subject {
+                Subject::Provider => {
+                    sheets.extend(self.provider_sheets(findings, &asked, subjects, detail))
+                }
+                Subject::Resource(name) => {
+                    sheets.extend(
+                        self.managed(name)
+                            .map(|managed| self.resource_sheet(managed, &asked, detail)),
+                    );
+                }
+                Subject::Attribute(name, address) => {
+                    sheets.extend(
+                        self.managed(name)
+                            .map(|managed| self.attribute_sheet(managed, address)),
+                    );
+                }
+                Subject::Candidate(name) => sheets.push(self.candidate_sheet(name, detail)),
+                Subject::Operations(selector) => {
+                    let rows = self
+                        .document
+                        .operation_rows(&self.document.select(selector), detail);
+                    sheets.push(Sheet::new(SheetKind::Operations, selector, rows, detail));
+                }
+            }
+        }
+        sheets
+    }
+
+    /// The state of each resource, and of the provider's own sheet.
+    pub fn states(&self) -> Vec<(Subject, State)> {
+        let resources = Managed::all(&self.analysis.model).map(|managed| {
+            let accepted = self.record.of_resource(managed.name());
+            let (state, _) = compare(accepted, || self.rows(managed, Detail::Brief));
+            (Subject::Resource(managed.type_name.to_owned()), state)
+        });
+        let (state, _) = compare(self.record.of_provider(), || self.provider_rows());
+        resources.chain([(Subject::Provider, state)]).collect()
+    }
+
+    /// The record in which the provider and the resources among `subjects` are accepted as they are now.
+    pub fn accepting(&self, subjects: &[Subject]) -> Record {
+        let mut record = self.record.clone();
+        for subject in subjects {
+            match subject {
+                Subject::Provider => record.accept_provider(&self.provider_rows()),
+                Subject::Resource(name) if let Some(managed) = self.managed(name) => {
+                    record.accept(managed.name(), &self.rows(managed, Detail::Brief));
+                }
+                _ => {}
+            }
+        }
+        record.list(Managed::all(&self.analysis.model).map(Managed::name));
+        record
+    }
+
+    fn rows(&self, managed: Managed<'_>, detail: Detail) -> Vec<Row> {
+        let decided = decisions::resource(managed, &self.shapes, detail);
+        self.document.resource_rows(managed, decided)
+    }
+
+    fn provider_rows(&self) -> Vec<Row> {
+        let model = &self.analysis.model;
+        self.document
+            .provider_rows(model, decisions::provider(model))
+    }
+
+    fn resource_sheet(&self, managed: Managed<'_>, asked: &Asked, detail: Detail) -> Sheet {
+        let mut rows = self.rows(managed, Detail::Brief);
+        let (state, changes) = compare(self.record.of_resource(managed.name()), || rows.clone());
+        if detail == Detail::Full {
+            rows = self.rows(managed, detail);
+        }
+        let remarks = asked.remarks.get(managed.type_name).into_iter().flatten();
+        insert_notes(&mut rows, remarks);
+        Sheet {
+            state: Some(state),
+            proven: self.proven.contains(managed.type_name),
+            changes,
+            questions: asked
+                .questions
+                .get(managed.type_name)
+                .cloned()
+                .unwrap_or_default(),
+            argument: managed.name().to_owned(),
+            ..Sheet::new(SheetKind::Resource, managed.type_name, rows, detail)
+        }
+    }
+
+    fn attribute_sheet(&self, managed: Managed<'_>, address: &str) -> Sheet {
+        let mut rows = self.rows(managed, Detail::Full);
+        rows.retain(|row| {
+            let rest = row.subject.strip_prefix(address);
+            row.label == Label::Attribute
+                && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        });
+        let name = format!("{}.{address}", managed.type_name);
+        Sheet::new(SheetKind::Resource, &name, rows, Detail::Full)
+    }
+
+    /// The sheet that the resource would have if the mapping listed it, or else that of the operations at its path.
+    fn candidate_sheet(&self, name: &str, detail: Detail) -> Sheet {
+        let candidate = &self.analysis.model.candidates[name];
+        let model = gen_lower::documented::with_candidate(self.analysis, name);
+        let managed = model
+            .iter()
+            .flat_map(Managed::all)
+            .find(|managed| managed.name() == name);
+        let mut rows = match managed {
+            Some(managed) => {
+                let decided = decisions::resource(managed, &Shapes::default(), detail);
+                self.document.resource_rows(managed, decided)
+            }
+            None => self
+                .document
+                .operation_rows(&self.document.select(&candidate.at), detail),
+        };
+        let line = format!("resources: {{{name}: {}}}", serde_json::json!(candidate.at));
+        let advice = match managed {
+            Some(_) => format!("`{line}` generates it, and `ignore: [{name}]` drops it"),
+            None => "it cannot be generated unless the mapping names its operations".to_owned(),
+        };
+        rows.splice(
+            ..0,
+            [
+                candidate_row(name, candidate),
+                Row::new(Label::Note, "", &advice),
+            ],
+        );
+        Sheet::new(SheetKind::Candidate, name, rows, detail)
+    }
+
+    /// The provider's sheet, and then the changes of the accepted resources that are not among `subjects` anyway.
+    fn provider_sheets(
+        &self,
+        findings: &Findings,
+        asked: &Asked,
+        subjects: &[Subject],
+        detail: Detail,
+    ) -> Vec<Sheet> {
+        let model = &self.analysis.model;
+        let mut rows = self.provider_rows();
+        let (state, changes) = compare(self.record.of_provider(), || rows.clone());
+        rows.extend(
+            model
+                .candidates
+                .iter()
+                .map(|(name, candidate)| candidate_row(name, candidate)),
+        );
+        rows.extend(self.document.unused_rows());
+
+        let resources = Managed::all(model)
+            .map(|managed| (managed, self.resource_sheet(managed, asked, Detail::Brief)));
+        let mut resources = Vec::from_iter(resources);
+        resources.sort_by_cached_key(|(managed, sheet)| {
+            (sheet.state, Reverse(risks(*managed, sheet).0))
+        });
+        let mut tally = Tally::default();
+        for (managed, sheet) in &resources {
+            tally.add(sheet.state.unwrap_or(State::Unreviewed));
+            tally.proven += usize::from(sheet.proven);
+            let row = Row::new(
+                Label::Resource,
+                managed.type_name,
+                &format!("{}: {}", managed.name(), crate::print::state(sheet)),
+            );
+            rows.push(row.with_details(risks(*managed, sheet).1));
+        }
+        let removed = self
+            .record
+            .accepted_names()
+            .filter(|name| self.managed(name).is_none());
+        let removed = first_words(removed, 10);
+        if !removed.is_empty() {
+            rows.push(Row::new(
+                Label::Resource,
+                "",
+                &format!("accepted, but no longer generated: {removed}"),
+            ));
+        }
+        rows.push(Row::new(Label::Resource, "", &format!("in all: {tally}")));
+
+        let mut questions = findings.entries();
+        questions.retain(|question| {
+            let is_elsewhere = |name: &String| {
+                model.resources.contains_key(name)
+                    || model.candidates.contains_key(self.analysis.short(name))
+            };
+            !question.resources.iter().any(is_elsewhere)
+        });
+        let sheet = Sheet {
+            state: Some(state),
+            changes,
+            questions,
+            argument: String::new(),
+            ..Sheet::new(SheetKind::Provider, &model.name, rows, detail)
+        };
+        let changed = resources
+            .into_iter()
+            .map(|(_, sheet)| sheet)
+            .filter(|sheet| {
+                sheet.state == Some(State::Changed)
+                    && !subjects.contains(&Subject::Resource(sheet.name.clone()))
+            });
+        [sheet].into_iter().chain(changed).collect()
+    }
+}
+
+fn compare(accepted: Option<&[Accepted]>, rows: impl FnOnce() -> Vec<Row>) -> (State, Vec<Change>) {
+    let Some(accepted) = accepted else {
+        return (State::Unreviewed, Vec::new());
+    };
+    let changes = Change::between(accepted, &rows(), Comparison::Whole);
+    (
+        if changes.is_empty() {
+            State::Reviewed
+        } else {
+            State::Changed
+        },
+        changes,
+    )
+}
+
+/// Before the attributes.
+fn insert_notes<'n>(rows: &mut Vec<Row>, notes: impl Iterator<Item = &'n String>) {
+    let end = rows
+        .iter()
+        .position(|row| row.label == Label::Attribute)
+        .unwrap_or(rows.len());
+    rows.splice(end..end, notes.map(|note| Row::new(Label::Note, "", note)));
+}
+
+fn candidate_row(name: &str, candidate: &Candidate) -> Row {
+    let row = Row::new(
+        Label::Candidate,
+        name,
+        &format!("{name} at {}", word(&candidate.at)),
+    );
+    let gravest = candidate.doubts.iter().min_by_key(|doubt| doubt.confidence);
+    row.with_details(gravest.map(|doubt| doubt.because.clone()))
+}
+
+/// A rank that only orders the list, and the reasons for it.
+fn risks(managed: Managed<'_>, sheet: &Sheet) -> (usize, Vec<String>) {
+    let resource = managed.resource;
+    let rows = |label: Label| sheet.rows.iter().filter(move |row| row.label == label);
+    let unused_writes = rows(Label::Unused)
+        .filter(|row| row.tracking == crate::sheet::Tracking::Evidence)
+        .count();
+    let is_deleted =
+        resource.on_destroy == OnDestroy::Delete && resource.operations.delete.is_some();
+    let replaces = resource
+        .attributes
+        .iter()
+        .any(|(name, attribute)| attribute.replaces && !resource.import.contains(name));
+    let risks = [
+        (
+            !sheet.questions.is_empty(),
+            8,
+            count(sheet.questions.len(), "question"),
+        ),
+        (
+            resource.operations.create.method != Method::Post && is_deleted,
+            4,
+            "its create may overwrite".to_owned(),
+        ),
+        (
+            resource.operations.read.is_none(),
+            4,
+            "never read".to_owned(),
+        ),
+        (
+            rows(Label::Shared).next().is_some(),
+            3,
+            "shares values with another".to_owned(),
+        ),
+        (
+            replaces && unused_writes > 0,
+            3,
+            "replaces beside unused writes".to_owned(),
+        ),
+        (!is_deleted, 2, "not deleted".to_owned()),
+        (
+            rows(Label::States).next().is_some(),
+            1,
+            "has states".to_owned(),
+        ),
+    ];
+    let present = Vec::from_iter(risks.into_iter().filter(|(applies, ..)| *applies));
+    let rank = present.iter().map(|(_, weight, _)| weight).sum();
+    (
+        rank,
+        present.into_iter().map(|(_, _, reason)| reason).collect(),
+    )
+}

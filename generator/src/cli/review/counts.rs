@@ -1,0 +1,78 @@
+//! Reports for `gen provider` and `gen diff` how many resources are reviewed, changed since, and proven.
+
+use super::record_file;
+use crate::cli::arguments::{Format, InputArguments};
+use crate::cli::{proofs, report};
+use crate::model::Provider;
+use crate::openapi::Api;
+use gen_review::{Record, Tally};
+use serde_json::{Value as Json, json};
+use std::path::Path;
+
+/// The record of a run, which is compared with the model while the document is still in memory.
+pub struct Reviews {
+    record: Option<Record>,
+    tally: Option<Tally>,
+}
+
+#[derive(Clone, Copy)]
+pub struct Counts {
+    tally: Tally,
+    /// Whether the review or the live test has a record.
+    pub has_record: bool,
+}
+
+impl Reviews {
+    /// A damaged record is only a note, because no exit code of these commands depends on it.
+    pub fn open(input: &InputArguments, folder: &Path) -> Self {
+        let record =
+            record_file::read(&record_file::path(input, folder)).unwrap_or_else(|problem| {
+                report::message("note", &problem, input.format);
+                None
+            });
+        Self {
+            record,
+            tally: None,
+        }
+    }
+
+    pub fn compare(&mut self, api: &Api, model: &Provider) {
+        self.tally = self
+            .record
+            .as_ref()
+            .map(|record| Tally::of(Some(api), model, record));
+    }
+
+    /// `folder` is the model's crate.
+    pub fn count(self, input: &InputArguments, model: &Provider, folder: &Path) -> Counts {
+        let proven = proofs::proven(input, model, folder);
+        let has_record = self.record.is_some() || proven.is_some();
+        let record = self.record.unwrap_or_default();
+        let mut tally = self
+            .tally
+            .unwrap_or_else(|| Tally::of(None, model, &record));
+        tally.proven = proven.map_or(0, |names| names.len());
+        Counts { tally, has_record }
+    }
+}
+
+impl Counts {
+    pub fn text(self, format: Format) -> String {
+        let hint = if self.tally.is_complete() {
+            ""
+        } else {
+            "; see `gen review`"
+        };
+        match format {
+            _ if self.tally.resources == 0 => String::new(),
+            Format::Markdown => format!("\n### Review\n\n{}{hint}.\n", self.tally),
+            Format::Text | Format::Json | Format::Html => format!("review: {}{hint}\n", self.tally),
+        }
+    }
+
+    /// Adds the key `review` to a command's result.
+    pub fn add_to(self, mut result: Json) -> Json {
+        result["review"] = json!(self.tally);
+        result
+    }
+}

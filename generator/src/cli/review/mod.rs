@@ -1,0 +1,259 @@
+//! `gen review`: prints sheets, accepts them, or checks that all are accepted. `record_file` reads and writes the record,
+//! and `counts` reports it for other commands.
+
+mod counts;
+mod record_file;
+
+pub use counts::{Counts, Reviews};
+
+use super::arguments::{Format, InputArguments};
+use super::{DONE, WRONG, input, proofs, report};
+use crate::files::Problem;
+use crate::report::{Analysis, one_line};
+use gen_lower::findings::Findings;
+use gen_review::{Detail, Record, Review, State, Subject};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+const EXAMPLES: &str = "\
+Examples:
+  gen review --spec openapi.yaml                      # the provider's sheet, with all resources, the riskiest first
+  gen review pet owner --spec openapi.yaml            # their sheets, or what has changed since they were accepted
+  gen review pet.address --spec openapi.yaml          # all members of one attribute
+  gen review /pets --spec openapi.yaml                # the unused operations at a path and below it
+  gen review 'PUT /pets/{id}' --spec openapi.yaml     # one operation in full
+  gen review --accept pet owner --spec openapi.yaml   # note them in review.record.yaml
+  gen review --check --spec openapi.yaml              # exit 1 while a resource is not reviewed, or has changed
+
+`gen guide review` says how to review, and `gen skill` writes that for a coding assistant.";
+
+/// The most names in a message.
+const MOST_NAMES: usize = 20;
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Arguments {
+    /// Resources, candidates, `RESOURCE.ATTRIBUTE`, `/path` or `METHOD /path` [default: `provider`]
+    #[arg(value_name = "NAME")]
+    names: Vec<String>,
+
+    /// Take every resource
+    #[arg(long, conflicts_with = "check")]
+    all: bool,
+
+    /// Print whole sheets, also accepted ones, and shorten nothing
+    #[arg(long, conflicts_with_all = ["accept", "check"])]
+    full: bool,
+
+    /// Note in `review.record.yaml`, beside the mapping, that the named sheets are reviewed as they are now
+    #[arg(long, conflicts_with = "check")]
+    accept: bool,
+
+    /// Exit with 1 while a resource is not reviewed, or an accepted sheet has changed; with names, only of those
+    #[arg(long)]
+    check: bool,
+
+    #[command(flatten)]
+    input: InputArguments,
+}
+
+pub fn run(arguments: &Arguments) -> u8 {
+    let input = &arguments.input;
+    let Some((analysis, sink)) = input::analyse_by(input, gen_lower::analyse_draft) else {
+        return WRONG;
+    };
+    report::mapping_warnings(&sink, &analysis.api.sources, input);
+    match review(arguments, &analysis) {
+        Ok(code) => {
+            report::enforce_strict(input, report::is_complete(&sink, &analysis.model), code)
+        }
+        Err(problem) => report::problem(&problem, input.format),
+    }
+}
+
+fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
+    let input = &arguments.input;
+    let path = record_file::path(input, Path::new(""));
+    let _turn = arguments.accept.then(|| record_file::take_turn(&path));
+    let record = record_file::read(&path)?.unwrap_or_default();
+    let proven = proven(input, analysis);
+    let review = Review::new(analysis, &record, &proven);
+    let subjects = subjects(arguments, &review)?;
+    if arguments.accept || arguments.check {
+        ensure_recorded_kinds(&subjects)?;
+    }
+    if arguments.accept {
+        record_file::write(&path, &review.accepting(&subjects))?;
+        print_accepted(&review, &subjects, &path, input.format);
+        return Ok(DONE);
+    }
+    if arguments.check {
+        let named = (!arguments.names.is_empty()).then_some(&subjects[..]);
+        return Ok(check(&review, named, input));
+    }
+    let detail = if arguments.full {
+        Detail::Full
+    } else {
+        Detail::Brief
+    };
+    let sheets = review.sheets(&subjects, detail);
+    match input.format {
+        Format::Json => report::json(&json!({ "sheets": sheets })),
+        Format::Text | Format::Markdown | Format::Html => report::out(&gen_review::text(&sheets)),
+    }
+    Ok(DONE)
+}
+
+fn proven(input: &InputArguments, analysis: &Analysis) -> BTreeSet<String> {
+    let folder = input::crate_folder(input, &analysis.model);
+    proofs::proven(input, &analysis.model, &folder).unwrap_or_default()
+}
+
+fn subjects(arguments: &Arguments, review: &Review<'_>) -> Result<Vec<Subject>, Problem> {
+    let mut subjects = Vec::new();
+    for name in &arguments.names {
+        subjects.push(
+            review
+                .find(name)
+                .map_err(|nearest| unknown(name, nearest))?,
+        );
+    }
+    if arguments.all {
+        subjects.extend(review.resources());
+    }
+    if subjects.is_empty() {
+        subjects.push(Subject::Provider);
+    }
+    let mut seen = BTreeSet::new();
+    subjects.retain(|subject| seen.insert(subject.clone()));
+    Ok(subjects)
+}
+
+fn unknown(name: &str, nearest: Option<String>) -> Problem {
+    let what = match name {
+        _ if name.contains('/') => "operation at",
+        _ if name.contains('.') => "attribute",
+        _ => "resource or candidate",
+    };
+    let guess = nearest.map(|nearest| format!("did you mean `{nearest}`? "));
+    Problem {
+        sentence: format!("there is no {what} `{}`", one_line(name)),
+        help: guess.unwrap_or_default()
+            + "`gen review` without a name lists the resources, candidates and unused paths",
+    }
+}
+
+fn ensure_recorded_kinds(subjects: &[Subject]) -> Result<(), Problem> {
+    for subject in subjects {
+        let (name, help) = match subject {
+            Subject::Provider | Subject::Resource(_) => continue,
+            Subject::Attribute(resource, address) => {
+                (format!("{resource}.{address}"), "name the whole resource")
+            }
+            Subject::Candidate(name) => (
+                name.clone(),
+                "list this candidate under `resources` in the mapping first, or drop it with `ignore`",
+            ),
+            Subject::Operations(path) => (
+                path.clone(),
+                "use these operations in the mapping, or list them under `ignore`",
+            ),
+        };
+        return Err(Problem {
+            sentence: format!(
+                "`{}` is no generated resource, so the record has no place for it",
+                one_line(&name)
+            ),
+            help: help.to_owned(),
+        });
+    }
+    Ok(())
+}
+
+fn print_accepted(review: &Review<'_>, subjects: &[Subject], path: &Path, format: Format) {
+    let names = Vec::from_iter(subjects.iter().map(|subject| review.name(subject)));
+    let file = path.display().to_string();
+    match format {
+        Format::Json => report::json(&json!({"accepted": names, "record": file})),
+        _ => report::out(&format!(
+            "{}: accepted {}\n",
+            one_line(&file),
+            listed(&names)
+        )),
+    }
+}
+
+/// The provider's own sheet must be accepted only if it is `named`.
+fn check(review: &Review<'_>, named: Option<&[Subject]>, input: &InputArguments) -> u8 {
+    let mut by_state = BTreeMap::<State, Vec<String>>::new();
+    let mut is_provider_open = false;
+    for (subject, state) in review.states() {
+        if named.is_none() && (&subject, state) == (&Subject::Provider, State::Unreviewed) {
+            is_provider_open = true;
+        } else if named.is_none_or(|named| named.contains(&subject)) {
+            by_state
+                .entry(state)
+                .or_default()
+                .push(review.name(&subject));
+        }
+    }
+    let mut take = |state: State| by_state.remove(&state).unwrap_or_default();
+    let (reviewed, changed, unreviewed) = (
+        take(State::Reviewed),
+        take(State::Changed),
+        take(State::Unreviewed),
+    );
+    let has_passed = changed.is_empty() && unreviewed.is_empty();
+    if input.format == Format::Json {
+        report::json(&json!({"reviewed": reviewed, "changed": changed, "unreviewed": unreviewed}));
+    } else {
+        for (label, names) in [
+            ("changed since the review", &changed),
+            ("not reviewed", &unreviewed),
+        ] {
+            if !names.is_empty() {
+                report::out(&format!("{label}: {}\n", listed(names)));
+            }
+        }
+        report::out(&match has_passed {
+            true => format!("{} reviewed\n", report::count(reviewed.len(), "sheet")),
+            false => {
+                "`gen review NAME…` prints them, and `gen review --accept NAME…` accepts them\n"
+                    .to_owned()
+            }
+        });
+    }
+    if is_provider_open && has_passed {
+        report::note(
+            "the provider's own sheet is not accepted yet; `gen review` prints it",
+            input.format,
+        );
+    }
+    if has_passed { DONE } else { WRONG }
+}
+
+fn listed(names: &[String]) -> String {
+    match names.split_at_checked(MOST_NAMES) {
+        Some((shown, more)) if !more.is_empty() => {
+            format!("{} and {} more", shown.join(", "), more.len())
+        }
+        _ => names.join(", "),
+    }
+}
+
+/// The text of the provider's sheet and of each resource's, by name, for the coverage page. That is about the present
+/// state, so it ignores the record.
+pub fn texts(analysis: &Analysis, findings: &Findings) -> Vec<(String, String)> {
+    let (record, proven) = (Record::default(), BTreeSet::new());
+    let review = Review::new(analysis, &record, &proven);
+    let subjects = [vec![Subject::Provider], review.resources()].concat();
+    let sheets = review
+        .sheets_with(&subjects, findings, Detail::Brief)
+        .into_iter();
+    let texts = sheets.map(|mut sheet| {
+        sheet.state = None;
+        (sheet.name.clone(), gen_review::text(&[sheet]))
+    });
+    texts.collect()
+}

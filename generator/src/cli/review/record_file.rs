@@ -1,0 +1,85 @@
+//! Finds, reads and writes `review.record.yaml`.
+
+use crate::cli::arguments::InputArguments;
+use crate::cli::{input, whole_file, yaml_file};
+use crate::files::Problem;
+use crate::source::stream_name;
+use gen_review::Record;
+use std::fs::File;
+use std::path::{Path, PathBuf};
+
+const FILE: &str = "review.record.yaml";
+const RESTORE: &str = "restore the file from version control; after a merge conflict, keep either side. \
+    Or delete it, and review all resources again";
+
+/// Beside the mapping, or where that would be. A command that reads only models looks in the crate's `folder`, and then
+/// in the current one.
+pub fn path(input: &InputArguments, folder: &Path) -> PathBuf {
+    let is_file =
+        |path: &PathBuf| stream_name(path).is_none() && !path.to_string_lossy().contains("://");
+    let mapping = input::mapping_path(input);
+    // Several documents in one folder have a mapping each, `STEM.mapping.yaml`, and so a record each.
+    let stem = mapping
+        .as_ref()
+        .and_then(|path| path.file_name()?.to_str()?.strip_suffix(".mapping.yaml"));
+    let name = stem.map_or(FILE.to_owned(), |stem| format!("{stem}.{FILE}"));
+    match mapping
+        .iter()
+        .chain(input.spec.first())
+        .find(|path| is_file(path))
+    {
+        Some(path) => path.with_file_name(name),
+        None if folder.join(FILE).exists() => folder.join(FILE),
+        None => FILE.into(),
+    }
+}
+
+/// `None` if there is no file.
+pub fn read(path: &Path) -> Result<Option<Record>, Problem> {
+    if path.symlink_metadata().is_err() {
+        return Ok(None);
+    }
+    let unusable = |why: &str| Problem {
+        sentence: format!("`{}` cannot be used: {why}", path.display()),
+        help: RESTORE.to_owned(),
+    };
+    let bytes = if path.is_file() {
+        std::fs::read(path).unwrap_or_default()
+    } else {
+        Vec::new()
+    };
+    if let Some(index) = bytes
+        .split(|byte| *byte == b'\n')
+        .position(|line| line.starts_with(b"<<<<<<<"))
+    {
+        return Err(unusable(&format!(
+            "it has a merge conflict at line {}",
+            index + 1
+        )));
+    }
+    let file = yaml_file::read(path, RESTORE)?;
+    match file.duplicates.into_iter().next() {
+        Some(duplicate) => Err(duplicate),
+        None if file.text.trim().is_empty() => Err(unusable("it is empty")),
+        None => Record::parse(&file.text)
+            .map(Some)
+            .map_err(|why| unusable(&why)),
+    }
+}
+
+/// Keeps another `gen review --accept` from reading the record until the result is dropped. The lock is the folder's,
+/// because a write replaces the file. A file system without locks goes without.
+pub fn take_turn(path: &Path) -> Option<File> {
+    let folder = path
+        .parent()
+        .filter(|folder| !folder.as_os_str().is_empty());
+    let folder = File::open(folder.unwrap_or(Path::new("."))).ok()?;
+    folder.lock().ok().map(|()| folder)
+}
+
+pub fn write(path: &Path, record: &Record) -> Result<(), Problem> {
+    whole_file::write(path, record.to_yaml()).map_err(|sentence| Problem {
+        sentence,
+        help: "the record is stored beside the mapping, so that folder must be writable".to_owned(),
+    })
+}
