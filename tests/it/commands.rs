@@ -19,6 +19,7 @@ mod opt_in;
 mod pages;
 mod preview;
 mod readme;
+mod review;
 mod speakeasy;
 mod speakeasy_shapes;
 mod stainless;

@@ -3,7 +3,8 @@
 use crate::decisions::{self, Managed, Shapes};
 use crate::evidence::Document;
 use crate::record::{Accepted, Change, Comparison, Record};
-use crate::sheet::{Detail, Label, Row, Sheet, SheetKind, State};
+use crate::row::{Detail, Label, Row};
+use crate::sheet::{Sheet, SheetKind, State};
 use crate::spelling::{count, first_words, word};
 use crate::tally::Tally;
 use gen_lower::findings::{Entry, Findings};
@@ -396,7 +397,7 @@ fn risks(managed: Managed<'_>, sheet: &Sheet) -> (usize, Vec<String>) {
     let resource = managed.resource;
     let rows = |label: Label| sheet.rows.iter().filter(move |row| row.label == label);
     let unused_writes = rows(Label::Unused)
-        .filter(|row| row.tracking == crate::sheet::Tracking::Evidence)
+        .filter(|row| row.tracking == crate::row::Tracking::Evidence)
         .count();
     let is_deleted =
         resource.on_destroy == OnDestroy::Delete && resource.operations.delete.is_some();

@@ -3,7 +3,8 @@
 use crate::decisions::{self, Managed, Shapes};
 use crate::evidence::Document;
 use crate::record::{Change, Comparison, Record};
-use crate::sheet::{Detail, State};
+use crate::row::Detail;
+use crate::sheet::State;
 use crate::spelling::count;
 use gen_input::openapi::Api;
 use gen_model::model::Provider;

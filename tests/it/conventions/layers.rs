@@ -4,7 +4,7 @@ use super::files;
 
 /// The generator's crates, whose order the compiler enforces, each with its modules in the order of the
 /// pipeline. Modules of one row do not see each other, except those of [`FOUNDATION`].
-const CRATES: [(&str, &[&[&str]]); 8] = [
+const CRATES: [(&str, &[&[&str]]); 9] = [
     ("generator/model/src/", &[FOUNDATION, &["model"]]),
     ("generator/input/src/", &[&["openapi", "mapping"]]),
     (
@@ -17,7 +17,7 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
             &["lower"],
             &["replay"],
             &["evolve", "report"],
-            &["inputs", "old_types", "findings"],
+            &["inputs", "old_types", "findings", "documented"],
         ],
     ),
     (
@@ -30,6 +30,17 @@ const CRATES: [(&str, &[&[&str]]); 8] = [
             &["observe"],
             &["probe", "conclude"],
             &["simulated_server"],
+        ],
+    ),
+    (
+        "generator/review/src/",
+        &[
+            &["digest", "prose", "spelling"],
+            &["row"],
+            &["decisions", "record"],
+            &["evidence", "sheet"],
+            &["tally", "print"],
+            &["review"],
         ],
     ),
     ("generator/emit/src/", &[&["view"], &["files"], &["render"]]),

@@ -75,6 +75,7 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
 fn absence(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<String> {
     let name = address.rsplit('.').next().unwrap_or(address);
     let is_secret = attribute.sensitive || secret::is_likely(name);
+    let is_computed = attribute.presence == Presence::OptionalComputed;
     let value = |value: &Literal| match value {
         Literal::String(_) | Literal::Json(_) if is_secret => "(hidden)".to_owned(),
         _ => spelling::literal(value),
@@ -90,11 +91,11 @@ fn absence(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
         (Some(default), _) => details.push(format!("default {}", value(default))),
         (None, Some(Reset::To(default))) => details.push(format!("default {}", value(default))),
         (None, Some(_)) if attribute.is_enforced() => details.push("default false".to_owned()),
-        (None, Some(Reset::Server | Reset::Null)) => details.push("server's default".to_owned()),
-        (None, None) if attribute.presence == Presence::OptionalComputed => {
-            details.push("kept when removed".to_owned())
+        (None, Some(Reset::Server | Reset::Null)) if is_computed => {
+            details.push("removal resets it".to_owned())
         }
-        (None, Some(Reset::Empty) | None) => {}
+        (None, None) if is_computed => details.push("kept when removed".to_owned()),
+        (None, _) => {}
     }
     match attribute.clear {
         Clear::ByBody => {}
@@ -188,7 +189,9 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
 fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     let name = address.rsplit('.').next().unwrap_or(address);
     let mut details = Vec::new();
-    let has_place = !attribute.wire.is_empty() && !attribute.inline && !attribute.whole;
+    let is_in_body = attribute.sent != Sent::Never || attribute.returned == Returned::Always;
+    let has_place =
+        is_in_body && !attribute.wire.is_empty() && !attribute.inline && !attribute.whole;
     if !attribute.sent_at.is_empty() && attribute.sent_at != attribute.wire {
         details.push(format!(
             "sent at {}, read at {}",

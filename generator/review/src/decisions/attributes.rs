@@ -2,7 +2,7 @@
 
 use super::{About, Decided, Managed, attribute_text};
 use crate::digest;
-use crate::sheet::{Detail, Label, Row, Weight};
+use crate::row::{Detail, Label, Row, Weight};
 use crate::spelling::first_words;
 use gen_model::model::{Attribute, AttributeMap, Presence, Validator};
 use serde_json::{Value as Json, json};

@@ -1,11 +1,11 @@
 //! The rows of a resource's steps, and of their consequences: what is awaited, what is gone, and what replaces.
 
 use super::{About, Decided, Managed, request};
-use crate::sheet::{Label, Row, Weight};
+use crate::row::{Label, Row, Weight};
 use crate::spelling::{self, first_words, word, words};
 use gen_model::model::{
-    Attribute, Fact, LifeStep, OnConflict, OnDestroy, Presence, Resource, Returned, Sign, Then,
-    Wait, When,
+    Attribute, Body, Fact, LifeStep, OnConflict, OnDestroy, Operation, Presence, Resource,
+    Returned, Sent, Sign, Then, Wait, When,
 };
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
@@ -95,6 +95,7 @@ fn update(resource: &Resource) -> Decided<'_> {
     if resource.element.is_some() {
         decided.row.details = vec!["writes the parent back with the changed element".to_owned()];
     }
+    decided.row.add_details(missing_key(resource, call));
     if keeps_omitted {
         decided
             .row
@@ -116,6 +117,7 @@ fn destroy(resource: &Resource) -> Decided<'_> {
             if resource.element.is_some() {
                 decided.row.details = vec!["writes the parent back without the element".to_owned()];
             }
+            decided.row.add_details(missing_key(resource, call));
             decided.row.add_details(protection(resource));
             return decided;
         }
@@ -142,6 +144,49 @@ fn destroy(resource: &Resource) -> Decided<'_> {
     };
     let row = Row::new(Label::Destroy, "", &text).deciding(decision);
     row.with_details(protection(resource)).into()
+}
+
+/// States it if a write lacks the attribute that distinguishes the object from the others of its parent.
+fn missing_key(resource: &Resource, call: &Operation) -> Option<String> {
+    let read = resource
+        .operations
+        .read
+        .as_ref()
+        .filter(|_| resource.element.is_none())?;
+    let is_sent = |name: &str| {
+        let attribute = resource
+            .attributes
+            .get(name.split('.').next().unwrap_or(name));
+        let is_in_object = attribute.is_some_and(|attribute| {
+            let is_argument = attribute.presence != Presence::Computed
+                && matches!(attribute.sent, Sent::Always | Sent::OnUpdate);
+            is_argument
+                || attribute.is(Fact::Repeated)
+                || attribute.is(Fact::Echoed)
+                || call.body == Body::Echo
+        });
+        call.inputs()
+            .chain(call.always.iter().map(String::as_str))
+            .any(|input| input == name)
+            || call.sends_object() && is_in_object
+    };
+    let mut keys = Vec::from_iter(read.among.values().map(String::as_str));
+    if keys.is_empty() {
+        keys.extend(resource.import.iter().map(String::as_str).filter(|key| {
+            !resource
+                .operations
+                .create
+                .inputs()
+                .any(|input| input == *key)
+        }));
+    }
+    let is_missing = !keys.is_empty() && !keys.iter().any(|key| is_sent(key));
+    is_missing.then(|| {
+        format!(
+            "does not send {}, by which the read finds the object",
+            words(keys)
+        )
+    })
 }
 
 fn protection(resource: &Resource) -> Option<String> {

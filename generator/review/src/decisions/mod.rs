@@ -12,7 +12,7 @@ mod request;
 pub use attributes::Shapes;
 pub use provider::rows as provider;
 
-use crate::sheet::{Detail, Row};
+use crate::row::{Detail, Row};
 use gen_model::model::{Attribute, Operation, Provider, Resource};
 
 /// A row, and where its evidence is.

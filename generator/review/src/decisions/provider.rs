@@ -2,7 +2,7 @@
 
 use super::{About, Decided, request};
 use crate::digest;
-use crate::sheet::{Label, Row};
+use crate::row::{Label, Row};
 use crate::spelling::{name_of, quoted, word, words};
 use gen_model::model::{Authentication, Flow, Grant, KeyLocation, Provider};
 use serde_json::json;

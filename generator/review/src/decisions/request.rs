@@ -1,7 +1,7 @@
 //! The row of one request: what it sends, and how its response is read.
 
 use super::{About, Decided};
-use crate::sheet::{Label, Row};
+use crate::row::{Label, Row};
 use crate::spelling::{self, word, words};
 use gen_model::model::{Argument, Body, IfMatch, Method, Operation, Pages, Told};
 use serde_json::{Value as Json, json};

@@ -3,7 +3,7 @@
 use super::bodies::{self, Bodies, Message, Role};
 use super::{Document, examples};
 use crate::decisions::Managed;
-use crate::sheet::{Quote, Row, Weight};
+use crate::row::{Quote, Row, Weight};
 use crate::spelling::{first_words, word};
 use crate::{digest, prose};
 use gen_input::openapi::{Api, Location, Parameter, Schema};
@@ -12,7 +12,7 @@ use gen_model::model::{Attribute, Kind, Presence, Returned, Sent, Validator};
 use gen_model::source::Tree;
 use serde_json::json;
 use std::collections::BTreeSet;
-use tfsdk_conventions::stamp;
+use tfsdk_conventions::{id, stamp};
 
 /// How many bytes of a description a brief sheet quotes.
 const ARGUMENT_LIMIT: usize = 700;
@@ -70,6 +70,8 @@ pub fn add(
     }
     for parameter in parameters {
         quotes.add_description("parameter", &parameter.description);
+        // Each operation words the same parameter anew.
+        quotes.limit = 0;
     }
 }
 
@@ -81,8 +83,10 @@ fn limit(managed: Managed<'_>, attribute: &Attribute, address: &str) -> usize {
         Kind::Integer | Kind::Number | Kind::Boolean
     );
     let is_key = managed.resource.import.iter().any(|key| key == address);
-    let is_plain =
-        is_number || is_key || stamp::is_of_server(name) || stamp::is_set_by_changes(name, true);
+    let is_time = stamp::is_of_server(name)
+        || stamp::is_set_by_changes(name, true)
+        || id::is_creation_time(name);
+    let is_plain = is_number || is_key || is_time;
     match attribute.presence {
         Presence::Computed if is_plain && !bodies::may_be_state(name) => 0,
         Presence::Computed | Presence::Constant => COMPUTED_LIMIT,

@@ -3,7 +3,7 @@
 use super::Document;
 use crate::decisions::Managed;
 use crate::prose;
-use crate::sheet::{Label, Row};
+use crate::row::{Label, Row};
 use crate::spelling::first_words;
 use gen_input::openapi::{Api, Schema, Shape};
 use gen_lower::documented::Body;

@@ -1,7 +1,7 @@
 //! Finds what an example has beyond its schema. An example that agrees is not printed.
 
 use super::{Document, bodies};
-use crate::sheet::Quote;
+use crate::row::Quote;
 use gen_input::openapi::{Api, MediaType, Operation, Schema, Shape};
 use gen_lower::documented::Body;
 use gen_model::source::Tree;

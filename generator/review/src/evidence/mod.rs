@@ -13,7 +13,7 @@ mod provider;
 mod raw;
 
 use crate::decisions::{About, Decided, Managed};
-use crate::sheet::{Label, Row, Weight};
+use crate::row::{Label, Row, Weight};
 use crate::spelling::first_words;
 use bodies::Bodies;
 use gen_input::openapi::{Api, Operation};

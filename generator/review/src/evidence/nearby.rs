@@ -4,9 +4,9 @@ use super::bodies::Bodies;
 use super::{Document, Status, operation};
 use crate::decisions::Managed;
 use crate::prose;
-use crate::sheet::{Label, Row, Tracking, Weight};
+use crate::row::{Label, Row, Tracking, Weight};
 use crate::spelling::{self, first_words, words};
-use gen_input::openapi::{Api, Location, Method, Operation};
+use gen_input::openapi::{Location, Method, Operation};
 use gen_lower::documented::Body;
 use gen_lower::infer;
 use gen_model::model::{self, Presence};
@@ -56,7 +56,7 @@ impl Surroundings {
                         Body::request(api, Some(operation), ""),
                         Body::response(api, Some(operation), ""),
                     );
-                    neighbour.inputs = inputs(api, operation, &request);
+                    neighbour.inputs = inputs(document, operation, &request);
                     neighbour.schemas = named_schemas([&request, &response]);
                 }
                 neighbour
@@ -84,17 +84,17 @@ fn nouns(path: &str) -> Vec<Vec<String>> {
     nouns.filter(|words| !words.is_empty()).collect()
 }
 
-fn inputs(api: &Api, operation: &Operation, request: &Body) -> Vec<String> {
+fn inputs(document: &Document<'_>, operation: &Operation, request: &Body) -> Vec<String> {
+    let api = document.api;
     let mut names = request.names(api);
     names.retain(|name| {
         let property = request.at(api, &super::bodies::pointer(name));
         property.schemas.iter().any(|schema| !schema.read_only)
     });
-    names.extend(
-        operation
-            .parameters_in(Location::Query)
-            .map(|parameter| parameter.name.clone()),
-    );
+    let in_query = operation
+        .parameters_in(Location::Query)
+        .map(|parameter| parameter.name.clone());
+    names.extend(in_query);
     names
 }
 
@@ -148,7 +148,9 @@ impl Home {
         keys.remove("");
         let arguments = managed.resource.attributes.iter();
         let arguments = Vec::from_iter(arguments.filter(|(name, attribute)| {
-            attribute.presence != Presence::Computed && !managed.resource.import.contains(name)
+            attribute.presence != Presence::Computed
+                && !managed.resource.import.contains(name)
+                && !document.is_everywhere(&attribute.wire)
         }));
         let name = prose::words(managed.name());
         let path_nouns = paths.iter().flat_map(|path| nouns(path));
@@ -187,6 +189,17 @@ impl Home {
         depths.min()
     }
 
+    /// Whether its name is a step of the path, unless that is a namesake below another parent.
+    fn is_named_by(&self, neighbour: &Neighbour) -> bool {
+        let is_own =
+            |noun: &Vec<String>| noun.starts_with(&self.noun) && noun.len() <= self.noun.len() + 1;
+        neighbour.nouns.iter().any(is_own)
+            && !self
+                .keys
+                .iter()
+                .any(|key| model::crosses_parents(key, &neighbour.key))
+    }
+
     fn nearness(&self, neighbour: &Neighbour) -> Option<Nearness> {
         let depth = self.depth(&neighbour.key);
         let id = self.noun.concat() + "id";
@@ -198,11 +211,7 @@ impl Home {
         };
         if depth.is_some_and(|depth| depth <= 1) {
             Some(Nearness::Beside)
-        } else if neighbour
-            .nouns
-            .iter()
-            .any(|noun| noun.starts_with(&self.noun) && noun.len() <= self.noun.len() + 1)
-        {
+        } else if self.is_named_by(neighbour) {
             Some(Nearness::Named)
         } else if neighbour
             .schemas

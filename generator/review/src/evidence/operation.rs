@@ -4,7 +4,7 @@ use super::attribute::Quotes;
 use super::bodies::{self, Bodies};
 use super::{Document, examples, text_of};
 use crate::decisions::Managed;
-use crate::sheet::{Label, Quote, Row, Weight};
+use crate::row::{Label, Quote, Row, Weight};
 use crate::spelling::{first_words, word};
 use crate::{digest, prose};
 use gen_input::openapi::{Location, Method, Operation, Parameter};

@@ -3,7 +3,7 @@
 use super::{ABOUT_LIMIT, Document, Status, operation, text_of};
 use crate::decisions::{About, Decided};
 use crate::prose;
-use crate::sheet::{Label, Quote, Row, Weight};
+use crate::row::{Label, Quote, Row, Weight};
 use crate::spelling::{count, word};
 use gen_input::openapi::{Location, Method, Parameter, SecurityScheme};
 use gen_lower::infer;

@@ -1,7 +1,7 @@
 //! Prints operations as the document has them, for a reviewer who wants to add a resource or a request.
 
 use super::{Document, Status, bodies, examples, operation};
-use crate::sheet::{Detail, Label, Row, Weight};
+use crate::row::{Detail, Label, Row, Weight};
 use crate::spelling::{self, first_words, word, words};
 use gen_input::openapi::{Location, Operation};
 use gen_lower::documented::Body;

@@ -2,7 +2,8 @@
 
 use super::Line;
 use super::quotes::Passage;
-use crate::sheet::{Detail, Label, Row, Sheet, SheetKind, Weight};
+use crate::row::{Detail, Label, Row, Weight};
+use crate::sheet::{Sheet, SheetKind};
 use crate::spelling::{first_words, quoted};
 use std::collections::{HashMap, HashSet};
 

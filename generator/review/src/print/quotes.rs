@@ -2,7 +2,7 @@
 
 use super::Line;
 use crate::prose;
-use crate::sheet::{Detail, Quote};
+use crate::row::{Detail, Quote};
 use std::collections::HashMap;
 
 /// A shorter passage is easier to read again than to look up.

@@ -1,7 +1,7 @@
 //! The differences between an accepted sheet and the present one.
 
 use super::Accepted;
-use crate::sheet::Row;
+use crate::row::Row;
 use gen_lower::report::one_line;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};

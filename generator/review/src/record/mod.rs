@@ -7,7 +7,7 @@ mod changes;
 
 pub use changes::{Change, Comparison};
 
-use crate::sheet::{Row, Tracking};
+use crate::row::{Row, Tracking};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -168,7 +168,7 @@ impl Record {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sheet::{Label, Quote};
+    use crate::row::{Label, Quote};
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
 

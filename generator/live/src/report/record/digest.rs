@@ -3,7 +3,8 @@
 //! They are taken from the model in the form that `model.yaml` stores, which omits defaults, so a new version of `gen`
 //! gives the same ones. A change of this file makes every stored proof stale.
 
-use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Provider, Resource};
+use gen_model::model::{AttributeMap, Fact, Provider, Resource};
+use gen_review::digest;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -11,16 +12,6 @@ use std::fmt;
 
 /// The code of the hooks of a resource, by its type name; `None` if the crate is not at hand.
 pub type HookCode<'a> = &'a dyn Fn(&str) -> Option<String>;
-
-/// The facts that the runtime acts on, by names that never change.
-const FACTS: [(Fact, &str); 6] = [
-    (Fact::Key, "key"),
-    (Fact::MaybeReturned, "maybe_returned"),
-    (Fact::AcceptsSimilar, "similar"),
-    (Fact::SurvivesRenames, "survives_renames"),
-    (Fact::KeepsImported, "keeps_imported"),
-    (Fact::StrictlyEqual, "strict"),
-];
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -36,9 +27,9 @@ impl Digests {
     pub fn of(model: &Provider, type_name: &str, code: HookCode) -> Option<Self> {
         let resource = model.resources.get(type_name)?;
         Some(Self {
-            requests: digest(requests(model, type_name, resource)),
-            authentication: digest(authentication(model)),
-            hooks: code(type_name).map(|code| digest(code.into())),
+            requests: digest::of(requests(model, type_name, resource)),
+            authentication: digest::of(authentication(model)),
+            hooks: code(type_name).map(|code| digest::of(code.into())),
         })
     }
 
@@ -73,15 +64,6 @@ impl fmt::Display for Digests {
     }
 }
 
-fn digest(mut value: Json) -> String {
-    value.sort_all_objects();
-    let hash = ring::digest::digest(&ring::digest::SHA256, value.to_string().as_bytes());
-    hash.as_ref()[..6]
-        .iter()
-        .map(|byte| format!("{byte:02x}"))
-        .collect()
-}
-
 fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
     json!({
         "attributes": Objects::default().digest(&resource.attributes),
@@ -103,25 +85,10 @@ fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
 
 /// How credentials reach the server. The arguments and variables that supply them do not count.
 fn authentication(model: &Provider) -> Json {
-    let schemes = model.authentication.iter().map(|scheme| {
-        let name = scheme.name();
-        let is_in = |set: &Vec<String>| set.iter().any(|member| member == name);
-        let sets = Vec::from_iter(model.signing.iter().map(is_in));
-        without_sources(json!([scheme, model.extensions.schemes.get(name), sets]))
-    });
-    json!([Json::from_iter(schemes), model.extensions.before_request])
-}
-
-fn without_sources(value: Json) -> Json {
-    match value {
-        Json::Array(elements) => elements.into_iter().map(without_sources).collect(),
-        Json::Object(members) => members
-            .into_iter()
-            .filter(|(key, _)| key != "attribute" && !key.ends_with("environment"))
-            .map(|(key, member)| (key, without_sources(member)))
-            .collect(),
-        scalar => scalar,
-    }
+    json!([
+        Json::from_iter(digest::credentials(model)),
+        model.extensions.before_request
+    ])
 }
 
 /// The digests of nested objects, which many attributes may share.
@@ -134,35 +101,14 @@ impl Objects {
         if let Some(known) = self.0.get(&key) {
             return known.clone();
         }
-        let members = attributes
-            .iter()
-            .map(|(name, attribute)| (name.clone(), self.attribute(attribute)));
-        let digest = digest(members.collect());
+        let members = attributes.iter().map(|(name, attribute)| {
+            (
+                name.clone(),
+                digest::attribute(attribute, &mut |inner| self.digest(inner)),
+            )
+        });
+        let digest = digest::of(members.collect());
         self.0.insert(key, digest.clone());
         digest
-    }
-
-    fn attribute(&mut self, attribute: &Attribute) -> Json {
-        let facts = FACTS.iter().filter(|(fact, _)| attribute.is(*fact));
-        json!({
-            "kind": self.kind(&attribute.kind),
-            "place": [attribute.wire, attribute.places(), attribute.inline, attribute.whole],
-            "plan": [attribute.presence, attribute.plan, attribute.default],
-            "replace": [attribute.replaces, attribute.replaces_when],
-            "exchange": [attribute.sent, attribute.returned, attribute.write_only],
-            "removal": [attribute.effective_clear(), attribute.effective_reset()],
-            "equality": attribute.equality,
-            "facts": Json::from_iter(facts.map(|(_, name)| *name)),
-        })
-    }
-
-    fn kind(&mut self, kind: &Kind) -> Json {
-        match kind {
-            Kind::List(element) => json!({"list": self.kind(element)}),
-            Kind::Set(element) => json!({"set": self.kind(element)}),
-            Kind::Map(element) => json!({"map": self.kind(element)}),
-            Kind::Object(attributes) => json!({"object": self.digest(attributes)}),
-            scalar => json!(scalar),
-        }
     }
 }

@@ -1,0 +1,263 @@
+//! One row of a sheet: a statement of `gen`, and the document's text beside it.
+
+use crate::{digest, prose};
+use gen_lower::report::one_line;
+use serde::Serialize;
+use serde_json::Value as Json;
+
+/// How much a sheet shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Detail {
+    /// An accepted sheet shows only its changes, and long lists and texts are shortened.
+    Brief,
+    Full,
+}
+
+/// What a row is about. The record stores these names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(into = "&str")]
+pub enum Label {
+    About,
+    Create,
+    Read,
+    Update,
+    Destroy,
+    Then,
+    Find,
+    List,
+    Wait,
+    Gone,
+    States,
+    Import,
+    Settings,
+    Replace,
+    Unread,
+    Unsent,
+    Dropped,
+    Unused,
+    Shared,
+    Note,
+    Attribute,
+    Operation,
+    Server,
+    Credential,
+    Scheme,
+    Scope,
+    Header,
+    Resource,
+    Candidate,
+}
+
+impl From<Label> for &str {
+    fn from(label: Label) -> Self {
+        match label {
+            Label::About => "about",
+            Label::Create => "create",
+            Label::Read => "read",
+            Label::Update => "update",
+            Label::Destroy => "destroy",
+            Label::Then => "then",
+            Label::Find => "find",
+            Label::List => "list",
+            Label::Wait => "wait",
+            Label::Gone => "gone",
+            Label::States => "states",
+            Label::Import => "import",
+            Label::Settings => "settings",
+            Label::Replace => "replace",
+            Label::Unread => "unread",
+            Label::Unsent => "unsent",
+            Label::Dropped => "dropped",
+            Label::Unused => "unused",
+            Label::Shared => "shared",
+            Label::Note => "note",
+            Label::Attribute => "attribute",
+            Label::Operation => "operation",
+            Label::Server => "server",
+            Label::Credential => "credential",
+            Label::Scheme => "scheme",
+            Label::Scope => "scope",
+            Label::Header => "header",
+            Label::Resource => "resource",
+            Label::Candidate => "candidate",
+        }
+    }
+}
+
+/// Which changes of a row need another review.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Tracking {
+    /// It states a decision of the model, which has this digest. Every change counts.
+    Decision(String),
+    /// It has only evidence. It counts if it is new or says something else, and not if it disappears.
+    Evidence,
+    /// It repeats other rows, or depends on other resources.
+    Untracked,
+}
+
+/// How a brief sheet shows a row that has no quote to print.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Weight {
+    Line,
+    /// As a name in one line with its like.
+    Name,
+    /// Only in a full sheet, whatever it quotes.
+    Minor,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct Row {
+    pub label: Label,
+    /// With the label, it identifies the row in its sheet.
+    pub subject: String,
+    /// The words of `gen`.
+    pub text: String,
+    /// The document's title of an operation.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub title: String,
+    /// Further words of `gen`, which follow the title.
+    pub details: Vec<String>,
+    pub quotes: Vec<Quote>,
+    #[serde(skip)]
+    pub tracking: Tracking,
+    /// A digest of what the document's schemas specify here; empty for nothing.
+    #[serde(skip)]
+    pub schema: String,
+    #[serde(skip)]
+    pub weight: Weight,
+    /// Equal for attributes whose members are the same; empty without members.
+    #[serde(skip)]
+    pub shape: String,
+}
+
+impl Row {
+    pub fn new(label: Label, subject: &str, text: &str) -> Self {
+        Self {
+            label,
+            subject: one_line(subject),
+            text: one_line(text),
+            title: String::new(),
+            details: Vec::new(),
+            quotes: Vec::new(),
+            tracking: Tracking::Untracked,
+            schema: String::new(),
+            weight: Weight::Line,
+            shape: String::new(),
+        }
+    }
+
+    /// `decision` has the model's data, never its wording, so that a new release of `gen` may word the row otherwise.
+    pub fn deciding(mut self, decision: Json) -> Self {
+        self.tracking = Tracking::Decision(digest::of(decision));
+        self
+    }
+
+    pub fn as_evidence(mut self) -> Self {
+        self.tracking = Tracking::Evidence;
+        self
+    }
+
+    pub fn with_weight(mut self, weight: Weight) -> Self {
+        self.weight = weight;
+        self
+    }
+
+    pub fn with_details(mut self, details: impl IntoIterator<Item = String>) -> Self {
+        self.add_details(details);
+        self
+    }
+
+    pub fn add_details(&mut self, details: impl IntoIterator<Item = String>) {
+        let details = details.into_iter().map(|detail| one_line(&detail));
+        self.details.extend(details);
+    }
+
+    /// Adds the sentences that the row does not have yet.
+    pub fn add_quote(&mut self, mut quote: Quote) {
+        quote
+            .sentences
+            .retain(|sentence| !self.has_quoted(sentence));
+        if !quote.sentences.is_empty() {
+            self.quotes.push(quote);
+        }
+    }
+
+    /// Adds a description. A brief sheet leaves out its sentences that only repeat `names` or what the row has quoted.
+    pub fn add_prose(&mut self, source: &str, text: &str, limit: usize, names: &[&str]) {
+        let mut quote = Quote::prose(source, text, limit);
+        let shown = self.quotes.iter().filter(|quote| quote.limit > 0);
+        let shown = shown
+            .filter_map(|quote| quote.sentences.first())
+            .map(String::as_str);
+        let known = Vec::from_iter(
+            shown
+                .chain(names.iter().copied())
+                .chain([self.title.as_str()]),
+        );
+        let is_empty = |sentence: &String| {
+            limit > 0 && (self.has_quoted(sentence) || prose::only_repeats(sentence, &known))
+        };
+        // Only at the beginning, since a later sentence may qualify the one before it.
+        let empty = quote
+            .sentences
+            .iter()
+            .take_while(|sentence| is_empty(sentence))
+            .count();
+        let opening = Quote {
+            source: quote.source.clone(),
+            sentences: quote.sentences.drain(..empty).collect(),
+            limit: 0,
+        };
+        self.add_quote(opening);
+        self.add_quote(quote);
+    }
+
+    fn has_quoted(&self, sentence: &str) -> bool {
+        let known = self.quotes.iter().flat_map(|known| &known.sentences);
+        known
+            .chain([&self.title])
+            .any(|known| prose::is_same(known, sentence))
+    }
+
+    pub fn key(&self) -> String {
+        let label: &str = self.label.into();
+        format!("{label} {}", self.subject).trim_end().to_owned()
+    }
+
+    /// The text and the details, without anything quoted.
+    pub fn statement(&self) -> String {
+        let parts = std::iter::once(&self.text).chain(&self.details);
+        Vec::from_iter(parts.map(String::as_str).filter(|part| !part.is_empty())).join("; ")
+    }
+}
+
+/// Text of the document.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Quote {
+    /// Where the document has it, unless that is plain from the row: `update`, `409`, `example`.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub source: String,
+    pub sentences: Vec<String>,
+    /// After so many bytes, a brief sheet begins no further sentence.
+    #[serde(skip)]
+    pub limit: usize,
+}
+
+impl Quote {
+    pub fn prose(source: &str, text: &str, limit: usize) -> Self {
+        Self {
+            source: one_line(source),
+            sentences: prose::sentences(text),
+            limit,
+        }
+    }
+
+    /// An example or another value, which is not divided into sentences.
+    pub fn value(source: &str, text: &str) -> Self {
+        Self {
+            source: one_line(source),
+            sentences: vec![one_line(text)],
+            limit: usize::MAX,
+        }
+    }
+}
