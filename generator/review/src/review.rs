@@ -47,7 +47,7 @@ impl Asked {
     fn of(findings: &Findings) -> Self {
         Self {
             questions: findings.by_resource(),
-            remarks: BTreeMap::new(), // findings.remarks(),
+            remarks: findings.remarks(),
         }
     }
 }
@@ -135,7 +135,9 @@ impl<'a> Review<'a> {
         let findings = match subjects.contains(&Subject::Provider) {
             true => Findings::new(self.analysis),
             false => Findings::of_some(self.analysis, &|name| {
+                let short = self.analysis.short(name).to_owned();
                 subjects.contains(&Subject::Resource(name.to_owned()))
+                    || subjects.contains(&Subject::Candidate(short))
             }),
         };
         self.sheets_with(subjects, &findings, detail)
@@ -167,7 +169,7 @@ impl<'a> Review<'a> {
                             .map(|managed| self.attribute_sheet(managed, address)),
                     );
                 }
-                Subject::Candidate(name) => sheets.push(self.candidate_sheet(name, detail)),
+                Subject::Candidate(name) => sheets.push(self.candidate_sheet(name, &asked, detail)),
                 Subject::Operations(selector) => {
                     let rows = self
                         .document
@@ -251,7 +253,7 @@ impl<'a> Review<'a> {
     }
 
     /// The sheet that the resource would have if the mapping listed it, or else that of the operations at its path.
-    fn candidate_sheet(&self, name: &str, detail: Detail) -> Sheet {
+    fn candidate_sheet(&self, name: &str, asked: &Asked, detail: Detail) -> Sheet {
         let candidate = &self.analysis.model.candidates[name];
         let model = gen_lower::documented::with_candidate(self.analysis, name);
         let managed = model
@@ -267,19 +269,15 @@ impl<'a> Review<'a> {
                 .document
                 .operation_rows(&self.document.select(&candidate.at), detail),
         };
-        let line = format!("resources: {{{name}: {}}}", serde_json::json!(candidate.at));
-        let advice = match managed {
-            Some(_) => format!("`{line}` generates it, and `ignore: [{name}]` drops it"),
-            None => "it cannot be generated unless the mapping names its operations".to_owned(),
-        };
-        rows.splice(
-            ..0,
-            [
-                candidate_row(name, candidate),
-                Row::new(Label::Note, "", &advice),
-            ],
-        );
-        Sheet::new(SheetKind::Candidate, name, rows, detail)
+        if managed.is_none() {
+            let note = "it cannot be generated unless the mapping names its operations";
+            rows.insert(0, Row::new(Label::Note, "", note));
+        }
+        let type_name = format!("{}_{name}", self.analysis.model.name);
+        Sheet {
+            questions: asked.questions.get(&type_name).cloned().unwrap_or_default(),
+            ..Sheet::new(SheetKind::Candidate, name, rows, detail)
+        }
     }
 
     /// The provider's sheet, and then the changes of the accepted resources that are not among `subjects` anyway.

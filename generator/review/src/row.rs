@@ -117,6 +117,9 @@ pub struct Row {
     pub title: String,
     /// Further words of `gen`, which follow the title.
     pub details: Vec<String>,
+    /// Details that only a full sheet and a change show.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub fine_print: Vec<String>,
     pub quotes: Vec<Quote>,
     #[serde(skip)]
     pub tracking: Tracking,
@@ -138,6 +141,7 @@ impl Row {
             text: one_line(text),
             title: String::new(),
             details: Vec::new(),
+            fine_print: Vec::new(),
             quotes: Vec::new(),
             tracking: Tracking::Untracked,
             schema: String::new(),
@@ -170,6 +174,11 @@ impl Row {
     pub fn add_details(&mut self, details: impl IntoIterator<Item = String>) {
         let details = details.into_iter().map(|detail| one_line(&detail));
         self.details.extend(details);
+    }
+
+    pub fn add_fine_print(&mut self, details: impl IntoIterator<Item = String>) {
+        let details = details.into_iter().map(|detail| one_line(&detail));
+        self.fine_print.extend(details);
     }
 
     /// Adds the sentences that the row does not have yet.
@@ -225,8 +234,15 @@ impl Row {
     }
 
     /// The text and the details, without anything quoted.
-    pub fn statement(&self) -> String {
-        let parts = std::iter::once(&self.text).chain(&self.details);
+    pub fn statement(&self, detail: Detail) -> String {
+        let fine_print = if detail == Detail::Full {
+            &self.fine_print[..]
+        } else {
+            &[]
+        };
+        let parts = std::iter::once(&self.text)
+            .chain(&self.details)
+            .chain(fine_print);
         Vec::from_iter(parts.map(String::as_str).filter(|part| !part.is_empty())).join("; ")
     }
 }

@@ -3,8 +3,8 @@
 use super::Managed;
 use crate::spelling::{self, first_words, name_of, word, words};
 use gen_model::model::{
-    Attribute, Change, Clear, Equality, Fact, Kind, Literal, Presence, Reset, Returned, Sent,
-    Validator,
+    Attribute, Change, Clear, Equality, Fact, Kind, Literal, PlanRule, Presence, Reset, Returned,
+    Sent, Validator,
 };
 use tfsdk_conventions::{fold, secret};
 
@@ -90,7 +90,7 @@ fn absence(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
         }
         (Some(default), _) => details.push(format!("default {}", value(default))),
         (None, Some(Reset::To(default))) => details.push(format!("default {}", value(default))),
-        (None, Some(_)) if attribute.is_enforced() => details.push("default false".to_owned()),
+        (None, Some(_)) if attribute.is_enforced() => details.push("false if unset".to_owned()),
         (None, Some(Reset::Server | Reset::Null)) if is_computed => {
             details.push("removal resets it".to_owned())
         }
@@ -228,4 +228,25 @@ fn validator(validator: &Validator) -> Option<String> {
         }
         _ => return None,
     })
+}
+
+/// The decisions that [`details`] leaves unsaid, so that a change of one can be shown.
+pub fn fine_print(attribute: &Attribute) -> Vec<String> {
+    let mut details = Vec::new();
+    if attribute.plan == PlanRule::ChangesOnUpdate {
+        details.push("may change with each update".to_owned());
+    }
+    if attribute.equality == Equality::Json && attribute.kind != Kind::Json {
+        details.push("compared as json".to_owned());
+    }
+    for own in &attribute.validators {
+        match own {
+            Validator::OneOf(values) if values.len() > MOST_VALUES => {
+                details.push(format!("or of {}", words(&values[MOST_VALUES..])));
+            }
+            _ if validator(own).is_none() => details.push(format!("validator {}", name_of(own))),
+            _ => {}
+        }
+    }
+    details
 }

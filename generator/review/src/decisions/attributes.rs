@@ -3,11 +3,12 @@
 use super::{About, Decided, Managed, attribute_text};
 use crate::digest;
 use crate::row::{Detail, Label, Row, Weight};
-use crate::spelling::first_words;
+use crate::spelling::{first_words, words};
 use gen_model::model::{Attribute, AttributeMap, Presence, Validator};
 use serde_json::{Value as Json, json};
 use std::cell::RefCell;
 use std::collections::{HashMap, VecDeque};
+use tfsdk_conventions::secret;
 
 /// The most members that the row of a computed object names.
 const MOST_MEMBERS: usize = 16;
@@ -89,6 +90,7 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
         if attribute.presence == Presence::Computed && row.details.is_empty() {
             row.weight = Weight::Name;
         }
+        row.add_fine_print(attribute_text::fine_print(attribute));
         let mut members_digest = String::new();
         if let Some(members) = attribute
             .kind
@@ -97,7 +99,7 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
         {
             let shape = shapes.of(members);
             if attribute.presence == Presence::Computed && detail == Detail::Brief {
-                row.add_details(computed_members(members));
+                add_computed_members(&mut row, members);
                 row.weight = Weight::Line;
                 members_digest = shape.decisions;
             } else if let Some(first) = listed.get(&shape.all) {
@@ -129,12 +131,51 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
     rows
 }
 
-fn computed_members(members: &AttributeMap) -> Vec<String> {
-    let mut details = vec![format!("has {}", first_words(members.keys(), MOST_MEMBERS))];
-    let hidden = members.iter().filter(|(_, member)| member.sensitive);
-    let hidden = first_words(hidden.map(|(name, _)| name), MOST_MEMBERS);
-    if !hidden.is_empty() {
-        details.push(format!("of which sensitive: {hidden}"));
+/// Names the members, and among the deeper ones those that a reviewer may want hidden.
+fn add_computed_members(row: &mut Row, members: &AttributeMap) {
+    let all = descendants(members);
+    let addresses = |test: &dyn Fn(&str, &Attribute) -> bool| {
+        let found = all.iter().filter(|(address, member)| test(address, member));
+        first_words(found.map(|(address, _)| address), MOST_MEMBERS / 2)
+    };
+    let hidden = addresses(&|_, member| member.sensitive);
+    let shown = addresses(&|address, member| {
+        let Some((_, name)) = address.rsplit_once('.') else {
+            return false;
+        };
+        member.kind.is_text()
+            && !member.sensitive
+            && (secret::is_conceivable(name) || name.ends_with("url"))
+    });
+    row.add_details([format!("has {}", first_words(members.keys(), MOST_MEMBERS))]);
+    for (introduction, names) in [("deeper down also", shown), ("of which sensitive:", hidden)] {
+        if !names.is_empty() {
+            row.add_details([format!("{introduction} {names}")]);
+        }
     }
-    details
+    let further = all.iter().skip(members.len().min(MOST_MEMBERS));
+    let further = words(further.map(|(address, _)| address));
+    if !further.is_empty() {
+        row.add_fine_print([format!("further members: {further}")]);
+    }
+}
+
+/// The least deep ones, with their addresses. Fully expanded, an object may have millions.
+fn descendants(members: &AttributeMap) -> Vec<(String, &Attribute)> {
+    const MOST: usize = 200;
+    let mut all = Vec::from_iter(members.iter().map(|(name, member)| (name.clone(), member)));
+    let mut next = 0;
+    while all.len() < MOST
+        && let Some((address, outer)) = all.get(next).cloned()
+    {
+        let inner = outer
+            .kind
+            .object()
+            .filter(|_| !outer.sensitive)
+            .into_iter()
+            .flatten();
+        all.extend(inner.map(|(name, member)| (format!("{address}.{name}"), member)));
+        next += 1;
+    }
+    all
 }

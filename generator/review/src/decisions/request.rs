@@ -133,6 +133,7 @@ fn body(call: &Operation) -> Vec<String> {
     };
     let mut details = vec![match call.wraps.as_str() {
         "" => format!("sends {sent}"),
+        _ if call.template().is_some() => format!("sends {sent}"),
         wraps => format!("sends {sent} inside {}", word(wraps)),
     }];
     if !call.media_type.is_empty() {

@@ -364,7 +364,7 @@ impl Quotes<'_> {
 /// Most extensions only guide a code generator, by a position, a class or a name.
 fn speaks_of_value(name: &str, value: &Tree) -> bool {
     const FOR_TOOLS: &str = "class codegen enum example go java json name nullable omitempty order position ref struct \
-        tag type varname";
+        resource tag type variant varname";
     let is_for_tools = prose::words(name)
         .iter()
         .any(|word| tfsdk_conventions::is_listed(word, FOR_TOOLS));

@@ -175,7 +175,13 @@ impl<'a> Message<'a> {
             message.object = Body::response(api, operation, &call.unwraps);
             return message;
         }
-        let whole = Body::request(api, operation, &call.wraps);
+        // A template is the whole body, with its envelope.
+        let wraps = if call.template().is_some() {
+            ""
+        } else {
+            &call.wraps
+        };
+        let whole = Body::request(api, operation, wraps);
         if let Some(element) = &managed.resource.element {
             message.object = whole.at(api, &element.at).elements(api);
         } else if let Some(text) = call.template() {

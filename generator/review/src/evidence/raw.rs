@@ -88,6 +88,7 @@ impl Document<'_> {
         row.add_details([format!("returns {statuses}")]);
         if let Some(media) = operation
             .body()
+            .or(operation.commands())
             .filter(|media| media.name != "application/json")
         {
             row.add_details([format!("takes {}", word(&media.name))]);
@@ -107,7 +108,12 @@ impl Document<'_> {
                 Weight::Line
             }));
         }
-        let request = Body::request(api, Some(operation), "");
+        let media = operation.body().or(operation.commands());
+        let request = Body::of(
+            media
+                .and_then(|media| media.schema.as_ref())
+                .map(|schema| api.schema(schema)),
+        );
         rows.extend(self.properties(&step, "request", &request, true));
         let response = Body::of(operation.success().map(|schema| api.schema(schema)));
         rows.extend(self.properties(&step, "response", &response, is_alone));

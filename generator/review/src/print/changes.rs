@@ -3,6 +3,7 @@
 use super::Line;
 use super::quotes::Passage;
 use crate::record::Change;
+use std::collections::HashSet;
 
 pub fn lines(changes: &[Change]) -> Vec<Line> {
     let mut lines = Vec::new();
@@ -35,13 +36,16 @@ fn statements(change: &Change) -> Vec<String> {
         ],
         (Some(before), None) => vec![format!("{row}: removed"), format!("  - {before}")],
         (Some(before), Some(now)) if before != now && (change.decision || change.schema) => {
-            vec![row.clone(), format!("  - {before}"), format!("  + {now}")]
+            let (removed, added) = (without_common(before, now), without_common(now, before));
+            vec![
+                row.clone(),
+                format!("  - {removed}"),
+                format!("  + {added}"),
+            ]
         }
         (_, Some(now)) if change.decision => {
             vec![
-                format!(
-                    "{row}: differs in a member or a detail, which `gen diff` or `gen explain` shows"
-                ),
+                format!("{row}: a member, or a value that is not printed, is decided otherwise"),
                 format!("    {now}"),
             ]
         }
@@ -53,4 +57,19 @@ fn statements(change: &Change) -> Vec<String> {
         }
         _ => vec![row.clone()],
     }
+}
+
+/// A long statement with `…` for the parts that `other` has too.
+fn without_common(statement: &str, other: &str) -> String {
+    const LONGEST_WHOLE: usize = 200;
+    const GAP: &str = "…";
+    if statement.len().max(other.len()) <= LONGEST_WHOLE {
+        return statement.to_owned();
+    }
+    let parts = |text| str::split(text, "; ").flat_map(|part| part.split(", "));
+    let common = HashSet::<&str>::from_iter(parts(other));
+    let mut shown =
+        Vec::from_iter(parts(statement).map(|part| if common.contains(part) { GAP } else { part }));
+    shown.dedup();
+    shown.join(", ")
 }

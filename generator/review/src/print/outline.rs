@@ -131,7 +131,11 @@ fn attribute_lines(sheet: &Sheet, rows: Vec<&Row>, earlier: &mut Earlier) -> Vec
         if sheet.detail == Detail::Brief && row.weight == Weight::Name && quotes.is_empty() {
             computed.push(&row.subject);
         } else {
-            lines.push(Line::Own(format!("  {}: {}", row.subject, row.statement())));
+            lines.push(Line::Own(format!(
+                "  {}: {}",
+                row.subject,
+                row.statement(sheet.detail)
+            )));
             lines.extend(quotes);
         }
     }
@@ -208,7 +212,11 @@ fn refer_to_earlier_sheet(name: &str, rows: &mut Vec<Row>, earlier: &mut Earlier
     let fingerprint = |row: &Row| {
         let quotes = row.quotes.iter().filter(|quote| quote.limit > 0);
         let quotes = String::from_iter(quotes.map(|quote| quote.sentences.concat()));
-        format!("{}\n{}\n{quotes}", row.subject, row.statement())
+        format!(
+            "{}\n{}\n{quotes}",
+            row.subject,
+            row.statement(Detail::Brief)
+        )
     };
     let own = Vec::from_iter(rows.iter().map(fingerprint));
     let shared =

@@ -7,7 +7,7 @@ mod changes;
 
 pub use changes::{Change, Comparison};
 
-use crate::row::{Row, Tracking};
+use crate::row::{Detail, Row, Tracking};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -69,7 +69,7 @@ impl Accepted {
                 } else {
                     format!("{} ({count})", row.key())
                 },
-                text: row.statement(),
+                text: row.statement(Detail::Full),
                 decision: match &row.tracking {
                     Tracking::Decision(digest) => digest.clone(),
                     Tracking::Evidence | Tracking::Untracked => String::new(),
