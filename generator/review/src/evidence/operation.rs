@@ -59,8 +59,25 @@ pub fn rows(
     if statuses.contains("202") {
         row.add_details(["may return 202".to_owned()]);
     }
-    if row.label == Label::Create && operation.success().is_none() {
-        row.add_details(["its response has no schema".to_owned()]);
+    if matches!(row.label, Label::Create | Label::Read)
+        && operation.success().is_none()
+        && call.answers.is_none()
+    {
+        let mut media = operation
+            .responses
+            .iter()
+            .flat_map(|response| &response.content);
+        row.add_details([
+            match media.next().filter(|_| operation.answer().is_none()) {
+                Some(media) if row.label == Label::Read => {
+                    format!("expects JSON, but it returns {}", word(&media.name))
+                }
+                _ if row.label == Label::Read => {
+                    "expects a JSON object, but its response has no schema".to_owned()
+                }
+                _ => "its response has no schema".to_owned(),
+            },
+        ]);
     }
     row.schema = digest::of(json!([statuses.contains("202"), operation.deprecated]));
     add_responses(document, operation, &mut row);
