@@ -46,6 +46,7 @@ else
   excerpt '    ' <"$scratch/out"
   printf '</details>\n\n'
 fi
+awk 'sub(/^review: /, "**Review:** ") { print $0 ".\n" }' "$scratch/out"
 if sed -n 's/^stale proof: /- /p' "$scratch/out" | grep . >"$scratch/stale"; then
   printf '**Stale proofs.**\n\n'
   excerpt '' <"$scratch/stale"
@@ -65,7 +66,7 @@ elif git -C "$crate" show "$base:./model.yaml" >"$scratch/model.yaml" 2>/dev/nul
   if [[ $status == 0 ]]; then new=("$crate"); else new=("$@"); fi
   run diff --format markdown "$scratch/model.yaml" "${new[@]}"
   [[ $code == 0 || $status != 0 || ${ALLOW_BREAKING:-} == true ]] || status=4
-  changes=$(sed -e '/^### Stale proofs$/,$d' -e 1,2d "$scratch/out")
+  changes=$(sed -e '/^### Review$/,$d' -e '/^### Stale proofs$/,$d' -e 1,2d "$scratch/out")
   excerpt '' <<<"${changes:-None.}"
 else
   printf 'The provider is new.\n\n'

@@ -57,8 +57,8 @@ const SKILL: &str = "skill";
 /// The order in `gen --help`: the commands of the README's tour come first.
 const ORDER: [&str; 18] = [
     "init",
-    "test",
     REVIEW,
+    "test",
     GUIDE,
     SKILL,
     INSTALL,

@@ -49,7 +49,7 @@ fn reasons_are_only_printed() {
 }
 
 /// The files that copy an explanation into a message or into another explanation.
-const PRINTERS: [&str; 13] = [
+const PRINTERS: [&str; 14] = [
     "emit/src/view/docs/page.rs",
     "live/src/derive/update.rs",
     "live/src/experiment/dialect.rs",
@@ -62,6 +62,7 @@ const PRINTERS: [&str; 13] = [
     "lower/src/lower/overrides/rules/mod.rs",
     "lower/src/report/explain/",
     "model/src/model/confidence.rs",
+    "review/src/review.rs",
     "src/draft/inferred.rs",
 ];
 

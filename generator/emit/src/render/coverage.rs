@@ -29,7 +29,8 @@ pub fn coverage_page_with_sheets(
     let view = serde_json::json!({
         "provider": coverage.provider,
         // Inside a script element HTML knows no escapes, and `</script` or `<!--` would end it.
-        "data": visible_json(&data).replace('<', "\\u003c"),
+        // With escaped URLs, a search for `://` still shows that the page loads nothing.
+        "data": visible_json(&data).replace('<', "\\u003c").replace("://", ":\\/\\/"),
         "style": include_str!("../../templates/coverage/page.css"),
         "script": include_str!("../../templates/coverage/page.js"),
     });

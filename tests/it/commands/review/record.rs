@@ -133,7 +133,11 @@ fn a_harmless_edit_changes_nothing() {
     tree.sort_all_objects();
     let carts = DEPOTS
         [DEPOTS.find("  /vans:").expect("vans")..DEPOTS.find("components:\n").expect("components")]
-        .replace("/vans", "/carts");
+        .replace("/vans", "/carts")
+        .replace(
+            r##"{$ref: "#/components/schemas/Van"}"##,
+            "{properties: {id: {type: string}, wheels: {type: integer}}}",
+        );
     let documents = [
         tree.to_string(),
         DEPOTS.replace('\n', "\r\n"),
