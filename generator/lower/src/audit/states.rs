@@ -5,7 +5,8 @@ use super::subject::{Member, Subject};
 use super::words;
 use super::{Finding, Kind, Repair};
 use crate::fit::Role;
-use crate::lexicon::states::{State, States, can_be_revived};
+use crate::lexicon::deletion::{Actions, Mention};
+use crate::lexicon::states::{self, Endings, State, States};
 use crate::model::{self, Fact, LifeStep, Presence, Sign, Wait};
 use crate::source::Position;
 use tfsdk_conventions::id;
@@ -47,16 +48,22 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
 
 fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a>> {
     let attribute = member.attribute;
-    // An object with an id of its own is a copy of another object.
+    // An object with a key of its own is a copy of another object.
     let is_foreign = member.outer.iter().any(|outer| {
         let members = outer.kind.object();
-        members.is_some_and(|all| id::OPAQUE.iter().any(|key| all.contains_key(*key)))
+        let is_key = |name: &String| id::is_self_link(name) || id::is_name(name);
+        let is_section = || states::is_own(subject.api, subject.type_name, &member.address);
+        members.is_some_and(|all| {
+            id::OPAQUE.iter().any(|key| all.contains_key(*key))
+                || all.keys().any(is_key) && !is_section()
+        })
     });
     let is_own = member.outer.len() <= 1 && member.is_single() && !is_foreign;
     if !is_own
         || attribute.kind != model::Kind::String
         || attribute.presence == Presence::Required
         || !words::is_status(member.name)
+        || states::is_foreign(subject.api, subject.type_name, &member.address)
     {
         return None;
     }
@@ -67,6 +74,11 @@ fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a
         is_computed: !member.is_sent_argument(),
         states: States::of(&place.schemas),
     })
+}
+
+fn endings<'s>(subject: &Subject<'_>, status: &'s Status<'_>) -> Endings<'s> {
+    let delete = subject.step(Role::Delete).map(|one| one.documented);
+    status.states.endings(subject.api, delete)
 }
 
 fn returns_202(subject: &Subject<'_>) -> bool {
@@ -142,10 +154,7 @@ fn misread(subject: &Subject<'_>, status: &Status<'_>, wait: &Wait) -> Option<Fi
         State::Changing,
         State::Deleting,
     ]);
-    let delete = subject.step(Role::Delete);
-    if !delete.is_some_and(|one| can_be_revived(subject.api, one.documented)) {
-        wrong.extend(status.states.those(&[State::Ended]));
-    }
+    wrong.extend(endings(subject, status).failed);
     wrong.retain(|value| wait.done.iter().any(|done| done == value));
     if wrong.is_empty() {
         return None;
@@ -161,10 +170,12 @@ fn misread(subject: &Subject<'_>, status: &Status<'_>, wait: &Wait) -> Option<Fi
 
 /// The key `wait` replaces all waits, so it repeats that of a delete. `None` if there is a wait for a task.
 fn wait_for(subject: &Subject<'_>, status: &Status<'_>) -> Option<Repair> {
-    let done = status
-        .states
-        .those(&[State::Ready, State::Finished, State::Awaiting, State::Other]);
-    let fail = status.states.those(&[State::Failed, State::Ended]);
+    let Endings {
+        resting, failed, ..
+    } = endings(subject, status);
+    let settled = [State::Ready, State::Finished, State::Awaiting, State::Other];
+    let done = status.states.those_and(&settled, &resting);
+    let fail = status.states.those_and(&[State::Failed], &failed);
     let mut own = vec![
         ("field", status.address.into()),
         ("done", Value::list(done)),
@@ -193,14 +204,12 @@ fn wait_for(subject: &Subject<'_>, status: &Status<'_>) -> Option<Repair> {
 
 fn gone(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     let resource = subject.resource;
-    let is_own = words::is_lifecycle(status.address);
-    let delete = subject.step(Role::Delete)?.documented;
-    let mut values = status.states.after_delete(subject.api, delete);
-    if values.is_empty() && !can_be_revived(subject.api, delete) {
-        values = status.states.those(&[State::Ended]);
-        // A detached volume still exists.
-        values.retain(|value| !value.eq_ignore_ascii_case("detached"));
-    }
+    let is_own = words::is_lifecycle(status.address)
+        && states::is_own(subject.api, subject.type_name, status.address);
+    let Endings {
+        gone, unexplained, ..
+    } = endings(subject, status);
+    let values = if gone.is_empty() { unexplained } else { gone };
     if !is_own || values.is_empty() || resource.soft_delete.is_some() {
         return None;
     }
@@ -226,23 +235,28 @@ fn gone(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     Some(finding.repaired_by([Repair::entry("soft_delete", sign)]))
 }
 
-/// The delete is described as setting a flag that the read returns.
+/// The delete is described as setting a flag that the read returns, and that nothing else sets or resets.
 fn flagged(subject: &Subject<'_>) -> Option<Finding> {
     let delete = subject.step(Role::Delete)?.documented;
     if subject.resource.soft_delete.is_some() {
         return None;
     }
-    let (name, value) = words::deletion_flags(delete)
-        .into_iter()
-        .find_map(|(flag, value)| {
-            let mut all = subject.resource.attributes.iter();
-            let (name, _) = all.find(|(name, one)| {
-                name.trim_start_matches("is_") == flag
-                    && one.kind == model::Kind::Boolean
-                    && one.is_readable()
-            })?;
-            Some((name, value))
+    let mut flags = words::deletion_flags(delete).into_iter();
+    let (name, value) = flags.find_map(|(phrase, flag, value)| {
+        let mut all = subject.resource.attributes.iter();
+        let (name, attribute) = all.find(|(name, one)| {
+            name.trim_start_matches("is_") == flag
+                && one.kind == model::Kind::Boolean
+                && one.is_readable()
         })?;
+        let is_final = || {
+            let mention = Mention::of(subject.api, delete, phrase, &attribute.description);
+            matches!(mention, Mention::Title | Mention::Outcome)
+                && attribute.presence == Presence::Computed
+                && !Actions::beside(subject.api, delete).revive()
+        };
+        (flag == "deleted" || is_final()).then_some((name, value))
+    })?;
     let message = format!(
         "`{}` only sets `{name}` to {value}, but a refresh keeps such an object",
         delete.call()

@@ -196,17 +196,18 @@ pub fn says_asynchronous(operation: &Operation) -> bool {
 }
 
 /// The flags by which a delete that is described so marks its object, each with its value afterwards.
-pub fn deletion_flags(delete: &Operation) -> Vec<(&'static str, bool)> {
+pub fn deletion_flags(delete: &Operation) -> Vec<(&'static str, &'static str, bool)> {
     const FLAGS: [(&[&str], &str, bool); 5] = [
         (&["deactivat", "inactiv"], "active", false),
         (&["archiv"], "archived", true),
-        (&["disable"], "enabled", false),
+        (&["disabl"], "enabled", false),
         (&["trash"], "trashed", true),
         (&["soft", "as deleted", "deleted field"], "deleted", true),
     ];
     let text = format!("{} {}", delete.summary, first_sentence(&delete.description));
-    let named = FLAGS
-        .iter()
-        .filter(|(phrases, ..)| has_phrase(&text, phrases));
-    named.map(|(_, flag, value)| (*flag, *value)).collect()
+    let named = FLAGS.iter().filter_map(|(phrases, flag, value)| {
+        let phrase = phrases.iter().find(|phrase| has_phrase(&text, &[phrase]))?;
+        Some((*phrase, *flag, *value))
+    });
+    named.collect()
 }

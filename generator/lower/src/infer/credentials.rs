@@ -96,7 +96,9 @@ fn credential(parameter: &Parameter) -> Option<Key> {
         Location::Path | Location::Cookie => return None,
     };
     let name = naming::fold(&parameter.name);
-    let is_plain = ["key", "token"].contains(&name.as_str()) && location == "header";
+    let is_plain = ["key", "token"].contains(&name.as_str())
+        && location == "header"
+        && !is_idempotency_key(parameter);
     (is_plain || NAMES.iter().any(|end| name.ends_with(end)))
         .then(|| (location, parameter.name.to_lowercase()))
 }
@@ -120,5 +122,22 @@ fn session_header(parameter: &Parameter) -> Option<Key> {
     let is_named =
         parameter.required && (credential(parameter).is_some() || has_phrase(&name, HOLDERS));
     let is_credential = ENDINGS.iter().any(|end| name.ends_with(end)) && (is_named || is_described);
-    is_credential.then(|| ("header", parameter.name.to_lowercase()))
+    let is_certain = credential(parameter).is_some();
+    (is_credential && (is_certain || !is_idempotency_key(parameter)))
+        .then(|| ("header", parameter.name.to_lowercase()))
+}
+
+/// With one value for all requests, the server would answer each create with the first object.
+fn is_idempotency_key(parameter: &Parameter) -> bool {
+    const PURPOSES: &[&str] = &[
+        "dedup",
+        "duplicate",
+        "idempoten",
+        "repeatab",
+        "replay",
+        "retried",
+        "retries",
+        "retry",
+    ];
+    has_phrase(&parameter.name, PURPOSES) || has_phrase(&parameter.description, PURPOSES)
 }

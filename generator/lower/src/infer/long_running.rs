@@ -1,14 +1,54 @@
 //! Infers a wait for a write that returns a task object, such as `{"action": {"id": 7}}`, if the document shows how to
 //! poll the task and which states end it. The runtime follows an `Operation-Location` header without a declaration.
 
-use super::keywords;
+use super::wording::has_status;
+use super::{key, keywords};
 use crate::model::{Sign, Wait};
 use crate::openapi::{Api, Method, Operation, Schema};
 use tfsdk_conventions::status::{TASK_NOUNS, is_documented_failure, is_succeeded};
 
-/// The wait for the task that `call` starts, and the reason for it. Settings that are not inferred come from
-/// `base`.
-pub fn wait(api: &Api, call: &Operation, base: Wait) -> Option<(Wait, String)> {
+/// Who makes the objects of a collection that is named like tasks. Those of users are another resource.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Authorship {
+    Server,
+    /// Users can start them.
+    Posted,
+    /// Users can create and update them.
+    Edited,
+}
+
+impl Authorship {
+    /// That of the objects that `poll` reads.
+    pub(super) fn of(api: &Api, poll: &Operation) -> Self {
+        let collection = poll.path.split("/{").next().unwrap_or_default();
+        let has = |methods: &[Method], path: &str| {
+            let mut near = starting_with(api, collection).iter();
+            near.any(|one| methods.contains(&one.method) && key(&one.path) == key(path))
+        };
+        let item = format!("{collection}/{{}}");
+        let is_posted = has(&[Method::Post], collection);
+        if has(&[Method::Put], &item) || is_posted && has(&[Method::Patch], &item) {
+            Self::Edited
+        } else if is_posted {
+            Self::Posted
+        } else {
+            Self::Server
+        }
+    }
+}
+
+/// The operations whose path starts with `prefix`. They are sorted by path.
+pub(super) fn starting_with<'a>(api: &'a Api, prefix: &str) -> &'a [Operation] {
+    let start = api
+        .operations
+        .partition_point(|one| one.path.as_str() < prefix);
+    let rest = &api.operations[start..];
+    &rest[..rest.partition_point(|one| one.path.starts_with(prefix))]
+}
+
+/// The wait for the task that `call` starts, and the reason for it. `object` is the read's schema, and settings that
+/// are not inferred come from `base`.
+pub fn wait(api: &Api, call: &Operation, object: &Schema, base: Wait) -> Option<(Wait, String)> {
     let response = api.schema(call.success()?);
     // If the response has its own id, a `job` is a property of the object, not a task.
     let noun = TASK_NOUNS
@@ -27,6 +67,14 @@ pub fn wait(api: &Api, call: &Operation, base: Wait) -> Option<(Wait, String)> {
         (fits && call.path.starts_with(base) && !call.path.starts_with(collection))
             .then_some((one, collection))
     })?;
+    let is_reference = match Authorship::of(api, poll) {
+        Authorship::Server => false,
+        Authorship::Posted => object.property(noun).is_some(),
+        Authorship::Edited => object.property(noun).is_some() || !has_status(call, "202"),
+    };
+    if is_reference {
+        return None;
+    }
     let polled = api.schema(poll.success()?);
     let (polled, envelope) = match polled.property(noun) {
         Some(inner) => (api.schema(&inner.schema), format!("{noun}.")),

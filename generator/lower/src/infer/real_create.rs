@@ -1,68 +1,125 @@
 //! Replaces a "create" that only edits an object by the `POST` that makes it, wherever that is.
 
-use super::{Form, Proposal, is_resource, key, parameters};
+use super::request_fields::RequestFields;
+use super::safety::edits_by_id;
+use super::wording::has_status;
+use super::{Form, Proposal, is_resource, key, line, parameters};
 use crate::lexicon::writes;
-use crate::model::{Fact, Topic, crosses_parents};
+use crate::model::{Confidence, Doubt, Fact, Topic, crosses_parents};
 use crate::naming::{fold, singular};
 use crate::openapi::{Api, Method, Operation};
 use crate::source::Position;
 
-pub fn choose(api: &Api, proposals: &mut [Proposal]) {
+/// With `only_harmful`, it changes only the resources that would be generated, and would delete what they did not make.
+pub fn choose(api: &Api, proposals: &mut [Proposal], only_harmful: bool) {
     for at in 0..proposals.len() {
-        let Some(index) = find(api, &proposals[at], proposals) else {
+        let proposal = &proposals[at];
+        let Some((edit, read)) = proposal.create.zip(proposal.read) else {
             continue;
         };
-        let proposal = &mut proposals[at];
-        let Some(edit) = proposal.create.replace(index) else {
+        let (write, read) = (&api.operations[edit], &api.operations[read]);
+        if proposal.form != Form::Item
+            || write.path != read.path
+            || !gives_way(write)
+            || only_harmful && !does_harm(proposal, write)
+        {
             continue;
+        }
+        let posts = posts(api, edit, read);
+        let is_free = |index: &usize| {
+            let mut all = proposals.iter();
+            !all.any(|one| one.create == Some(*index) && is_resource(one))
         };
-        proposal.update.get_or_insert(edit);
-        Topic::retract(&[Topic::CREATE], &mut proposal.reasons);
-        proposal
-            .doubts
-            .retain(|one| !Topic::CREATE.has_rule(&one.rule));
-        proposal.reasons.push(Fact::CreateElsewhere.because(format!(
-            "`{}` makes the object, which `{}` only edits",
-            api.operations[index].call(),
-            api.operations[edit].call()
-        )));
+        let free = Vec::from_iter(posts.iter().copied().filter(is_free));
+        match (&free[..], posts.first()) {
+            ([post], _) => replace(api, &mut proposals[at], edit, *post),
+            // The audit finds those that the document only calls updates.
+            (_, Some(post)) if writes::is_titled_as_edit(write) && !writes::only_edits(write) => {
+                hold_back(&mut proposals[at], write, &api.operations[*post]);
+            }
+            _ => {}
+        }
     }
 }
 
-fn find(api: &Api, proposal: &Proposal, all: &[Proposal]) -> Option<usize> {
-    let edit = &api.operations[proposal.create?];
-    let read = &api.operations[proposal.read?];
-    if proposal.form != Form::Item || edit.path != read.path || !writes::only_edits(edit) {
-        return None;
-    }
+/// Whether a write at the URL of an object is no create, if a `POST` makes that object.
+fn gives_way(write: &Operation) -> bool {
+    let takes_id = parameters(&write.path)
+        .last()
+        .is_some_and(|key| writes::is_opaque_id(key));
+    writes::is_titled_as_edit(write)
+        || writes::only_edits(write)
+        || takes_id && !has_status(write, "201") && !writes::only_adds(write)
+}
+
+fn does_harm(proposal: &Proposal, write: &Operation) -> bool {
+    let is_candidate =
+        edits_by_id(write) || Confidence::despite(&proposal.doubts) == Confidence::Low;
+    proposal.delete.is_some() && writes::is_titled_as_edit(write) && !is_candidate
+}
+
+fn replace(api: &Api, proposal: &mut Proposal, edit: usize, post: usize) {
+    proposal.create = Some(post);
+    proposal.update.get_or_insert(edit);
+    Topic::retract(&[Topic::CREATE], &mut proposal.reasons);
+    proposal
+        .doubts
+        .retain(|one| !Topic::CREATE.has_rule(&one.rule));
+    proposal.reasons.push(Fact::CreateElsewhere.because(format!(
+        "`{}` makes the object, which `{}` only edits",
+        api.operations[post].call(),
+        api.operations[edit].call()
+    )));
+}
+
+/// For an object that several `POST`s make, or one that belongs to another resource.
+fn hold_back(proposal: &mut Proposal, edit: &Operation, post: &Operation) {
+    proposal.doubts.push(Doubt {
+        rule: Fact::Harmful.rule().to_owned(),
+        because: format!(
+            "`{}` edits the object that `{}` makes",
+            edit.call(),
+            post.call()
+        ),
+        confidence: Confidence::Low,
+        alternatives: vec![line("create", &post.call())],
+    });
+}
+
+/// The `POST`s that make the object of `read`.
+fn posts(api: &Api, edit: usize, read: &Operation) -> Vec<usize> {
     let schema = |body: Option<&Position>| Some(api.schema(body?).position.clone());
     let request = |one: &Operation| schema(one.body()?.schema.as_ref());
-    let object = schema(read.success())?;
     let item = key(&read.path);
-    let collection = item.strip_suffix("/{}")?;
+    let Some((object, collection)) = schema(read.success()).zip(item.strip_suffix("/{}")) else {
+        return Vec::new();
+    };
     let noun = |path: &str| singular(&fold(path.rsplit('/').next().unwrap_or_default()));
-    let makes_object = |post: &Operation| {
+    let is_related = |post: &Operation| {
         let path = key(&post.path);
-        let is_related = path.trim_end_matches('/') == collection
-            || noun(&path) == noun(collection) && !path.ends_with('}') && writes::may_create(post);
-        is_related
+        let creates = || writes::may_create(post) || has_status(post, "201");
+        let is_near = path.trim_end_matches('/') == collection
+            || noun(&path) == noun(collection) && !path.ends_with('}') && creates();
+        is_near
             && parameters(&post.path).len() + 1 >= parameters(&read.path).len()
             && !crosses_parents(&post.path, &read.path)
-            && request(post).is_some_and(|taken| {
-                taken == object || schema(post.success()).as_ref() == Some(&object)
-            })
     };
-    let is_taken = |index| {
-        all.iter()
-            .any(|one| one.create == Some(index) && is_resource(one))
+    let has_object = |index: usize, post: &Operation| {
+        let has_same_fields = || {
+            let [posted, edited] = [index, edit].map(|one| RequestFields::of(api, one));
+            let shared = posted.fields().intersection(edited.fields()).count();
+            shared > 1 && 2 * shared > posted.fields().len().max(edited.fields().len())
+        };
+        request(post).is_some_and(|taken| {
+            taken == object || schema(post.success()).as_ref() == Some(&object) || has_same_fields()
+        })
     };
-    let posts = super::proposable(api).iter().enumerate();
-    let mut posts = posts.filter(|(index, one)| {
+    let all = super::proposable(api).iter().enumerate();
+    let posts = all.filter(|(index, one)| {
         one.method == Method::Post
+            && is_related(one)
             && super::takes_object(api, *index)
-            && makes_object(one)
-            && !is_taken(*index)
+            && has_object(*index, one)
     });
-    let (index, _) = posts.next()?;
-    posts.next().is_none().then_some(index)
+    posts.map(|(index, _)| index).collect()
 }

@@ -1,7 +1,8 @@
 //! Infers a wait for a write that returns only a task's id, such as `{"taskId": 7}` beside `GET /tasks/{taskId}`.
 
 use super::key;
-use super::long_running;
+use super::long_running::{self, Authorship, starting_with};
+use super::wording::has_status;
 use crate::model::{Sign, Wait};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
@@ -13,7 +14,14 @@ pub fn wait(api: &Api, call: &Operation, object: &Schema, base: Wait) -> Option<
     let response = api.schema(call.success()?);
     let (id, poll) = TASK_NOUNS.iter().find_map(|noun| {
         let id = task_id(api, call, &response, object, noun)?;
-        Some((id, poll_of(api, call, noun)?))
+        let poll = poll_of(api, call, noun)?;
+        let authorship = Authorship::of(api, poll);
+        // A plain `id` may be that of the object, which a user's job can have too.
+        let is_task = match id.as_str() {
+            "id" => authorship == Authorship::Server && !has_own_status(api, call),
+            _ => authorship != Authorship::Edited || has_status(call, "202"),
+        };
+        is_task.then_some((id, poll))
     })?;
     let (collection, last) = poll.path.rsplit_once('{')?;
     let sign = Sign::Path(format!("{collection}{{{id}}}{}", last.split_once('}')?.1));
@@ -69,6 +77,16 @@ fn task_id(
     (names(response) == names(&polled)).then(|| "id".to_owned())
 }
 
+/// Whether the object that `call` writes has a `/status` of its own.
+fn has_own_status(api: &Api, call: &Operation) -> bool {
+    let path = key(&call.path);
+    let own = [format!("{path}/status"), format!("{path}/{{}}/status")];
+    let fixed = call.path.split('{').next().unwrap_or_default();
+    starting_with(api, fixed)
+        .iter()
+        .any(|one| own.contains(&key(&one.path)))
+}
+
 /// The GET of one task whose collection is nearest to `call`.
 fn poll_of<'a>(api: &'a Api, call: &Operation, noun: &str) -> Option<&'a Operation> {
     let start = key(&call.path);
@@ -88,13 +106,4 @@ fn poll_of<'a>(api: &'a Api, call: &Operation, noun: &str) -> Option<&'a Operati
                 .iter()
                 .rfind(is_poll)
         })
-}
-
-/// The operations whose path starts with `prefix`. They are sorted by path.
-fn starting_with<'a>(api: &'a Api, prefix: &str) -> &'a [Operation] {
-    let start = api
-        .operations
-        .partition_point(|one| one.path.as_str() < prefix);
-    let rest = &api.operations[start..];
-    &rest[..rest.partition_point(|one| one.path.starts_with(prefix))]
 }

@@ -1,7 +1,8 @@
 //! The meaning of the values of a status.
 
+use super::deletion::{Actions, Mention, path_words};
 use super::{has_phrase, sentences, split};
-use crate::openapi::{Api, Method, Operation, Schema};
+use crate::openapi::{Api, Operation, Schema};
 use crate::source::Tree;
 use std::rc::Rc;
 use tfsdk_conventions::{is_listed, status};
@@ -31,7 +32,23 @@ pub enum State {
 
 /// The documented values of one status.
 #[derive(Default)]
-pub struct States(Vec<Value>);
+pub struct States {
+    values: Vec<Value>,
+    description: String,
+}
+
+/// The values of [`State::Ended`], by what they mean beside a delete.
+#[derive(Default)]
+pub struct Endings<'a> {
+    /// The delete leads to them.
+    pub gone: Vec<&'a str>,
+    /// The object still exists: the delete may require them, or another operation ends them.
+    pub resting: Vec<&'a str>,
+    /// The document shows no way into them but the delete, and none out of them.
+    pub unexplained: Vec<&'a str>,
+    /// A create that ends in one of them has failed.
+    pub failed: Vec<&'a str>,
+}
 
 struct Value {
     spelled: String,
@@ -66,16 +83,26 @@ impl States {
                 state => state,
             },
         });
-        Self(all.collect())
+        Self {
+            values: all.collect(),
+            description: description.to_owned(),
+        }
     }
 
     pub fn those(&self, wanted: &[State]) -> Vec<&str> {
-        let all = self.0.iter().filter(|one| wanted.contains(&one.state));
+        self.those_and(wanted, &[])
+    }
+
+    /// The values with a `wanted` meaning, and `further` ones, in the order of the document.
+    pub fn those_and(&self, wanted: &[State], further: &[&str]) -> Vec<&str> {
+        let is_wanted =
+            |one: &&Value| wanted.contains(&one.state) || further.contains(&&*one.spelled);
+        let all = self.values.iter().filter(is_wanted);
         all.map(|one| one.spelled.as_str()).collect()
     }
 
     pub fn has(&self, state: State) -> bool {
-        self.0.iter().any(|one| one.state == state)
+        self.values.iter().any(|one| one.state == state)
     }
 
     /// Whether they are those of infrastructure, and not of an order or an invitation.
@@ -84,52 +111,130 @@ impl States {
             State::Creating | State::Deleting => true,
             _ => is_listed(&one.folded, "building preparing terminated deprovisioned"),
         };
-        self.has(State::Ready) && self.has(State::Failed) && self.0.iter().any(is_technical)
+        self.has(State::Ready) && self.has(State::Failed) && self.values.iter().any(is_technical)
     }
 
-    /// The values to which `delete` leads, and from which no operation revives the object.
-    pub fn after_delete(&self, api: &Api, delete: &Operation) -> Vec<&str> {
-        let leads_to = |value: &Value| {
-            let stem = value.folded.trim_end_matches("ed");
-            if stem.starts_with("delet") {
-                return true;
-            }
-            let id = delete.id.as_deref().unwrap_or_default();
-            let is_described = [id, &delete.summary, &delete.description]
-                .iter()
-                .any(|text| has_phrase(text, &[stem]));
-            let has_transition = self.0.iter().any(|one| one.folded == format!("{stem}ing"));
-            let is_implied = has_transition && stem != "detach";
-            let has_own_operation = actions(api, delete).any(|word| word.starts_with(stem));
-            (is_described || is_implied && !has_own_operation) && !can_be_revived(api, delete)
+    pub fn endings(&self, api: &Api, delete: Option<&Operation>) -> Endings<'_> {
+        let mut endings = Endings::default();
+        let Some(delete) = delete.filter(|_| self.has(State::Ended)) else {
+            let (resting, failed) = self.ended().partition::<Vec<_>, _>(|one| one.is_detached());
+            endings
+                .resting
+                .extend(resting.iter().map(|one| &*one.spelled));
+            endings
+                .failed
+                .extend(failed.iter().map(|one| &*one.spelled));
+            return endings;
         };
-        let ended = self.0.iter().filter(|one| one.state == State::Ended);
-        ended
-            .filter(|one| leads_to(one))
-            .map(|one| one.spelled.as_str())
-            .collect()
+        let actions = Actions::beside(api, delete);
+        for value in self.ended() {
+            let spelled = value.spelled.as_str();
+            let ending = self.ending(api, value, delete, &actions);
+            match ending {
+                Ending::Gone => endings.gone.push(spelled),
+                Ending::Resting => endings.resting.push(spelled),
+                Ending::Unexplained => endings.unexplained.push(spelled),
+                Ending::Other => {}
+            }
+            if ending != Ending::Resting && !actions.revive() {
+                endings.failed.push(spelled);
+            }
+        }
+        endings
+    }
+
+    fn ended(&self) -> impl Iterator<Item = &Value> {
+        self.values.iter().filter(|one| one.state == State::Ended)
+    }
+
+    fn ending(&self, api: &Api, value: &Value, delete: &Operation, actions: &Actions) -> Ending {
+        if means_deleted(&value.folded) {
+            return Ending::Gone;
+        }
+        if actions.revive() {
+            return Ending::Resting;
+        }
+        let stem = value.folded.trim_end_matches("ed");
+        let has_transition = self
+            .values
+            .iter()
+            .any(|one| one.folded == format!("{stem}ing"));
+        let has_own_states = self.values.iter().any(|one| means_deleted(&one.folded));
+        match Mention::of(api, delete, stem, &self.description) {
+            Mention::Title => Ending::Gone,
+            Mention::Condition => Ending::Resting,
+            _ if value.is_detached() => Ending::Resting,
+            _ if actions.has(stem) => Ending::Other,
+            Mention::Outcome => Ending::Gone,
+            Mention::None if has_own_states => Ending::Other,
+            Mention::None if has_transition => Ending::Gone,
+            Mention::None => Ending::Unexplained,
+            Mention::Unclear => Ending::Other,
+        }
     }
 }
 
-/// Whether an operation below the path of `item` puts its object back into service.
-pub fn can_be_revived(api: &Api, item: &Operation) -> bool {
-    const REVIVING: &str = "activate attach provision reactivate recover reinstate reprovision restart restore \
-        revive start undelete";
-    actions(api, item).any(|word| is_listed(&word, REVIVING))
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Ending {
+    Gone,
+    Resting,
+    Unexplained,
+    /// Something other than the delete may lead to it.
+    Other,
 }
 
-/// The last words of the paths of the writes below an object, without those of its children.
-fn actions<'a>(api: &'a Api, item: &'a Operation) -> impl Iterator<Item = String> {
-    let writes = api
-        .operations
-        .iter()
-        .filter(|one| one.method != Method::Get);
-    writes
-        .filter_map(|one| one.path.strip_prefix(&item.path))
-        .filter(|rest| !rest.contains('{'))
-        .filter(|rest| rest.trim_matches('/').matches('/').count() <= 1)
-        .filter_map(|rest| rest.trim_end_matches('/').rsplit('/').next())
-        .flat_map(split)
+impl Value {
+    /// A detached volume still exists.
+    fn is_detached(&self) -> bool {
+        self.folded == "detached"
+    }
+}
+
+/// Whether a value is a form of "delete", which means the same whatever the operations are.
+pub fn means_deleted(value: &str) -> bool {
+    split(value).iter().any(|word| word.starts_with("delet"))
+}
+
+/// Whether the status at `address` is that of the resource `name` itself, and not of its parent, a payment or a backup.
+pub fn is_own(api: &Api, name: &str, address: &str) -> bool {
+    const SECTIONS: &str =
+        "attributes current lifecycle metadata phase properties provisioning state status";
+    const QUALIFIERS: &str = "attachment operation ready stage";
+    let noun = name.rsplit('_').next().unwrap_or_default();
+    let is_plain = |word: &str| word == noun || is_listed(word, SECTIONS);
+    // `kafka_status` is that of a `kafka_cluster`, but `server_status` is not that of a `server_backup`.
+    let is_in_name = |word: &str| {
+        name.split('_').any(|own| own == word)
+            || split(&api.title).first().is_some_and(|own| own == word)
+    };
+    let (outer, own) = address.rsplit_once('.').unwrap_or(("status", address));
+    let names_itself = |part: &str| part.split('_').any(|word| word == noun);
+    let is_section = outer
+        .split(['.', '_'])
+        .all(|word| is_plain(word) || names_itself(outer) && is_in_name(word));
+    is_section
+        && own.split('_').all(|word| {
+            is_plain(word)
+                || is_listed(word, QUALIFIERS)
+                || is_in_name(word) && (names_itself(own) || !is_collection(api, word))
+        })
+}
+
+/// Whether the status at `address` is evidently that of another object. A part of the resource `name` is none.
+pub fn is_foreign(api: &Api, name: &str, address: &str) -> bool {
+    let is_other = |word: &str| {
+        is_listed(word, "attachment last latest operation parent") || is_collection(api, word)
+    };
+    !is_own(api, name, address) && address.split(['.', '_']).rev().skip(1).any(is_other)
+}
+
+fn is_collection(api: &Api, noun: &str) -> bool {
+    let mut items = api.operations.iter().filter(|one| one.path.ends_with('}'));
+    items.any(|one| {
+        path_words(&one.path)
+            .last()
+            .is_some_and(|last| last == noun)
+    })
 }
 
 /// The length of a prefix such as `CLUSTER_STATE_`.

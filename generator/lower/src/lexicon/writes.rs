@@ -7,10 +7,12 @@ use tfsdk_conventions::id;
 
 /// The verbs of an operation's id and summary, and of the start of its description. An id may just repeat the method.
 fn verbs(operation: &Operation) -> Vec<Verb> {
+    verbs_with(operation, first_sentence(&operation.description))
+}
+
+fn verbs_with(operation: &Operation, description: &str) -> Vec<Verb> {
     let id = split(operation.id.as_deref().unwrap_or_default());
-    let described = split(first_sentence(&operation.description))
-        .into_iter()
-        .take(4);
+    let described = split(description).into_iter().take(4);
     let words = id
         .into_iter()
         .chain(split(&operation.summary))
@@ -39,6 +41,12 @@ pub fn may_create(operation: &Operation) -> bool {
     ];
     verbs(operation).into_iter().any(Verb::may_create)
         || has_phrase(&operation.description, UPSERTS)
+}
+
+/// Whether its id and summary call it an update and no create, whatever its description says.
+pub fn is_titled_as_edit(operation: &Operation) -> bool {
+    let verbs = verbs_with(operation, "");
+    verbs.contains(&Verb::Update) && !verbs.into_iter().any(Verb::may_create)
 }
 
 pub fn only_adds(operation: &Operation) -> bool {

@@ -3,6 +3,7 @@
 mod cases;
 mod findings;
 mod growth;
+mod guesses;
 mod harm;
 mod layers;
 mod surface;

@@ -96,6 +96,8 @@ facts! {
     KeepsImported = "removal.keeps_imported",
     /// The elements of the collection are also resources of their own.
     ManagedByChildren = "presence.children",
+    /// Only the create takes it, and resources of their own change it afterwards.
+    ChangedByChildren = "returned.children",
     /// Removing it resets it, because a follow-up request can.
     ResetByFollowUp = "removal.follow_up",
     /// The document does not say whether responses have it.

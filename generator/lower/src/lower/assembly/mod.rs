@@ -121,9 +121,7 @@ pub(super) fn add_types(
 fn propose(context: Context<'_>, provider: &str) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
     let mut proposals = former_names::propose(api, mapping, provider);
-    if mapping.follows(Rule::RealCreates) {
-        real_create::choose(api, &mut proposals);
-    }
+    real_create::choose(api, &mut proposals, !mapping.follows(Rule::RealCreates));
     if mapping.follows(Rule::PairedBodies) {
         pairing::complete(context, provider, &mut proposals);
     }

@@ -39,7 +39,7 @@ pub fn lower(
     }
     // The document's examples have the document's type.
     let no_examples = mapped_type.map(|_| parent.by_direction(|_| Some(Rc::default()), |_| None));
-    let parent = no_examples.as_ref().unwrap_or(parent);
+    let (owner, parent) = (parent, no_examples.as_ref().unwrap_or(parent));
     usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
     let unordered_reason = unordered::because(api, field, name, &usage.shapes)
         .filter(|_| scope.follows(Rule::UnorderedByName) && scope.may_reorder(name));
@@ -88,6 +88,9 @@ pub fn lower(
         delimited_patterns::correct(&mut attribute);
     }
     extensions::apply(api, documented, &mut attribute);
+    if scope.follows(Rule::DescribedSecrets) {
+        super::listed_secrets::hide(api, documented, owner, &mut attribute);
+    }
     attribute.sensitive |= mapped_type.is_some_and(|mapped_type| mapped_type.has_secret);
     attribute.sent_at = field.sent_at.clone().unwrap_or_default();
     if let Some(because) = unordered_reason {

@@ -20,6 +20,7 @@ pub mod from_field;
 pub mod kind;
 mod labelled_enum;
 pub mod likely_secrets;
+mod listed_secrets;
 pub mod max_depth;
 pub mod noise;
 pub mod object;

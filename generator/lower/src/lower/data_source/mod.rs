@@ -18,7 +18,8 @@ use crate::lower::lifecycle::hooks;
 
 use crate::mapping::Lookups;
 use crate::model::{
-    Attribute, AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource,
+    Attribute, AttributeMap, Attributes, DataSource, Fact, Kind, Lookup, Operation, Presence,
+    Provider, Resource, Returned,
 };
 use crate::naming;
 use std::collections::BTreeMap;
@@ -39,7 +40,29 @@ pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource
     add_from_read(provider, &type_name, resource);
     if let Some(source) = provider.data_sources.get_mut(&type_name) {
         add_omitted(subject, source);
+        read_children(&mut source.attributes);
         search::add(subject, resource, source, sink);
+    }
+}
+
+/// Reads the values that the resource leaves to its children.
+fn read_children(attributes: &mut Attributes) {
+    let is_left = |one: &Attribute| one.is(Fact::ChangedByChildren);
+    let has_any = |one: &Attribute| is_left(one) || one.kind.contains(is_left);
+    // A change would copy the objects that are shared with the resource.
+    if !attributes.values().any(has_any) {
+        return;
+    }
+    for attribute in attributes.values_mut() {
+        if is_left(attribute) {
+            attribute.returned = Returned::Always;
+            attribute
+                .reasons
+                .retain(|one| !one.is(Fact::ChangedByChildren));
+        }
+        if let Kind::Object(members) = &mut attribute.kind {
+            read_children(members);
+        }
     }
 }
 

@@ -110,11 +110,30 @@ pub fn is_masked(response: &Schema) -> bool {
         || response.values.iter().filter_map(Tree::as_str).any(is_mask)
 }
 
+/// Whether the example shows only an end of the value, as `sk_****c41f` does. A glob or a cron line has no such run.
+pub fn is_partly_masked(schema: &Schema) -> bool {
+    const SHORTEST_MASK: usize = 3;
+    let Some(example) = schema.example.as_ref().and_then(Tree::as_str) else {
+        return false;
+    };
+    let mut masks = example.split(|letter| !is_hidden(letter));
+    let is_emphasis = example.starts_with(is_hidden) && example.ends_with(is_hidden);
+    let is_of_token = |letter: char| letter.is_ascii_alphanumeric() || "_- =".contains(letter);
+    masks.any(|mask| mask.chars().count() >= SHORTEST_MASK)
+        && !is_emphasis
+        && example
+            .chars()
+            .all(|letter| is_hidden(letter) || is_of_token(letter))
+}
+
+fn is_hidden(letter: char) -> bool {
+    matches!(letter, '*' | '\u{2022}' | '\u{25cf}')
+}
+
 /// `********`, `••••`, `<redacted>`.
 fn is_mask(text: &str) -> bool {
-    let hidden = |c: char| matches!(c, '*' | '\u{2022}' | '\u{25cf}');
     let lower = text.to_lowercase();
     let word = lower.trim_matches(|c: char| !c.is_alphanumeric());
-    text.chars().count() >= 3 && text.chars().all(hidden)
+    text.chars().count() >= 3 && text.chars().all(is_hidden)
         || matches!(word, "redacted" | "masked") && word.len() < text.len()
 }

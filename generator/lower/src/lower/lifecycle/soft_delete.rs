@@ -91,7 +91,7 @@ fn final_state(
     let delete = context.operation(subject.proposal.delete)?;
     let statuses = status::find(context.api, &subject.proposal.name, read, attributes);
     statuses.into_iter().find_map(|one| {
-        let values = one.states.after_delete(context.api, delete);
+        let values = one.states.endings(context.api, Some(delete)).gone;
         let values = Vec::from_iter(values.into_iter().map(str::to_owned));
         let field = pointer(attributes, &one.address)?;
         (!values.is_empty()).then_some((one.address, values, field))

@@ -3,8 +3,7 @@
 
 use crate::fit::body::Body;
 use crate::infer::wording;
-use crate::lexicon::split;
-use crate::lexicon::states::{State, States, can_be_revived};
+use crate::lexicon::states::{self, State, States};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::openapi::{Api, Operation, Schema};
 use std::rc::Rc;
@@ -26,18 +25,10 @@ pub struct Outcomes {
 
 /// The statuses of the resource `name`, at the top or one object down, the plainest first.
 pub fn find(api: &Api, name: &str, read: &Schema, attributes: &AttributeMap) -> Vec<Status> {
-    const PLAIN: &str = "attachment attributes current lifecycle metadata operation phase properties provisioning \
-        ready stage state status";
-    let is_own = |word: &str| {
-        is_listed(word, PLAIN)
-            || name.split('_').any(|own| own == word)
-            || split(&api.title).first().is_some_and(|own| own == word)
-    };
     let mut all = Vec::new();
     for (address, chain) in computed_strings(attributes) {
-        let mut words = address.rsplit(['.', '_']);
-        let last = words.next().unwrap_or_default();
-        if !is_listed(last, "phase stage state status") || !words.all(is_own) {
+        let last = address.rsplit(['.', '_']).next().unwrap_or_default();
+        if !is_listed(last, "phase stage state status") || !states::is_own(api, name, &address) {
             continue;
         }
         let object = Body::of([Rc::new(read.clone())]);
@@ -92,7 +83,6 @@ impl Status {
         let states = &self.states;
         let mut busy = vec![State::Creating];
         let mut done = vec![State::Ready, State::Finished, State::Awaiting, State::Other];
-        let mut fail = vec![State::Failed];
         if wording::has_status(create, "202") {
             busy.extend([State::Working, State::Pending, State::Changing]);
         } else if states.are_technical() && !states.has(State::Awaiting) {
@@ -100,21 +90,23 @@ impl Status {
         } else {
             done.push(State::Pending);
         }
-        match delete.is_some_and(|item| can_be_revived(api, item)) {
-            true => done.push(State::Ended),
-            false => fail.push(State::Ended),
-        }
-        let owned =
-            |wanted: &[State]| Vec::from_iter(states.those(wanted).into_iter().map(str::to_owned));
-        let mut outcomes = Outcomes {
-            busy: busy.iter().flat_map(|state| owned(&[*state])).next()?,
-            done: owned(&done),
-            fail: owned(&fail),
+        let endings = states.endings(api, delete);
+        let values = |wanted: &[State], ended: &[&str]| {
+            Vec::from_iter(
+                states
+                    .those_and(wanted, ended)
+                    .into_iter()
+                    .map(str::to_owned),
+            )
         };
-        let gone = delete.map_or_else(Vec::new, |delete| states.after_delete(api, delete));
-        outcomes
-            .done
-            .retain(|value| !gone.contains(&value.as_str()));
+        let outcomes = Outcomes {
+            busy: busy
+                .iter()
+                .flat_map(|state| values(&[*state], &[]))
+                .next()?,
+            done: values(&done, &endings.resting),
+            fail: values(&[State::Failed], &endings.failed),
+        };
         (!outcomes.done.is_empty()).then_some(outcomes)
     }
 }

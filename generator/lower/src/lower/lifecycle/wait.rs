@@ -408,13 +408,14 @@ fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
             after: vec![step],
             ..gone()
         };
-        let (rule, (wait, because)) = match long_running::wait(api, call, blank()) {
-            Some(found) => ("wait.operation", found),
-            None => (
-                Fact::WaitsForReceipt.rule(),
-                receipt::wait(api, call, facts.read_schema, blank())?,
-            ),
-        };
+        let (rule, (wait, because)) =
+            match long_running::wait(api, call, facts.read_schema, blank()) {
+                Some(found) => ("wait.operation", found),
+                None => (
+                    Fact::WaitsForReceipt.rule(),
+                    receipt::wait(api, call, facts.read_schema, blank())?,
+                ),
+            };
         reasons.push(infer::reason(rule, because));
         Some(wait)
     });

@@ -4,8 +4,10 @@
 use super::entry::Digests;
 use super::{Locked, without_prefix};
 use crate::infer::{self, Form, Proposal, safety};
+use crate::lexicon::writes;
 use crate::lower::context::Context;
 use crate::model::{self, Fact, Reason, Resource, Topic};
+use crate::openapi::Operation;
 use std::collections::BTreeSet;
 
 /// The facts of a proposal that lowering depends on, with the operation that each is about.
@@ -57,7 +59,10 @@ pub fn restore(
         }
         let inferred = found.map(|at| proposals[at].clone());
         let has_create = inferred.as_ref().is_some_and(|one| one.create.is_some());
-        let kept = (!(has_create && locked.is_updated(name)))
+        let is_corrected = inferred
+            .as_ref()
+            .is_some_and(|one| only_edited(context, locked, resource, one));
+        let kept = (!(has_create && locked.is_updated(name) || is_corrected))
             .then(|| former.kept(inferred.as_ref()))
             .flatten();
         if let Some(create) = kept
@@ -78,6 +83,28 @@ pub fn restore(
         }
     }
     overruled
+}
+
+/// Whether the create of the locked resource `old` only edits the object that the create of `proposal` makes. Nothing
+/// of it is kept then: its key is an argument, which would address somebody else's object.
+pub fn only_edited(
+    context: Context<'_>,
+    locked: &Locked<'_>,
+    old: &Resource,
+    proposal: &Proposal,
+) -> bool {
+    let edit = locked.index.operation(context.api, &old.operations.create);
+    let is_item = |edit: &Operation, step| {
+        context
+            .operation(step)
+            .is_some_and(|one| one.path == edit.path)
+    };
+    proposal.is(Fact::CreateElsewhere)
+        && edit.is_some_and(|edit| {
+            is_item(edit, proposal.read)
+                && !is_item(edit, proposal.create)
+                && writes::is_titled_as_edit(edit)
+        })
 }
 
 /// The proposal without the read and update that the `locked` resource lacks. `None` if that removes nothing.

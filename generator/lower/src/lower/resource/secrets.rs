@@ -43,7 +43,7 @@ pub fn mark_reshaped(
     }
 }
 
-fn mark_owned(
+pub fn mark_owned(
     subject: Subject<'_>,
     create: &Operation,
     import: &[String],

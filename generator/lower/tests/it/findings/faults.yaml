@@ -304,6 +304,18 @@ faults:
     repair: 'rules: [{match: "kiln:heat", replace: true}]'
     patch: {paths: {"/kilns/{id}": {put: {description: Only the name can be updated.}}}}
 
+  # States in which the object still exists, and those of other objects
+  - properties: {state: {type: string, readOnly: true, enum: [attached, detached]}}
+    patch: {paths: {"/kilns/{id}": {delete: {description: The kiln must be detached first.}}}}
+  - properties: {state: {type: string, readOnly: true, enum: [running, terminated]}}
+    patch: {paths: {"/kilns/{id}": {delete: {description: Only a terminated kiln can be deleted.}}}}
+  - properties: {state: {type: string, readOnly: true, enum: [running, terminated]}}
+    patch: {paths: {"/kilns/{id}/terminate": {post: {responses: {"204": {description: Done}}}}}}
+  - properties: {archived: {type: boolean, readOnly: true}}
+    patch: {paths: {"/kilns/{id}": {delete: {summary: Delete an archived kiln}}}}
+  - properties:
+      site: {type: object, readOnly: true, properties: {name: *text, status: {type: string, enum: [creating, ready, deleted]}}}
+
   # Lifecycles in prose
   - id: state.gone
     repair: "resources: {kiln: {soft_delete: {field: is_active, values: [false]}}}"

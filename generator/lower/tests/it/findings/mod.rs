@@ -56,7 +56,7 @@ fn merge(target: &mut Value, patch: &Value) {
     }
 }
 
-fn patched(target: &Value, patch: &Value) -> Value {
+pub fn patched(target: &Value, patch: &Value) -> Value {
     let mut result = target.clone();
     if !patch.is_null() {
         merge(&mut result, patch);

@@ -10,11 +10,13 @@ use tfsdk_conventions::status::{TASK_COLLECTIONS, is_failed, is_pending};
 /// The built-in wait for such a task.
 pub(crate) static TASK: Wait = operation_in_header("Location");
 
-/// The URL of the task, in `Location` or the body. One that matches `item`, the object's own path, does not count.
+/// The URL of the task, in `Location` or the body. One that matches `item`, the object's own path, does not count,
+/// nor does a property for which `is_reference` holds, given its name and URL.
 pub(crate) fn task_url(
     location: Option<String>,
     body: Option<&Json>,
     item: &str,
+    is_reference: impl Fn(&str, &str) -> bool,
 ) -> Option<String> {
     let members = body.and_then(Json::as_object).into_iter().flatten();
     let named = members.filter(|(name, _)| {
@@ -22,9 +24,10 @@ pub(crate) fn task_url(
         matches!(name.as_str(), "href" | "location" | "self")
             || TASK_COLLECTIONS.iter().any(|word| name.starts_with(word))
     });
-    let urls = named.filter_map(|(_, value)| {
+    let urls = named.filter_map(|(name, value)| {
         let link = value.get("href").or(value.get("url"));
-        link.unwrap_or(value).as_str()
+        let url = link.unwrap_or(value).as_str();
+        url.filter(|url| !is_reference(name, url))
     });
     let is_of_tasks = |segment: &str| {
         let names = |word: &&str| segment == *word || segment.trim_end_matches('s').ends_with(word);

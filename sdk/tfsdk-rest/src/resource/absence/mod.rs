@@ -13,7 +13,9 @@ use crate::declaration::Operation;
 use crate::exchange::{Accepted, Exchange, Retries, gone_with};
 use crate::failure::{Failure, Observation};
 use crate::wire::request::Request;
-use crate::wire::response::{Decoded, Response, deletion_mark, parse_quietly, reports_error};
+use crate::wire::response::{
+    Decoded, Response, deletion_mark, parse_quietly, reports_error, with_own_statuses,
+};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
@@ -253,10 +255,14 @@ impl RestResource {
         if self.import_advice().is_some() {
             return Err(failure.advise("Nothing was imported. Try again later."));
         }
-        let mark = element.and_then(deletion_mark).filter(|(place, value)| {
-            let mut texts = value.iter().chain([place]);
-            texts.all(|text| exchange.shown_text(text).as_str() == text)
-        });
+        let element = element.map(|one| with_own_statuses(self.declaration.type_name, one));
+        let mark = element
+            .as_ref()
+            .and_then(deletion_mark)
+            .filter(|(place, value)| {
+                let mut texts = value.iter().chain([place]);
+                texts.all(|text| exchange.shown_text(text).as_str() == text)
+            });
         let observation =
             (mark.zip(self.declaration.binding.read.as_ref())).map(|((path, value), read)| {
                 Observation::MarkedInList(self.place(read, "", path), value)

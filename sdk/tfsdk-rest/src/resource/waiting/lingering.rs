@@ -9,7 +9,7 @@ use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
 use crate::schema::timeouts::LIMIT;
 use crate::value::untyped;
-use crate::wire::response::{Deletion, may_show_deletion};
+use crate::wire::response::{Deletion, may_show_deletion, with_own_statuses};
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 use tfsdk::value::json::Json;
@@ -87,15 +87,13 @@ impl RestResource {
         let id = self.identity().pop().unwrap_or_default();
         let likeness = Likeness::of(self.declaration.attributes, id, known, &found.value);
         let object = object.unwrap_or_else(|| json(&found.value));
-        Ok(match Deletion::of(&object) {
-            // A new object has taken the id, or the delete has reset a setting.
-            Deletion::Unmarked if likeness.is_another() => None,
-            // The failure of an earlier attempt says nothing about this one.
-            failed @ Deletion::Failed(_) if failed == Deletion::of(&json(known)) => {
-                Some(Deletion::Unmarked)
-            }
-            seen => Some(seen),
-        })
+        let own = |object: &Json| with_own_statuses(self.declaration.type_name, object);
+        let (before, object) = (own(&json(known)), own(&object));
+        // A new object has taken the id, or the delete has reset a setting.
+        if Deletion::of(&object) == Deletion::Unmarked && likeness.is_another() {
+            return Ok(None);
+        }
+        Ok(Some(Deletion::since(&before, &object)))
     }
 
     fn item_is_read(&self) -> bool {

@@ -24,6 +24,7 @@ use crate::wire::response::{self, Decoded};
 use std::time::{Duration, Instant};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::fold;
 
 #[derive(Debug, Default)]
 pub(super) struct Done {
@@ -108,8 +109,10 @@ impl RestResource {
                 Some((declared + index, found.into_iter().next()?))
             });
             let task = || {
-                let url =
-                    undeclared::task_url(header("Location"), json.as_ref(), self.item_path()?)?;
+                let is_reference =
+                    |name: &str, url: &str| self.links_to_resource(exchange, name, url);
+                let (location, item) = (header("Location"), self.item_path()?);
+                let url = undeclared::task_url(location, json.as_ref(), item, is_reference)?;
                 Some((declared + STANDARD.len(), url))
                     .filter(|_| self.waits(step).all(|(_, wait)| wait.sign == Sign::Gone))
             };
@@ -126,6 +129,19 @@ impl RestResource {
             retry_after: exchange.asked_pause(),
             has_finished: false,
         }
+    }
+
+    /// Whether a property of the object itself has the URL of another resource's object, such as a user's job.
+    fn links_to_resource(&self, exchange: &Exchange<'_>, property: &str, url: &str) -> bool {
+        let mut attributes = self.declaration.attributes.iter();
+        let resources = exchange
+            .client
+            .provider
+            .into_iter()
+            .flat_map(|one| one.resources);
+        let mut reads = resources.filter_map(|one| one.binding.read.as_ref());
+        attributes.any(|one| fold(one.name) == fold(property))
+            && reads.any(|read| !location::parameters(read.path, url).is_empty())
     }
 
     /// Waits for all of `underway`. `known` identifies the object, and `before` is its state before the step.

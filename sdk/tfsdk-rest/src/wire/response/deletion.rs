@@ -4,8 +4,8 @@ use super::gone::{deletion_mark, is_unset};
 use crate::value::time::loose_moment;
 use std::time::{Duration, SystemTime};
 use tfsdk::value::json::Json;
-use tfsdk_conventions::fold;
 use tfsdk_conventions::status::{State, of_object};
+use tfsdk_conventions::{fold, is_listed};
 
 /// The progress of a deletion. A string is the status value, or the name of the flag.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,9 +32,31 @@ pub(crate) fn may_show_deletion(name: &str) -> bool {
     is_status(&name) || is_flag(&name)
 }
 
+/// The object of a `type_name` without the statuses of other things, such as `backup_status`.
+pub(crate) fn with_own_statuses(type_name: &str, object: &Json) -> Json {
+    const QUALIFIERS: &str = "current delete deletion entity lifecycle object operating operation operational \
+        provision provisioning resource";
+    let noun = type_name.rsplit('_').next().unwrap_or_default();
+    let is_own = |name: &str| {
+        let folded = fold(name);
+        let mut subjects = STATUSES
+            .iter()
+            .filter_map(|ending| folded.strip_suffix(ending));
+        subjects.all(|subject| {
+            subject.is_empty() || subject.ends_with(noun) || is_listed(subject, QUALIFIERS)
+        })
+    };
+    let mut own = object.clone();
+    if let Json::Object(members) = &mut own {
+        members.retain(|name, _| is_own(name));
+    }
+    own
+}
+
+const STATUSES: [&str; 4] = ["status", "state", "phase", "lifecycle"];
+
 fn is_status(folded: &str) -> bool {
-    let endings = ["status", "state", "phase", "lifecycle"];
-    endings.iter().any(|ending| folded.ends_with(ending))
+    STATUSES.iter().any(|ending| folded.ends_with(ending))
 }
 
 fn is_flag(folded: &str) -> bool {
@@ -70,6 +92,19 @@ impl Deletion {
         signs.next().or_else(marked).unwrap_or(Self::Unmarked)
     }
 
+    /// The progress since the object was `before`. A status that it had already, such as `terminated`, does not come
+    /// from this delete, and neither does the failure of an earlier attempt.
+    pub(crate) fn since(before: &Json, object: &Json) -> Self {
+        let status = |one: &Json| Some(fold(&deletion_mark(one)?.1?));
+        let is_unchanged = status(object)
+            .is_some_and(|now| !now.starts_with("delet") && Some(now) == status(before));
+        match Self::of(object) {
+            Self::Recorded if is_unchanged => Self::Unmarked,
+            failed @ Self::Failed(_) if failed == Self::of(before) => Self::Unmarked,
+            seen => seen,
+        }
+    }
+
     fn sign(name: &str, value: &Json) -> Option<Self> {
         let folded = fold(name);
         if is_flag(&folded) {
@@ -90,6 +125,34 @@ impl Deletion {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_earlier_or_foreign_status_shows_no_deletion() {
+        for (before, after, expected) in [
+            (
+                r#"{"status": "terminated"}"#,
+                r#"{"status": "terminated"}"#,
+                Deletion::Unmarked,
+            ),
+            (
+                r#"{"status": "running"}"#,
+                r#"{"status": "terminated"}"#,
+                Deletion::Recorded,
+            ),
+            (
+                r#"{"status": "deleted"}"#,
+                r#"{"status": "deleted"}"#,
+                Deletion::Recorded,
+            ),
+            ("{}", r#"{"backupStatus": "deleted"}"#, Deletion::Unmarked),
+            ("{}", r#"{"server_state": "deleting"}"#, Deletion::Unmarked),
+            ("{}", r#"{"diskState": "deleted"}"#, Deletion::Recorded),
+        ] {
+            let [old, new] = [before, after]
+                .map(|text| with_own_statuses("acme_server_disk", &Json::parse(text).unwrap()));
+            assert_eq!(Deletion::since(&old, &new), expected, "{before} {after}");
+        }
+    }
 
     #[test]
     fn only_the_objects_own_status_or_flag_counts() {

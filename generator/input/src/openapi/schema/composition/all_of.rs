@@ -311,7 +311,14 @@ pub fn combine(api: &Api, schema: &mut Schema, member: Schema) {
     schema.max_length = least(schema.max_length, member.max_length);
     schema.max_items = least(schema.max_items, member.max_items);
     for (name, value) in member.extensions {
-        schema.extensions.entry(name).or_insert(value);
+        match (schema.extensions.get_mut(&name), value) {
+            // Each member lists its own secrets.
+            (Some(Tree::Array(names)), Tree::Array(more)) if name == "x-sensitive" => {
+                names.extend(more)
+            }
+            (Some(_), _) => {}
+            (None, value) => drop(schema.extensions.insert(name, value)),
+        }
     }
 }
 

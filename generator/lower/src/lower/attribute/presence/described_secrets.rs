@@ -4,7 +4,7 @@ use super::{Decided, Facts};
 use crate::infer;
 use crate::lexicon::secrets;
 use crate::lower::field::per_body::Shapes;
-use crate::lower::field::secrets::is_masked;
+use crate::lower::field::secrets::{is_masked, is_partly_masked};
 use crate::mapping::version::Rule;
 use crate::model::Kind;
 use crate::openapi::Schema;
@@ -35,13 +35,13 @@ fn is_evident(facts: &Facts<'_>) -> bool {
     if *facts.kind == Kind::Integer {
         return facts.name.contains("cv") && secrets::is_named(facts.name, description);
     }
-    let is_shown_elsewhere = || {
-        facts.shapes.all().any(|one| is_shown(facts.name, one)) || is_masked_argument(facts.shapes)
-    };
+    let is_shown_elsewhere = || facts.shapes.all().any(|one| is_shown(facts.name, one));
+    // The description of a masked argument may well say "masked" or "the last four".
     facts.kind.innermost().is_text()
         && (secrets::is_named(facts.name, description)
             || is_shown(facts.name, schema)
-            || is_shown_elsewhere() && !secrets::is_denied(facts.name, description))
+            || is_shown_elsewhere() && !secrets::is_denied(facts.name, description)
+            || is_masked_argument(facts.shapes) && !secrets::is_denied(facts.name, ""))
 }
 
 /// Whether the description or the example in one body shows a secret.
@@ -54,5 +54,8 @@ fn is_shown(name: &str, schema: &Schema) -> bool {
 
 /// A mask that only responses have is no secret, but the value that a request sends in its place is one.
 fn is_masked_argument(shapes: &Shapes) -> bool {
-    shapes.request().is_some() && shapes.all().any(|one| is_masked(one))
+    shapes.request().is_some()
+        && shapes
+            .all()
+            .any(|one| is_masked(one) || is_partly_masked(one))
 }

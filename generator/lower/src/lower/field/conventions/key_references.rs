@@ -154,7 +154,11 @@ impl<'a> Nested<'a> {
         if targets.iter().any(is_below) {
             return None;
         }
-        let target = targets.into_iter().next()?;
+        // A lone key loses nothing.
+        let is_lone = self.writable.len() == 1;
+        let target = targets.into_iter().find(|target| {
+            is_lone || target.stands_for(self.table.api, &self.object, site.noun, self.is_list)
+        })?;
         let parent_id = naming::fold(&references::id_name(site.noun, false));
         let names_parent = self
             .writable

@@ -1,11 +1,15 @@
 //! Finds the collection whose objects a nested schema describes, as `/piers/{id}` for the `pier` of a mooring.
 
 use crate::infer;
+use crate::lexicon::deletion::path_words;
+use crate::lexicon::writes;
+use crate::lower::field::compatibility;
 use crate::naming;
 use crate::openapi::{Api, Method, Schema};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tfsdk_conventions::is_listed;
 
 /// The operations that read one object, by the singular noun of their collection.
 #[derive(Debug, Default)]
@@ -17,6 +21,77 @@ pub struct Target {
     /// The path of one object, without the names of its parameters.
     pub path: String,
     pub response: Rc<Schema>,
+    /// Whether the property or its schema is named after these objects, and does not only have their noun in its name.
+    is_named: bool,
+}
+
+impl Target {
+    /// Whether `object` describes one of these objects, so that its values can be had without the `parent` that has it.
+    /// Otherwise only the parent's requests can set them.
+    pub fn stands_for(&self, api: &Api, object: &Schema, parent: &str, is_list: bool) -> bool {
+        let is_same = self.response.position == object.position
+            || self.is_named && has_values_of(api, object, &self.response);
+        is_same
+            && (self.is_created_alone(api, parent) || !is_list && self.is_catalogue(api, parent))
+    }
+
+    fn is_created_alone(&self, api: &Api, parent: &str) -> bool {
+        api.operations.iter().any(|write| match write.method {
+            Method::Post => {
+                let words = path_words(&write.path);
+                let is_below_parent = nouns(&write.path).any(|noun| noun == parent);
+                let mut last = words
+                    .iter()
+                    .rev()
+                    .filter(|word| !is_listed(word, "add create json new"));
+                last.next()
+                    .is_some_and(|word| self.noun.ends_with(word.as_str()))
+                    && !write.path.trim_end_matches('/').ends_with('}')
+                    && !is_below_parent
+            }
+            Method::Put => infer::key(&write.path) == self.path && !writes::only_edits(write),
+            _ => false,
+        })
+    }
+
+    /// Whether the objects are listed, and belong to no `parent`.
+    fn is_catalogue(&self, api: &Api, parent: &str) -> bool {
+        let parent_id = naming::fold(&format!("{parent}_id"));
+        let mut properties = self.response.properties().iter();
+        let collection = self.path.strip_suffix("/{}");
+        let mut reads = api
+            .operations
+            .iter()
+            .filter(|one| one.method == Method::Get);
+        !properties.any(|one| naming::fold(&one.name) == parent_id)
+            && reads.any(|one| Some(infer::key(&one.path).as_str()) == collection)
+    }
+}
+
+/// Whether `whole` has each writable property of `part`, with its type.
+fn has_values_of(api: &Api, part: &Schema, whole: &Schema) -> bool {
+    part.properties().iter().all(|property| {
+        let own = api.schema(&property.schema);
+        let other = whole.property(&property.name);
+        own.read_only
+            || other
+                .is_some_and(|other| compatibility::agree(api, &own, &api.schema(&other.schema)))
+    })
+}
+
+/// Whether `name` ends with `noun`, apart from the words with which documents name the forms of a schema.
+fn is_named_after(name: &str, noun: &str) -> bool {
+    const FORMS: &str = "base brief compact data detail dto entity info input item minimal model object read ref \
+        reference request resource response schema short simple summary view write";
+    let mut words = Vec::from_iter(name.split('_').map(naming::singular));
+    loop {
+        if format!("_{}", words.join("_")).ends_with(&format!("_{noun}")) {
+            return true;
+        }
+        if words.pop().is_none_or(|last| !is_listed(&last, FORMS)) {
+            return false;
+        }
+    }
 }
 
 impl Targets {
@@ -34,6 +109,7 @@ impl Targets {
                     noun: noun.clone(),
                     path: infer::key(&read.path),
                     response: infer::flat(api, &response),
+                    is_named: is_named_after(name, &noun) || is_named_after(&title, &noun),
                 });
             }
         }

@@ -203,7 +203,8 @@ impl Pair<'_> {
     /// Keeps the attribute in each body that had it and still has its property.
     fn keep_bodies(&self, merged: &mut Attribute) {
         let (locked, place) = (self.locked, self.place);
-        if locked.returned == Returned::Always && place.returns(&merged.kind) && !merged.sensitive {
+        let must_stay_unread = merged.sensitive || merged.is(Fact::ChangedByChildren);
+        if locked.returned == Returned::Always && place.returns(&merged.kind) && !must_stay_unread {
             merged.returned = Returned::Always;
         }
         // A server may return a secret as a hash.

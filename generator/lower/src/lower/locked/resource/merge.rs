@@ -2,7 +2,8 @@
 //! requests, attributes, soft delete and timeouts.
 
 use super::{Attempt, then};
-use crate::infer;
+use crate::infer::{self, json_pointer};
+use crate::lexicon::{split, states};
 use crate::lower::locked::attribute::{Merge, hidden, moved_properties};
 use crate::lower::locked::entry::Changed;
 use crate::lower::locked::fit::Followed;
@@ -10,7 +11,8 @@ use crate::lower::locked::index::is_same_call;
 use crate::lower::locked::place::Place;
 use crate::lower::locked::request::bind;
 use crate::mapping::ResourceMapping;
-use crate::model::{Attribute, Fact, Operation, Presence, Resource, Sent, Sign};
+use crate::model::{Attribute, Fact, Operation, Presence, Resource, Sent, Sign, SoftDelete};
+use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the inferred `resource` with the decisions of the locked one, except those that a `changed` mapping key
@@ -63,7 +65,7 @@ pub fn merged(
         .into_iter()
         .for_each(|further| further.apply(&mut resource));
     if !changed.has(&["soft_delete"]) {
-        keep_soft_delete(old, &mut resource, &place);
+        keep_soft_delete(old, name, &mut resource, &place);
     }
     if !changed.has(&["timeouts", "wait", "defaults.timeouts"]) {
         for (step, seconds) in &old.waiting.timeouts {
@@ -258,14 +260,31 @@ fn rename(resource: &mut Resource, merge: &Merge<'_>) {
     keys(&mut resource.state.blocks, &renamed);
 }
 
-fn keep_soft_delete(old: &Resource, resource: &mut Resource, place: &Place<'_>) {
-    let mut fields = old.soft_delete.iter().map(|one| &one.field);
-    let is_same_field = fields
-        .clone()
-        .eq(resource.soft_delete.iter().map(|one| &one.field));
-    if !is_same_field && fields.all(|field| place.read.at(place.api, field).exists()) {
-        resource.soft_delete.clone_from(&old.soft_delete);
+fn keep_soft_delete(old: &Resource, name: &str, resource: &mut Resource, place: &Place<'_>) {
+    let Some(locked) = &old.soft_delete else {
+        resource.soft_delete = None;
+        return;
+    };
+    let is_same_field = resource
+        .soft_delete
+        .as_ref()
+        .is_some_and(|one| one.field == locked.field);
+    if !is_same_field
+        && place.read.at(place.api, &locked.field).exists()
+        && is_certain_mark(place.api, name, locked)
+    {
+        resource.soft_delete = Some(locked.clone());
     }
+}
+
+/// Whether it marks a deleted object although inference does not find it. Any other state may be that of a living
+/// object, which an apply would create again and a destroy would leave behind.
+fn is_certain_mark(api: &Api, name: &str, mark: &SoftDelete) -> bool {
+    let steps = json_pointer::steps(&mark.field);
+    let address = Vec::from_iter(steps.iter().map(|step| split(step).join("_"))).join(".");
+    mark.values.is_empty()
+        || mark.values.iter().all(|value| states::means_deleted(value))
+            && states::is_own(api, name, &address)
 }
 
 /// Removes references to dropped attributes. Without an update, makes the remaining arguments force replacement.

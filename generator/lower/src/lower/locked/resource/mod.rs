@@ -42,6 +42,7 @@ pub fn lower(
     let is_same = |old: &Resource| inferred.as_ref().is_ok_and(|new| is_same(old, new));
     let kept = locked
         .differing(name, |model| &model.resources, is_same)
+        .filter(|old| !operations::only_edited(subject.context, locked, old, subject.proposal))
         .and_then(|old| {
             let old = &respelled(subject.context.api, locked, old.clone());
             let attempt = |proposal| {

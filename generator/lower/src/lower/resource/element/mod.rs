@@ -4,6 +4,7 @@
 //! An element is declared with its parent's operations, so drift, import and identity need no special case.
 
 mod collection;
+mod secrets;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
@@ -51,6 +52,7 @@ pub fn lower(
     let scope = settings.correct(&parent.shapes, scope, None);
     let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
     tree.prune_resource(name, Some(entry), sink)?;
+    secrets::inherit(subject, &parent, &element.key.value, &mut tree.attributes);
     settings.settle_secrets(&tree.attributes, &tree.scope);
     likely_secrets::report(&tree.scope, (name, name), Some(entry), sink);
     max_depth::report(&tree.scope, &tree.attributes, name, Some(entry), sink);
@@ -110,6 +112,8 @@ struct Parent<'a> {
     /// For a map, the property that has an entry's value.
     entries: Option<String>,
     shapes: Shapes,
+    /// The parent object itself.
+    whole: Shapes,
 }
 
 impl<'a> Parent<'a> {
@@ -158,6 +162,10 @@ impl<'a> Parent<'a> {
             element: returned,
             entries,
             shapes,
+            whole: Shapes {
+                create: Some(infer::flat(api, &sent)),
+                ..Shapes::read_only(infer::flat(api, &response))
+            },
         })
     }
 
