@@ -161,8 +161,8 @@ async fn a_wrong_argument_is_an_error_with_the_fix_before_any_request() {
 async fn a_refresh_token_renews_the_access_token_and_the_identity_token_is_the_fallback() {
     let issued = r#"{"access_token": "first", "refresh_token": "renewal"}"#;
     for flow in [
-        "token_exchange, fields: {audience: api, subject_token_type: own}",
-        "jwt_bearer, fields: {audience: api}",
+        "token_exchange, scopes: [a, b], fields: {audience: api, subject_token_type: own}",
+        "jwt_bearer, fields: {audience: api, scope: a}",
     ] {
         let server = FakeApi::with_log(one_widget);
         server.queue().push_back(response(200, issued));

@@ -119,15 +119,10 @@ pub(super) fn refresh_request(
     refresh: &str,
     client: Option<(&str, &str)>,
 ) -> TokenRequest {
-    let mut fields = vec![("grant_type", "refresh_token"), ("refresh_token", refresh)];
     let describes_exchange = |name: &str| name == "grant_type" || name.ends_with("_token_type");
-    let stated = grant.fields.iter();
-    fields.extend(stated.filter(|(name, _)| !describes_exchange(name)));
-    let without_fields = Grant {
-        fields: &[],
-        ..*grant
-    };
-    grant::with_client(&without_fields, fields, client)
+    let mut fields = grant.fields.to_vec();
+    fields.retain(|(name, _)| !describes_exchange(name));
+    grant::renewal(grant, refresh, fields, client)
 }
 
 /// The error for an identity token of `scheme` that is set to the empty string, as by a pipeline that could not fetch it.

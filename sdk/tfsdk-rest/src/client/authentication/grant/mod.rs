@@ -43,6 +43,9 @@ pub(super) fn request(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
     let mut members: Vec<(&str, &str)> = Vec::new();
     let mut client = inputs.client;
     match (grant.flow, inputs.refresh) {
+        (flow, Some(refresh)) if flow != Flow::RefreshToken => {
+            return renewal(grant, refresh, grant.fields.to_vec(), client);
+        }
         (_, Some(_)) | (Flow::RefreshToken, None) => {
             let refresh = inputs.refresh.unwrap_or(inputs.first);
             members.extend([("grant_type", "refresh_token"), ("refresh_token", refresh)]);
@@ -58,6 +61,24 @@ pub(super) fn request(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
         }
     }
     with_client(grant, members, client)
+}
+
+/// The request that renews a token of `grant`, with further `fields`. The server may have granted fewer scopes than
+/// were requested, and a refresh without `scope` gets exactly those (RFC 6749, section 6).
+pub(super) fn renewal(
+    grant: &Grant,
+    refresh: &str,
+    fields: Vec<(&str, &str)>,
+    client: Option<(&str, &str)>,
+) -> TokenRequest {
+    let mut members = vec![("grant_type", "refresh_token"), ("refresh_token", refresh)];
+    members.extend(fields.into_iter().filter(|(name, _)| *name != "scope"));
+    let plain = Grant {
+        scopes: &[],
+        fields: &[],
+        ..*grant
+    };
+    with_client(&plain, members, client)
 }
 
 /// Completes the `members` of an OAuth 2 grant with the scopes, the further fields and the client.

@@ -73,6 +73,18 @@ fn renewal_comes_before_the_end() {
     }
 }
 
+#[test]
+fn a_renewal_asks_for_no_scope() {
+    let known = Inputs {
+        first: "id",
+        second: "secret",
+        client: None,
+        refresh: Some("again"),
+    };
+    let body = request(&GRANT.scopes(&["read", "write"]), known).body;
+    assert_eq!(body, "grant_type=refresh_token&refresh_token=again");
+}
+
 proptest! {
     #[test]
     fn no_answer_does_harm(text in ".{0,80}", lifetime in any::<f64>()) {
