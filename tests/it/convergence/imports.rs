@@ -118,3 +118,18 @@ async fn imported_settings_keep_their_unconfigured_values() {
         assert_eq!(plan.action, action, "{mapping}");
     }
 }
+
+#[tokio::test]
+async fn an_imported_number_stays_when_it_is_removed_unless_it_is_only_optional() {
+    let document = document("patch", json!({"size": {"type": "integer"}}));
+    let optional = "resources: {widget: {attributes: {size: {optional: true}}}}";
+    for (mapping, stored) in [("", json!(7)), (optional, json!(null))] {
+        let mut api = api(&document, mapping, Store::respond).await;
+        let config = json!({"name": "a", "size": 7});
+        api.converges(&config).await;
+        api.import("w1").await;
+        api.plan(&config).await.expect_empty();
+        api.converges(&json!({"name": "a"})).await;
+        assert_eq!(api.first()["size"], stored, "{mapping}");
+    }
+}

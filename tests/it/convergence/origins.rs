@@ -159,6 +159,24 @@ async fn the_old_instance_of_an_adopted_object_is_not_deleted() {
 }
 
 #[tokio::test]
+async fn the_warning_about_an_adopted_object_says_what_a_destroy_does() {
+    for (on_destroy, effect) in [
+        ("delete", "deletes the object"),
+        ("forget", "only removes it from the state"),
+        ("{reset: {note: unused}}", "resets some of its values"),
+        ("error", "refuses to destroy it"),
+    ] {
+        let adopts = "find: {where: {name: name}}, on_conflict: adopt";
+        let mapping = format!("resources: {{widget: {{{adopts}, on_destroy: {on_destroy}}}}}");
+        let mut api = api(&dated(), &mapping, Store::respond).await;
+        let existing = json!({"id": "w1", "name": "a", "created_at": OLD});
+        api.store().widgets.insert("w1".to_owned(), existing);
+        let warning = api.apply(&json!({"name": "a"})).await;
+        assert!(warning.contains(effect), "{on_destroy}: {warning}");
+    }
+}
+
+#[tokio::test]
 async fn a_reused_id_is_not_the_object_and_a_renamed_object_is() {
     let mut api = api(&dated(), "", Store::respond).await;
     api.store().widgets.insert(

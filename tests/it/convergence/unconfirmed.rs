@@ -140,3 +140,22 @@ async fn the_state_follows_a_rename_that_was_stored_and_failed() {
     assert_eq!(api.ids(), ["w1"]);
     assert_eq!(api.first()["name"], "a");
 }
+
+#[tokio::test]
+async fn a_refresh_that_shows_a_secret_confirms_it() {
+    let token = json!({"type": "string", "format": "password"});
+    let mut api = api(
+        &document("patch", json!({"token": token})),
+        "",
+        failing_late,
+    )
+    .await;
+    api.converges(&json!({"name": "a", "token": "first"})).await;
+    api.store().count = 1;
+    let config = json!({"name": "a", "token": "second"});
+    api.try_apply(&config).await.unwrap_err();
+    api.store().count = 0;
+    let plan = api.plan(&config).await;
+    assert_eq!(super::api::text_of(&plan.warnings), "");
+    plan.expect_empty();
+}

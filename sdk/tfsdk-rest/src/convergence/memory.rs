@@ -21,6 +21,8 @@ pub(super) enum Fact {
     Default,
     /// This optional and computed argument was configured in the last apply.
     Configured,
+    /// The server has lowered this unconfigured flag in an update, so plans leave it to the server.
+    Lowered,
     /// The state has this unconfigured subset as it was read, with the members of others.
     Read,
     /// The server does not keep the order of this list.
@@ -50,6 +52,7 @@ impl Fact {
             Self::Digest => "digest",
             Self::Default => "default",
             Self::Configured => "configured",
+            Self::Lowered => "lowered",
             Self::Read => "read",
             Self::Unordered => "unordered",
             Self::FoldsKeys => "folds_keys",

@@ -13,6 +13,7 @@ pub mod findings;
 mod followers;
 pub(crate) mod ignored;
 mod import;
+mod lowered;
 mod memory;
 pub(crate) mod observations;
 pub(crate) mod order;
@@ -36,6 +37,7 @@ pub(crate) use import::{
     hide_added, hide_unconfigured, is_in_import, is_unchanged_import, make_configurable, own_part,
     presume_defaults, unconfigured_changes,
 };
+pub(crate) use lowered::replace_lowered;
 pub(crate) use memory::{Memory, typed};
 pub(crate) use restore::{mark_configured, restore_blanked, restore_filled, unite_subsets};
 pub(crate) use secrets::{

@@ -63,7 +63,8 @@ pub(crate) fn is_idle(
 /// The value to plan for an unconfigured argument. `None` keeps the prior one; unknown lets the server choose.
 fn reset_value(attribute: &Attribute, memory: &Memory, peers: &Peers<'_>) -> Option<Value> {
     let was_configured = memory.has(&peers.key, Fact::Configured);
-    if !was_configured && !attribute.is_enforced() {
+    let is_enforced = attribute.is_enforced() && !memory.has(&peers.key, Fact::Lowered);
+    if !was_configured && !is_enforced {
         return None;
     }
     let observed = memory.value(&peers.key, Fact::Default, &attribute.kind);

@@ -74,6 +74,11 @@ impl<'a> Peers<'a> {
         (self.within).is_some_and(|(outer, _)| is_of_another_variant(attribute, outer.prior))
     }
 
+    /// Whether the object around the visited attribute has a counterpart in `prior`.
+    pub(super) fn has_prior_object(&self) -> bool {
+        (self.within).is_some_and(|(outer, _)| !outer.prior.is_null())
+    }
+
     /// The names of the attributes that lead to the value, without indexes and keys: `rules.port`.
     pub(super) fn address(&self) -> String {
         match self.within {

@@ -2,7 +2,7 @@
 //! retries a write that gets a 404 because its object is too new.
 
 use super::ledger::Ledger;
-use super::{Exchange, Reply, Retries};
+use super::{Accepted, Exchange, Reply, Retries};
 use crate::client::edits::Recorded;
 use crate::convergence::Theirs;
 use crate::declaration::{Kind, Method, Operation};
@@ -45,6 +45,8 @@ pub(crate) struct Writes {
     pub masked: Option<(Masks, Json)>,
     /// The paths of others' secrets that a write had to leave out, and that it may have erased.
     pub erased: BTreeSet<String>,
+    /// The addresses of the planned values that a read after the write has lacked.
+    pub lost: BTreeSet<String>,
     /// The generated secrets for which a response had the mask of another value.
     pub outdated: BTreeSet<String>,
     /// The attributes that a read before the update has found changed since the plan.
@@ -173,6 +175,20 @@ impl Exchange<'_> {
         let binding = self.object.iter().map(|(binding, _)| binding);
         let mut main = binding.flat_map(|one| one.create.iter().chain(&one.update));
         main.any(|one| std::ptr::eq(one, operation))
+    }
+
+    /// The failure for a successful response to a write that reports an error.
+    pub(crate) fn refusal_in_success(&self, accepted: &Accepted) -> Failure {
+        self.note_rejection(&accepted.response);
+        let message = self
+            .explanation(&accepted.response)
+            .map_or_else(String::new, |message| format!(": {message}"));
+        Failure::new(format!(
+            "{} returned {} with an error{message}.",
+            accepted.call,
+            accepted.response.status_text()
+        ))
+        .or_advise("Resolve the cause that the API reports, then apply again.")
     }
 
     pub(super) fn note_rejection(&self, response: &Response) {

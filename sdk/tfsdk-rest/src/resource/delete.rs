@@ -8,8 +8,8 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::{at, literal_value, put};
 use crate::wire::request::Content;
-use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
+use tfsdk::{Diagnostics, Value};
 
 /// Advice for an object in use. Terraform destroys a resource before it updates those that referred to it.
 const IN_USE_ADVICE: &str = "If another resource refers to it, remove that reference in a separate apply first, for example \
@@ -70,7 +70,8 @@ impl RestResource {
                     values.retain(|(name, _)| binding.owns_listed.contains(name));
                 }
                 let _turn = self.take_turn_for_update(&exchange, prior).await?;
-                self.reset(&exchange, &request, &values).await
+                self.reset(&exchange, &request, &values, &mut response.diagnostics)
+                    .await
             }
             (OnDestroy::Delete | OnDestroy::Error, None) | (OnDestroy::Error, Some(_)) => {
                 Err(Failure::new(
@@ -135,6 +136,17 @@ impl RestResource {
                 }
                 Ok(())
             }
+        }
+    }
+
+    /// Completes the sentence "Terraform now manages it, and …".
+    pub(super) fn describe_destroy(&self) -> &'static str {
+        let binding = self.declaration.binding;
+        match (binding.on_destroy, &binding.delete) {
+            (OnDestroy::Delete, Some(_)) => "destroying the resource deletes the object",
+            (OnDestroy::Forget, _) => "destroying the resource only removes it from the state",
+            (OnDestroy::Reset(_), _) => "destroying the resource resets some of its values",
+            (OnDestroy::Delete | OnDestroy::Error, _) => "the provider refuses to destroy it",
         }
     }
 
@@ -213,6 +225,7 @@ impl RestResource {
         exchange: &Exchange<'_>,
         request: &DeleteRequest<'_>,
         values: &[(&'static str, Literal)],
+        diagnostics: &mut Diagnostics,
     ) -> Result<(), Failure> {
         let prior = &Box::pin(self.before_reset(exchange, request.prior, values)).await?;
         let plan = self.with_values(prior, values);
@@ -237,6 +250,10 @@ impl RestResource {
         }
         let (due, mut state) = (&requests.follow_ups, prior.clone());
         self.send_follow_ups(exchange, (decision, prior), due, &mut state)
-            .await
+            .await?;
+        self.warn_of_resent_secrets(exchange, decision, diagnostics);
+        self.warn_of_erased(exchange, prior, decision, diagnostics)
+            .await;
+        Ok(())
     }
 }

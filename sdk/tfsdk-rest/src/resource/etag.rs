@@ -204,7 +204,12 @@ impl RestResource {
     }
 
     /// Whether `current` shows every change that `update` sends, and at least one.
-    fn is_applied(&self, update: &Operation, content: Content<'_>, current: &Value) -> bool {
+    pub(super) fn is_applied(
+        &self,
+        update: &Operation,
+        content: Content<'_>,
+        current: &Value,
+    ) -> bool {
         let is_sent = |one: &&Attribute| {
             carries(update, one, Phase::Update)
                 && changed(one, at(content.plan, one.name), at(content.prior, one.name))

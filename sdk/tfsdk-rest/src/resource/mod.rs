@@ -22,6 +22,7 @@
 //! | A value that is not proven equal stays a diff, or warns in every plan | `convergence::comparison` |
 //! | The memory learns only about values that a write has sent | `update::verify` |
 //! | A state from another branch is upgraded or refused | `other_history` |
+//! | A repair or a retry overwrites no secret silently, and raises no lowered flag | `update::resent_secrets`, `convergence::lowered` |
 //! | A value that was not stored is sent again once, or reported | `settle`, `update::repair` |
 
 mod absence;
@@ -35,6 +36,7 @@ mod etag;
 mod evidence;
 mod failed_status;
 mod find;
+mod foreign_secrets;
 mod from_list;
 mod headers;
 mod identity;
@@ -266,6 +268,10 @@ impl Resource for RestResource {
         }
         if let Err(failure) = hooks::planned(self.declaration, &request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
+        }
+        if !self.declaration.binding.owns_listed.is_empty() {
+            self.private.get().clone_from(&record);
+            Box::pin(self.warn_of_foreign_secrets(&request, response)).await;
         }
         if is_update && response.requires_replace.is_empty() {
             self.warn_of_unapplied(&record, &request, response);

@@ -1,6 +1,7 @@
 //! Handles collections that Terraform shares with others (`owns_listed`, and maps with system keys). Only the
 //! configured elements are managed. The *foreign* ones are hidden on reads, and sent back unchanged on writes.
 
+use super::foreign_secrets::resends_foreign;
 use super::update::keeping::unread;
 use super::{RestResource, system_keys, write::Write};
 use crate::convergence::{removal::null_members, typed};
@@ -11,7 +12,7 @@ use crate::value::{
 };
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
-    Decision, Masks, Order, Phase, View, is_json_object, is_of_another_variant, unseen_secrets,
+    Decision, Masks, Order, Phase, is_json_object, is_of_another_variant, unseen_secrets,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
@@ -50,7 +51,7 @@ impl RestResource {
     }
 
     /// Splits the collection `stored` into its managed and its foreign elements.
-    fn split(
+    pub(super) fn split(
         &self,
         (name, attribute): (&str, &Attribute),
         known: &[&Value],
@@ -139,8 +140,7 @@ impl RestResource {
             let (plan, prior) = (at(content.plan, name), at(content.prior, name));
             let stored = at(&current.value, name);
             let (own, foreign) = self.split((name, attribute), &[plan, prior], stored);
-            let is_resent = View::of(update) != View::Merge || foreign.as_map().is_none();
-            if is_resent && !is_empty(&foreign) {
+            if resends_foreign(update, &foreign) {
                 let all = untyped::json(&joined(own, &foreign)).unwrap_or_default();
                 let unseen = unseen_secrets(attribute.kind.members(), &all, name);
                 exchange.writes().erased.extend(unseen);

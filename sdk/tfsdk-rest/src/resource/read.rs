@@ -95,6 +95,7 @@ impl RestResource {
         check_types(&exchange, &decoded)?;
         warn_of_misfits(&exchange, &decoded, &mut response.diagnostics);
         self.keep_identity(&mut decoded.value, prior);
+        let confirmed = self.confirmed_by(&decoded.value);
         let stored = self.managed_part(prior, decoded.value);
         let attributes = self.declaration.attributes;
         let mut state = compare_read(attributes, &self.memory(), prior, &stored);
@@ -106,6 +107,7 @@ impl RestResource {
         if !is_first && self.is_same_state(&state, request.prior) {
             self.private.get().revert_to(loaded);
         }
+        (self.private.get().unconfirmed).retain(|address| !confirmed.contains(address));
         if let Some(memory) =
             substitutes::without_outdated(attributes, &self.memory(), [prior, &stored])
         {

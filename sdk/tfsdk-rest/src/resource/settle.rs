@@ -6,7 +6,7 @@ use super::RestResource;
 use crate::convergence::findings::{Finding, Mismatch};
 use crate::convergence::{
     Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
-    keep_secrets, observations, removal, substitutes,
+    keep_secrets, observations, removal, replace_lowered, restore_filled, substitutes,
 };
 use crate::declaration::{Attribute, When};
 use crate::exchange::Exchange;
@@ -134,6 +134,7 @@ impl RestResource {
         if was_blanked {
             observed.compared.learned.mark_blanks_omitted();
         }
+        self.warn_of_lowered(written, &observed, diagnostics);
         self.record_substitutes(written, &mut observed);
         self.note_omitted(written, &observed.compared.differences, &observed.stored);
         let not_reset = self.not_reset(written, &observed);
@@ -169,6 +170,33 @@ impl RestResource {
         let read = compare_read(self.declaration.attributes, &self.memory(), prior, stored);
         let search = self.finds_shuffled(written.exchange, written.known, [prior, &read, stored]);
         !prior.is_null() && search.await
+    }
+
+    /// Warns of the flags that the server had filled in and has now lowered. The state hides them, so they are no
+    /// difference from the plan.
+    fn warn_of_lowered(
+        &self,
+        written: Written<'_>,
+        observed: &Observed,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let (attributes, content) = (self.declaration.attributes, written.content);
+        let (write, memory) = ((content, &observed.stored), self.memory());
+        if !memory.has_values() {
+            return;
+        }
+        let mut expected = content.plan.clone();
+        replace_lowered(attributes, write, &Value::Bool(false), &mut expected);
+        restore_filled(attributes, &memory, content.prior, &mut expected);
+        for address in replace_lowered(attributes, write, &Value::Null, &mut expected) {
+            diagnostics.warning(
+                "The API has a value that was not planned",
+                format!(
+                    "`{address}` is not configured, and is no longer true after the update. If it must be true, \
+                     configure it."
+                ),
+            );
+        }
     }
 
     /// Records the create-only arguments for which the server stored another value.

@@ -6,7 +6,7 @@ use super::node::{Keys, Node, Role};
 use super::rules::is_derived_link;
 use crate::convergence::memory::Fact;
 use crate::declaration::{Equality, Kind, Presence};
-use crate::value::{Resemblance, elements, is_empty};
+use crate::value::{Resemblance, elements, is_empty, is_zero};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 
@@ -20,6 +20,7 @@ impl Comparison<'_> {
             return;
         };
         self.learn_default(parent, node, &keys);
+        self.learn_lowered(node, &keys);
         let is_computed = attribute.presence == Presence::OptionalComputed;
         let is_hidden =
             || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();
@@ -78,6 +79,18 @@ impl Comparison<'_> {
             default.filter(|value| attribute.server_default().as_ref() != Some(value))
         {
             self.result.learned.set(&keys.new, Fact::Default, &default);
+        }
+    }
+
+    /// Records that the server has lowered a flag which it had raised itself, until the flag is configured.
+    fn learn_lowered(&mut self, node: &Node<'_>, keys: &Keys) {
+        let raised = Value::Bool(true);
+        let is_lowered = *node.expected == raised
+            && *node.prior == raised
+            && is_zero(node.stored)
+            && self.memory.value(&keys.old, Fact::Default, node.kind) == Some(raised);
+        if node.config.is_null() && (is_lowered || self.memory.has(&keys.old, Fact::Lowered)) {
+            self.result.learned.mark(&keys.new, Fact::Lowered);
         }
     }
 

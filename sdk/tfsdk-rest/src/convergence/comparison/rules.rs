@@ -213,6 +213,9 @@ impl Comparison<'_> {
         if node.role == Role::ExtraElements && !node.within.omitted {
             return self.judge_extra_elements(node, keys);
         }
+        if self.keeps_removed_key(node, keys) {
+            return self.judge_survivor(node, keys);
+        }
         if let Some(is_harmless) = self.is_harmless(node, keys) {
             return Resemblance::Different.only_if(!is_harmless);
         }
@@ -238,6 +241,24 @@ impl Comparison<'_> {
             .verdict(node.attribute, node.kind)
             .min(Resemblance::Different.only_if(keeps_removed(node)))
             .max(self.judge_survivor(node, keys))
+    }
+
+    /// Whether the server still has a map entry that the write removed: any object, or a value as it was, however empty.
+    fn keeps_removed_key(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        let is_removed = matches!(node.parent, Some((_, Step::Key(_))))
+            && node.config.is_null()
+            && !node.prior.is_null()
+            && !node.within.omitted;
+        let is_as_before = || {
+            let values = [node.prior, node.stored];
+            node.prior == node.stored
+                || self.memory.sent(&keys.old, node.kind, values).as_ref() == Some(node.prior)
+        };
+        is_removed
+            && !node.stored.is_null()
+            && (matches!(node.kind, Kind::Object(_)) || is_as_before())
+            && !self.is_known_rewrite(node, keys)
+            && !self.is_back_at_default(node, keys)
     }
 
     /// Whether the circumstances of the write make the difference harmless; `None` if the two values decide.
@@ -339,6 +360,7 @@ impl Comparison<'_> {
                 Write::of(node, &self.stored_before(node, keys)).verdict(node.attribute, node.kind)
                     != Resemblance::Different
             }
+            false if self.keeps_removed_key(node, keys) => false,
             // Some servers show a mask also for a secret that is not set.
             false => Write::of(node, &Value::Null).keeps_secret(),
         }

@@ -253,14 +253,15 @@ impl<'a> Write<'a> {
                 .iter()
                 .all(|one| one.is_null())
             && !is_zero(own.stored);
+        // A new member of a declared object is normal, but a new key of a map or document is an addition.
+        let is_open = self.in_document || matches!(self.sent, Value::Map(_));
+        let is_added = is_open && own.sent.is_null() && !own.stored.is_null();
+        let is_kept = is_added && !own.sent_before.is_null() && own.stored == own.stored_before;
         if is_withheld && secret::mentions_credential(name) {
             Resemblance::Equal
-        } else if self.may_merge && has_appeared {
+        } else if self.may_merge && has_appeared || is_kept {
             Resemblance::Different
         } else {
-            // A new member of a declared object is normal, but a new key of a map or document is an addition.
-            let is_open = self.in_document || matches!(self.sent, Value::Map(_));
-            let is_added = is_open && own.sent.is_null() && !own.stored.is_null();
             own.grade_values(is_enum)
                 .min(Resemblance::Rearranged.only_if(is_added))
         }

@@ -134,7 +134,7 @@ impl RestResource {
 
     /// Whether an existing object with the planned id is a conflict. Settings that are written in place and never
     /// deleted always exist, and an element of a parent's list is checked when the parent is read.
-    pub(super) fn needs_free_id(&self) -> bool {
+    pub(in crate::resource) fn needs_free_id(&self) -> bool {
         let binding = self.declaration.binding;
         let is_deleted =
             binding.delete.is_some() && !matches!(binding.on_destroy, OnDestroy::Reset(_));
@@ -216,9 +216,9 @@ impl RestResource {
             ),
             format!(
                 "The object{shown_ids} already existed, and the provider updated it to match the \
-                 configuration. Terraform now manages it: destroying the resource destroys the \
-                 object. If that is not intended, run `terraform state rm`, and change or remove the \
-                 resource block."
+                 configuration. Terraform now manages it, and {}. If that is not intended, run \
+                 `terraform state rm`, and change or remove the resource block.",
+                self.describe_destroy()
             ),
         );
         response.created(updated.state);

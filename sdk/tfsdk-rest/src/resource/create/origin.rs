@@ -142,10 +142,11 @@ impl RestResource {
                 self.import_hint(creation.exchange, std::slice::from_ref(&object.state))
             )));
         }
-        let failure = failure.advise(
-            "It may have existed before. Terraform now manages it: it gets the configured values, and destroying the resource \
-             deletes it. If it belongs to someone else, run `terraform state rm`.",
-        );
+        let failure = failure.advise(&format!(
+            "It may have existed before. Terraform now manages it: it gets the configured values, and {}. If it belongs \
+             to someone else, run `terraform state rm`.",
+            self.describe_destroy()
+        ));
         Ok(Some(OriginWarning {
             summary: format!("{} may not be new", self.declaration.type_name),
             detail: failure.to_string(),

@@ -1,6 +1,7 @@
 //! Repeats an update whose change was undone by an alias. A full-body update sends back the properties that Terraform
 //! does not manage, and one of them may contradict an argument, as an undocumented `disabled` does `enabled`.
 
+use crate::convergence::replace_lowered;
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
@@ -8,6 +9,7 @@ use crate::resource::{RestResource, write::Write};
 use crate::wire::request::Decision;
 use crate::wire::request::kept::Kept;
 use crate::wire::response::Decoded;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::fold;
 
@@ -30,8 +32,13 @@ impl RestResource {
                 stored = found;
             }
         }
-        let resend = async || -> Result<Decoded, Failure> {
-            let reply = self.send_planned(write).await?;
+        let resend = async |stored: &Value| -> Result<Decoded, Failure> {
+            let (attributes, written) = (self.declaration.attributes, (decision.content(), stored));
+            let mut again = decision.clone();
+            again.adjust(|object| {
+                replace_lowered(attributes, written, &Value::Bool(false), object);
+            });
+            let reply = self.send_planned(write.with(&again)).await?;
             self.read_rewritten(exchange, &reply.accepted_write()?, known)
                 .await
         };
@@ -42,7 +49,7 @@ impl RestResource {
                 break;
             }
             exchange.writes().kept.retain(|one| *one != suspect);
-            let Ok(found) = Box::pin(resend()).await else {
+            let Ok(found) = Box::pin(resend(&stored.value)).await else {
                 let withheld = to_restore.into_iter().chain([suspect]);
                 exchange.writes().withheld.extend(withheld);
                 return stored;
@@ -53,7 +60,7 @@ impl RestResource {
             stored = found;
         }
         if to_restore.is_some() {
-            match Box::pin(resend()).await {
+            match Box::pin(resend(&stored.value)).await {
                 Ok(found) => return found,
                 Err(_) => exchange.writes().withheld.extend(to_restore),
             }

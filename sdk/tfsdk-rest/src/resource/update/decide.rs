@@ -19,6 +19,13 @@ pub(in crate::resource) struct Requests {
     pub follow_ups: Vec<FollowUp>,
 }
 
+impl Requests {
+    pub(in crate::resource) fn operations(&self) -> impl Iterator<Item = &'static Operation> {
+        let follow_ups = self.follow_ups.iter().map(|one| one.operation);
+        self.main.into_iter().chain(follow_ups)
+    }
+}
+
 impl RestResource {
     /// The decision from which all requests of an update are built. It removes each argument that the plan returns to
     /// the server's choice, leaves alone what belongs to others, and takes the server to have what it is known to have.

@@ -215,7 +215,13 @@ impl RestResource {
             if edit == Edit::Add && Outcome::of(exchange, &reply).is_some() {
                 (exchange.writes().ledger).add_element(attribute, element.clone());
             }
-            let accepted = match (edit, reply?) {
+            let is_done = |current: &Value| {
+                let stored = elements(member(current, attribute.name));
+                let (present, _) = partition(attribute, stored, std::slice::from_ref(element));
+                present.is_empty() == (edit == Edit::Remove)
+            };
+            let reply = Box::pin(self.refusal_unless(exchange, known, reply?, is_done)).await;
+            let accepted = match (edit, reply) {
                 (Edit::Remove, Reply::Gone(_)) => return Ok(()),
                 // A retry finds what its first attempt added. The read that follows confirms it.
                 (Edit::Add, Reply::Refused(_, Refusal::Conflict)) if exchange.is_doubtful() => {

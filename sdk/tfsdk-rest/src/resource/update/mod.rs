@@ -11,11 +11,14 @@ mod failed;
 pub(super) mod keeping;
 pub(super) mod members;
 mod moved;
+mod parents;
 mod progress;
 mod read_first;
 mod rejection;
 mod rename;
 mod repair;
+mod reported_error;
+mod resent_secrets;
 mod send;
 mod shown;
 mod unconfirmed;
@@ -83,7 +86,9 @@ impl RestResource {
             };
             self.verify(written, progress, response).await
         };
-        let Err(failure) = steps.await else {
+        let outcome = steps.await;
+        self.warn_of_resent_secrets(exchange, decision, &mut response.diagnostics);
+        let Err(failure) = outcome else {
             return Ok(());
         };
         let ledger = exchange.writes().ledger.clone();

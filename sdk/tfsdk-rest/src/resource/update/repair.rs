@@ -5,8 +5,10 @@ use super::send::LastResort;
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::removal::null_members;
-use crate::convergence::{Against, Theirs, compare, own_part, restore_blanked, restore_filled};
-use crate::declaration::{Attribute, Body, Operation, Presence, Step};
+use crate::convergence::{
+    Against, Theirs, compare, own_part, replace_lowered, restore_blanked, restore_filled,
+};
+use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
 use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::settle::{Observed, Written};
@@ -68,9 +70,12 @@ impl RestResource {
             put(&mut target, one.name, member(&refreshed, one.name).clone());
         }
         follow_server(attributes, [content.config, &refreshed], &mut target);
+        let write = (content, &observed.stored);
+        replace_lowered(attributes, write, &Value::Bool(false), &mut target);
         let mut restored = target.clone();
         let objects = [content.prior, &observed.stored];
         restore_blanked(attributes, &memory, objects, &mut restored);
+        replace_lowered(attributes, write, &Value::Null, &mut restored);
         followers.restore_blanked(&mut restored);
         if planned.differences.is_empty()
             && observed.compared.differences.is_empty()
@@ -79,6 +84,7 @@ impl RestResource {
             return None;
         }
         let differences = compare(attributes, &target, &refreshed, Against::Plan).differences;
+        self.note_lost(written.exchange, &differences);
         let removal = self.removal(update, &memory, content.prior);
         let mut wanted = restored.clone();
         // Null for a shared map would also remove the keys of others.
@@ -156,7 +162,13 @@ impl RestResource {
         (repair.decision).adjust(|object| restore_filled(attributes, learned, &target, object));
         if !repair.lost.is_empty() || memory.blanks_omitted() {
             let blanks = repair.was_blanked || memory.blanks_omitted();
-            let resent = self.attributes_to_resend(repair.decision.content(), blanks);
+            let mut resent = self.attributes_to_resend(repair.decision.content(), blanks);
+            let spared = attributes
+                .iter()
+                .filter(|one| self.needs_no_secret(written, one, blanks));
+            for attribute in spared {
+                resent.retain(|name| *name != attribute.name);
+            }
             for name in resent
                 .iter()
                 .chain(&repair.lost)
@@ -179,6 +191,7 @@ impl RestResource {
     }
 
     /// Adds to `repair` the unconfigured values that the plan keeps but the server reset because they were omitted.
+    /// A lowered flag stays lowered.
     fn undo_resets(&self, written: Written<'_>, repair: &mut Value) {
         let (carried, content) = (self.carried_by(written), written.content);
         for one in self.declaration.attributes {
@@ -186,7 +199,7 @@ impl RestResource {
             if one.presence == Presence::OptionalComputed
                 && member(content.config, one.name).is_null()
                 && planned == member(content.prior, one.name)
-                && planned.as_object().is_none()
+                && !matches!(one.kind, Kind::Object(_) | Kind::Boolean)
                 && !is_zero(planned)
                 && !carried.has(one.name)
             {

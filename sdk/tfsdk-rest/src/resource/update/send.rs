@@ -4,6 +4,7 @@
 //! that the server has accepted or may have applied goes into the ledger.
 
 use super::members::Applied;
+use super::parents::Parents;
 use super::progress::Progress;
 use super::rejection::Adaptations;
 use crate::convergence::drop_masks;
@@ -30,6 +31,8 @@ struct Attempt<'a> {
     adaptations: Adaptations,
     /// The changes that earlier requests have made, if the document limits the properties of one (`maxProperties`).
     sent: Vec<&'static Attribute>,
+    /// What a JSON Patch needs around its values.
+    parents: Parents,
     /// The pauses for a new object that the write refers to.
     pauses: Option<Retries<'a>>,
 }
@@ -175,6 +178,7 @@ impl RestResource {
     ) -> Result<Reply, Failure> {
         let mut attempt = Attempt {
             adaptations: Adaptations::as_accepted(write),
+            parents: Box::pin(self.find_parents(write.with(&ways[0]))).await?,
             ..Attempt::default()
         };
         loop {
@@ -198,7 +202,12 @@ impl RestResource {
                     let waited = self.await_follow_up(exchange, Step::Update, &accepted, known);
                     waited.await.map_err(|error| error.failure())?;
                     attempt.sent.extend(batch);
+                    attempt.parents = Parents::default();
                     attempt.pauses = None;
+                    continue;
+                }
+                _ if attempt.way + 1 == ways.len() && attempt.parents.assume_missing(&reply) => {
+                    attempt.choose(0);
                     continue;
                 }
                 Reply::Refused(_, Refusal::Other) if attempt.way + 1 < ways.len() => {
@@ -227,6 +236,7 @@ impl RestResource {
         let config = way.decision.content().config;
         let mut decision = way.decision.only(&attempt.sent, later);
         decision.adjust(|object| drop_masks(self.declaration.attributes, config, object));
+        decision.add_parents(&attempt.parents.missing);
         if attempt.adaptations.sends_all {
             for attribute in self.left_unsent(way.with(&decision)) {
                 decision.resend(attribute.name);
@@ -248,7 +258,10 @@ impl RestResource {
         if (is_repeated || adaptations.sends_all) && !exchange.writes().has_read {
             Box::pin(self.read_before_write(write)).await?;
         }
-        let reply = self.send_write(write).await;
+        let reply = match self.send_write(write).await {
+            Ok(reply) => Ok(Box::pin(self.unless_refused(write, reply)).await),
+            failure => failure,
+        };
         if let Some(outcome) = Outcome::of(exchange, &reply) {
             if outcome == Outcome::Accepted {
                 self.record_update(write);

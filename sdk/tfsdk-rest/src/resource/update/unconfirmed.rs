@@ -7,9 +7,10 @@ use crate::convergence::{Difference, observations};
 use crate::declaration::{Attribute, Clear, Presence};
 use crate::resource::RestResource;
 use crate::resource::settle::Written;
-use crate::value::{declared, pointer};
-use crate::wire::request::{Decision, Effect, address};
-use std::collections::BTreeMap;
+use crate::value::secrets::mask;
+use crate::value::{declared, is_empty, pointer};
+use crate::wire::request::{Content, Decision, Effect, address};
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::{Diagnostics, Value};
 
 /// An unconfirmed value that the plan does not change.
@@ -54,6 +55,29 @@ impl RestResource {
             false
         });
         found.into_values().flatten().collect()
+    }
+
+    /// The unconfirmed addresses at which `stored`, from a read, has only values that are neither empty nor masked.
+    pub(in crate::resource) fn confirmed_by(&self, stored: &Value) -> BTreeSet<String> {
+        let addresses = self.private.get().unconfirmed.clone();
+        if addresses.is_empty() {
+            return addresses;
+        }
+        let (mut shown, mut hidden) = (BTreeSet::new(), BTreeSet::new());
+        let read = self.decision(Content::unchanged(stored));
+        read.walk(&mut |attribute, chain, step| {
+            let is_unread = |one: &Attribute| !one.returned || one.write_only;
+            let is_hidden = is_unread(attribute)
+                || attribute.kind.has(is_unread)
+                || is_empty(step.prior)
+                || has_stand_in(step.prior);
+            match is_hidden {
+                true => hidden.insert(address(chain)),
+                false => shown.insert(address(chain)),
+            };
+            true
+        });
+        &(&addresses & &shown) - &hidden
     }
 
     /// Warns in a plan. `decision` has only the changes that the plan shows.
@@ -105,6 +129,16 @@ impl RestResource {
                 self.private.get().unconfirmed.insert(address(&chain));
             }
         }
+    }
+}
+
+/// Whether `value` has a mask, a hash or an empty string where a secret may be.
+fn has_stand_in(value: &Value) -> bool {
+    match value.undynamic() {
+        Value::String(text) => text.is_empty() || mask::is_stand_in(text),
+        Value::List(all) | Value::Set(all) => all.iter().any(has_stand_in),
+        Value::Map(all) | Value::Object(all) => all.values().any(has_stand_in),
+        _ => false,
     }
 }
 

@@ -91,9 +91,7 @@ impl RestResource {
     /// The secrets that a request of the update lacks, although it replaces the object around them.
     fn secrets_left_out(&self, decision: &Decision) -> Vec<String> {
         let requests = self.update_requests(decision);
-        let follow_ups = requests.follow_ups.iter().map(|one| one.operation);
-        let operations = requests.main.into_iter().chain(follow_ups);
-        let all = operations.flat_map(|operation| {
+        let all = requests.operations().flat_map(|operation| {
             let is_main = (requests.main).is_some_and(|main| std::ptr::eq(main, operation));
             let view = match View::of(operation) {
                 View::Whole if is_main && self.keeps_omitted => View::Top,

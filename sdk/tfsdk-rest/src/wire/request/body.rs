@@ -26,6 +26,12 @@ pub(crate) fn is_merge_patch(operation: &Operation) -> bool {
     Encoding::of(operation) == Encoding::MergePatch
 }
 
+/// Whether the body is a JSON Patch (RFC 6902).
+pub(crate) fn is_json_patch(operation: &Operation) -> bool {
+    kind(operation) == Body::JsonPatch
+        || (kind(operation), Encoding::of(operation)) == (Body::Changed, Encoding::JsonPatch)
+}
+
 /// Whether the body is JSON that may replace objects, and is no form, echo or single value.
 pub(crate) fn is_json_object(operation: &Operation) -> bool {
     let is_form = matches!(

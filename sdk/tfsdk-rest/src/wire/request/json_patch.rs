@@ -20,6 +20,7 @@ pub(super) fn commands(
     for inlined in decision.attributes.iter().filter(|one| one.inline) {
         remove_inlined(inlined, step.of(inlined.name), around, &mut commands);
     }
+    add_parents(decision, around, &mut commands);
     let (mut new_elements, mut removed_elements) = (Vec::new(), Vec::new());
     let changes = decision.changes();
     for attribute in changes.filter(|one| is_sendable(one, step.phase)) {
@@ -42,7 +43,9 @@ pub(super) fn commands(
                 .iter_mut()
                 .for_each(|json| others.add_to(json, &place));
             let path = format!("{around}{place}");
-            let exists = !step.of(attribute.name).prior.is_null();
+            let mut missing = decision.missing_parents.iter();
+            let exists = !step.of(attribute.name).prior.is_null()
+                && !missing.any(|parent| place.starts_with(&format!("{parent}/")));
             // A variant or an inlined map may have a property that is named like an index.
             match (index_of(&path).filter(|_| !attribute.inline), value) {
                 (Some(index), None) => removed_elements.push((index, path)),
@@ -65,6 +68,19 @@ pub(super) fn commands(
         commands.push(command("remove", path, None));
     }
     Ok(Json::Array(commands))
+}
+
+/// Adds the missing parents, outermost first. One is an array if a change is at its index 0.
+fn add_parents(decision: &Decision, around: &str, all: &mut Vec<Json>) {
+    for parent in &decision.missing_parents {
+        let first_element = format!("{parent}/0/");
+        let mut places = decision.changes().map(pointer::in_request);
+        let empty = match places.any(|place| (place + "/").starts_with(&first_element)) {
+            true => Json::Array(Vec::new()),
+            false => Json::object(),
+        };
+        all.push(command("add", format!("{around}{parent}"), Some(empty)));
+    }
 }
 
 /// Removes the properties that a variant or an inlined map had and loses: `remove` fails on a missing one (RFC 6902).

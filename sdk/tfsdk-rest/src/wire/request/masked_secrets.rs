@@ -61,6 +61,13 @@ impl Masks {
         self.strip_inside(json, attribute.kind.members(), Some(attribute))
     }
 
+    /// The paths of the properties that `strip_value` takes out of `json`.
+    pub(crate) fn masked_in(&self, json: &Json, attribute: &'static Attribute) -> Vec<String> {
+        let (mut names, stripped) = (Vec::new(), self.strip_value(json, attribute));
+        collect_erased([json, &stripped, &stripped, &stripped], "", &mut names);
+        names
+    }
+
     /// A property that is none of `members` is a map key or undocumented, and so a part of `owner`.
     fn strip_inside(
         &self,
@@ -111,21 +118,34 @@ impl Masks {
     }
 }
 
-/// The secrets among `members` that no read returns, and that `json` does not even mask. Nothing can tell whether a
-/// write that replaces others' elements, which are `at` that path, erases them.
+/// The secrets among `members` that no element in `json` shows or even masks, whatever the document says. Nothing can
+/// tell whether a write that replaces others' elements, which are `at` that path, erases them.
 pub(crate) fn unseen_secrets(members: &'static [Attribute], json: &Json, at: &str) -> Vec<String> {
-    fn has(json: &Json, secret: &'static Attribute) -> bool {
-        let mut properties = json.as_object().into_iter().flatten();
-        let is_secret = |name| find(std::slice::from_ref(secret), name).is_some();
-        let mut elements = json.as_array().unwrap_or_default().iter();
-        properties.any(|(name, one)| is_secret(name) && !one.is_null() || has(one, secret))
-            || elements.any(|one| has(one, secret))
+    unseen_inside(members, json, &format!("{at}/*"))
+}
+
+fn unseen_inside(members: &'static [Attribute], json: &Json, at: &str) -> Vec<String> {
+    let mut unseen = Vec::new();
+    for one in members.iter().filter(|one| one.is_argument()) {
+        let path = format!("{at}/{}", one.name);
+        let holds_unread = !one.returned && one.kind.has(may_be_secret);
+        if shows(json, one) {
+            unseen.extend(unseen_inside(one.kind.members(), json, &path));
+        } else if may_be_secret(one) || one.is_kept_unread() || holds_unread {
+            unseen.push(path);
+        }
     }
-    let unread =
-        (members.iter()).filter(|one| one.is_argument() && (one.write_only || !one.returned));
-    let unread = unread.filter(|one| may_be_secret(one) || one.is_kept_unread());
-    let unseen = unread.filter(|one| !has(json, one));
-    unseen.map(|one| format!("{at}/*/{}", one.name)).collect()
+    unseen
+}
+
+/// Whether `json` has a value for `attribute` at any depth. Some APIs show an empty string in place of a secret.
+fn shows(json: &Json, attribute: &'static Attribute) -> bool {
+    let is_own = |name| find(std::slice::from_ref(attribute), name).is_some();
+    let is_set = |value: &Json| !value.is_null() && value.as_str() != Some("");
+    let mut properties = json.as_object().into_iter().flatten();
+    let mut elements = json.as_array().unwrap_or_default().iter();
+    properties.any(|(name, one)| is_own(name) && is_set(one) || shows(one, attribute))
+        || elements.any(|one| shows(one, attribute))
 }
 
 /// The attribute of the property `name`, in the API's spelling or in Terraform's.

@@ -21,6 +21,7 @@ mod order;
 mod part;
 pub(crate) mod path;
 mod removed;
+mod sent_secrets;
 mod stated;
 mod styled;
 mod version;
@@ -28,13 +29,16 @@ mod view;
 pub(crate) mod whole;
 
 pub(crate) use arguments::parameter_attribute;
-pub(crate) use body::{element_body, is_further_read, is_json_object, is_merge_patch};
+pub(crate) use body::{
+    element_body, is_further_read, is_json_object, is_json_patch, is_merge_patch,
+};
 pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
 pub(crate) use masked_secrets::{Masks, unseen_secrets};
 pub(crate) use order::Order;
 pub(crate) use part::misses_change;
 pub(crate) use path::argument;
 pub(crate) use removed::with_nulls;
+pub(crate) use sent_secrets::{SecretValues, is_secret};
 pub(crate) use view::{View, address, carries, carries_nested, kind, may_be_merged};
 
 use super::keyed::Keyed;

@@ -57,6 +57,8 @@ pub(crate) fn parse_quietly(body: &[u8]) -> Option<Json> {
     Json::parse_bytes(text).ok()
 }
 
+const SUCCESS_FLAGS: [&str; 2] = ["ok", "success"];
+
 /// Whether a body says that the request has failed, whatever its status.
 pub(crate) fn reports_error(json: &Json) -> bool {
     let is_set = |said: &Json| match said {
@@ -83,7 +85,12 @@ pub(crate) fn reports_error(json: &Json) -> bool {
         && (code().is_some_and(|code| !(0..400).contains(&code))
             || matches!(text("status").as_deref(), Some("error" | "fail")))
         || has(["error", "errors"], is_set)
-        || has(["ok", "success"], |flag| *flag == Json::Bool(false))
+        || has(SUCCESS_FLAGS, |flag| *flag == Json::Bool(false))
+}
+
+/// Whether a body says that the request has succeeded, whatever errors it lists.
+pub(crate) fn reports_success(json: &Json) -> bool {
+    (SUCCESS_FLAGS.iter()).any(|name| json.get(name) == Some(&Json::Bool(true)))
 }
 
 /// Whether `body` has an error and none of the attributes that were `decoded` from it.

@@ -4,6 +4,7 @@ use super::{Decision, Phase, Sides, is_explicit_null};
 use crate::declaration::Attribute;
 use crate::value::{at, collection, member, put};
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use tfsdk::Value;
 
@@ -52,6 +53,11 @@ impl Decision {
     /// Lets `add` put values into the request that the plan leaves to the server, but that the server needs.
     pub(crate) fn send_back(&mut self, add: impl FnOnce(&mut Value)) {
         add(self.plan_mut());
+    }
+
+    /// Makes a JSON Patch add the objects and arrays at these pointers before the values inside them.
+    pub(crate) fn add_parents(&mut self, pointers: &BTreeSet<String>) {
+        self.missing_parents.clone_from(pointers);
     }
 
     /// Lets `edit` change both the wanted and the prior object, so that a request has other values but no further change.

@@ -40,6 +40,8 @@ pub(crate) struct Decision {
     unchanged: Vec<(&'static str, &'static str)>,
     /// The addresses of the values that are under `ignore_changes`, as far as the configuration shows that.
     ignored: Arc<BTreeSet<String>>,
+    /// The pointers of the objects and arrays around changed values that the object lacks.
+    pub(super) missing_parents: BTreeSet<String>,
     sides: Arc<OnceLock<Sides>>,
 }
 
@@ -67,6 +69,7 @@ impl Decision {
             plan,
             unchanged: content.unchanged.to_vec(),
             ignored: Arc::default(),
+            missing_parents: BTreeSet::new(),
             sides: Arc::default(),
         }
     }
@@ -88,6 +91,7 @@ impl Decision {
             prior: Arc::new(prior),
             ignored: Arc::new(ignored),
             unchanged: content.unchanged.to_vec(),
+            missing_parents: BTreeSet::new(),
             sides: Arc::default(),
         }
     }

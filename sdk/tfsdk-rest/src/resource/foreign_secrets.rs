@@ -1,0 +1,129 @@
+//! Warns in a plan if its apply must send back the elements of others (`own: listed`) without their secrets, which
+//! reads omit or mask. Afterwards, it would be too late to save them.
+
+use super::RestResource;
+use crate::declaration::{Attribute, OnDestroy, Operation};
+use crate::hooks::Known;
+use crate::value::secrets::may_be_secret;
+use crate::value::{at, declared, is_empty, untyped};
+use crate::wire::request::{Content, Decision, Masks, View, unseen_secrets};
+use std::collections::BTreeSet;
+use tfsdk::Value;
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+
+impl RestResource {
+    /// Reads the object if the plan writes a shared collection that can hold secrets.
+    pub(super) async fn warn_of_foreign_secrets(
+        &self,
+        request: &ModifyPlanRequest<'_>,
+        response: &mut ModifyPlanResponse,
+    ) {
+        let (attributes, binding) = (self.declaration.attributes, self.declaration.binding);
+        let mut listed = (binding.owns_listed.iter()).filter_map(|one| declared(attributes, one));
+        if !listed.any(holds_secrets) || !response.requires_replace.is_empty() {
+            return;
+        }
+        let Some((decision, operations)) = self.planned_writes(request, &response.plan) else {
+            return;
+        };
+        let mut due = Vec::new();
+        for operation in operations {
+            let shared = self.shared_in(operation, &decision).into_iter();
+            let shared = shared.filter(|(_, attribute)| holds_secrets(attribute));
+            due.extend(shared.map(|collection| (operation, collection)));
+        }
+        let content = decision.content();
+        let known = match content.prior.is_null() {
+            true => content.plan,
+            false => content.prior,
+        };
+        let has_ids = self.missing_identity(known).is_empty();
+        let (Ok(client), true) = (self.client(), has_ids && !due.is_empty()) else {
+            return;
+        };
+        let values = Known::nothing().prior(known);
+        let exchange = self.exchange(client, request.context, values);
+        // The apply reads the object again, and reports a failure.
+        let Ok(Some(current)) = self.fetch(&exchange, known).await else {
+            return;
+        };
+        let mut secrets = BTreeSet::new();
+        for (operation, collection) in due {
+            secrets.extend(self.unsendable(operation, collection, content, &current.value));
+        }
+        if !secrets.is_empty() {
+            let names = Vec::from_iter(secrets).join("`, `");
+            response.diagnostics.warning(
+                "The apply may erase secrets of others",
+                format!(
+                    "The request sends back elements that Terraform does not manage, without `{}`, which the API does \
+                     not show. If the API does not keep an omitted secret, those elements lose it or are deleted. \
+                     To be safe, add them to the configuration first.",
+                    exchange.shown_text(&names)
+                ),
+            );
+        }
+    }
+
+    /// The decision of the apply and its operations, if those write an object that exists.
+    fn planned_writes(
+        &self,
+        request: &ModifyPlanRequest<'_>,
+        plan: &Value,
+    ) -> Option<(Decision, Vec<&'static Operation>)> {
+        let (binding, prior) = (self.declaration.binding, request.prior);
+        let decision = match binding.on_destroy {
+            _ if plan == prior => return None,
+            _ if prior.is_null() => {
+                let is_singleton = self.is_created_in_place() && !self.needs_free_id();
+                let decision = self.decision(Content::create(request.config, plan));
+                return is_singleton.then(|| (decision, Vec::from_iter(&binding.create)));
+            }
+            OnDestroy::Reset(values) if plan.is_null() => {
+                let reset = self.with_values(prior, values);
+                self.decision(Content::update(&reset, &reset, prior))
+            }
+            _ if plan.is_null() => return None,
+            _ => self.decide(
+                Content::update(request.config, plan, prior),
+                Default::default(),
+            ),
+        };
+        let operations = self.update_requests(&decision).operations().collect();
+        Some((decision, operations))
+    }
+
+    /// The paths of the secrets that the foreign elements of `current` lack when `operation` sends them back.
+    fn unsendable(
+        &self,
+        operation: &Operation,
+        (name, attribute): (&str, &'static Attribute),
+        content: Content<'_>,
+        current: &Value,
+    ) -> Vec<String> {
+        let (own, stored) = (
+            [content.plan, content.prior].map(|object| at(object, name)),
+            at(current, name),
+        );
+        let (_, foreign) = self.split((name, attribute), &own, stored);
+        if !resends_foreign(operation, &foreign) {
+            return Vec::new();
+        }
+        let mut masks = Masks::of(self.declaration.attributes, content, current);
+        masks.is_foreign = true;
+        let [all, foreign] = [stored, &foreign].map(|one| untyped::json(one).unwrap_or_default());
+        let mut secrets = unseen_secrets(attribute.kind.members(), &all, name);
+        let masked = masks.masked_in(&foreign, attribute).into_iter();
+        secrets.extend(masked.map(|path| format!("{name}/{path}")));
+        secrets
+    }
+}
+
+/// Whether `operation` has the `foreign` elements of a collection that it changes. A merge patch omits those of a map.
+pub(super) fn resends_foreign(operation: &Operation, foreign: &Value) -> bool {
+    !is_empty(foreign) && (View::of(operation) != View::Merge || foreign.as_map().is_none())
+}
+
+fn holds_secrets(attribute: &Attribute) -> bool {
+    may_be_secret(attribute) || attribute.kind.has(may_be_secret)
+}

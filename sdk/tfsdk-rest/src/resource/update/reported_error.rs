@@ -1,0 +1,107 @@
+//! Recognises an update that the server has refused in a successful response, such as a 200 with `success: false`.
+
+use crate::declaration::Attribute;
+use crate::exchange::{Accepted, Exchange, Refusal, Reply};
+use crate::resource::{RestResource, write::Write};
+use crate::value::secrets::may_be_secret;
+use crate::value::{pointer, projection};
+use crate::wire::request::carries;
+use crate::wire::response::{parse_quietly, reports_error, reports_success, unwrap};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+impl RestResource {
+    /// `reply`, or a refusal if it reports an error and no read proves that the server has applied `write`.
+    pub(super) async fn unless_refused(&self, write: Write<'_>, reply: Reply) -> Reply {
+        let is_done = |current: &Value| {
+            let (operation, decision) = (write.operation, write.decision);
+            let mut has_unread = false;
+            decision.walk(&mut |attribute, chain, step| {
+                let is_sent = step.effect(attribute).is_change()
+                    && carries(operation, chain[0], decision.phase);
+                has_unread |= is_sent && (!attribute.returned || may_be_secret(attribute));
+                is_sent
+            });
+            !has_unread && self.is_applied(operation, decision.content(), current)
+        };
+        self.refusal_unless(write.exchange, write.arguments, reply, is_done)
+            .await
+    }
+
+    /// Like `unless_refused`, for a request after which `is_done` holds for the object `known`.
+    pub(super) async fn refusal_unless(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        reply: Reply,
+        is_done: impl Fn(&Value) -> bool,
+    ) -> Reply {
+        let Reply::Accepted(accepted) = &reply else {
+            return reply;
+        };
+        let Some(report) = self.error_report(accepted) else {
+            return reply;
+        };
+        // The state does not get what these reads find, so it must not get their `ETag` either.
+        let etag = self.private.etag();
+        let is_harmless = Box::pin(async {
+            self.is_part_of_object(exchange, known, report).await
+                || matches!(self.fetch(exchange, known).await, Ok(Some(found)) if is_done(&found.value))
+        })
+        .await;
+        self.private.get().etag = etag;
+        match is_harmless {
+            true => reply,
+            false => Reply::Refused(exchange.refusal_in_success(accepted), Refusal::Other),
+        }
+    }
+
+    /// The body, if it reports an error by other properties than the attributes of the object that it is.
+    fn error_report(&self, accepted: &Accepted) -> Option<Json> {
+        let mut body = parse_quietly(&accepted.response.body)?;
+        if accepted.response.status == 202 || reports_success(&body) || !reports_error(&body) {
+            return None;
+        }
+        let declared = self.declaration.attributes.iter();
+        let declared = declared.filter(|one| !one.inline && projection::read(one, &body).is_some());
+        let (signs, others): (Vec<&Attribute>, Vec<&Attribute>) =
+            declared.partition(|one| is_sign(&body, &pointer::of_attribute(one)));
+        if !others.is_empty() {
+            for sign in signs {
+                pointer::remove(&mut body, &pointer::of_attribute(sign));
+            }
+        }
+        reports_error(&body).then_some(body)
+    }
+
+    /// Whether a read has the same signs of an error as `report`, as an object does that keeps its last error.
+    async fn is_part_of_object(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        mut report: Json,
+    ) -> bool {
+        let Some(read) = &self.declaration.binding.read else {
+            return false;
+        };
+        let Ok(Reply::Accepted(accepted)) = exchange.call(read, known, None).await else {
+            return false;
+        };
+        let body = parse_quietly(&accepted.response.body).unwrap_or_default();
+        for object in unwrap(&body, read.unwraps).into_iter().chain([&body]) {
+            let names = object.as_object().into_iter().flat_map(|all| all.keys());
+            for place in names.map(|name| format!("/{}", pointer::escape(name))) {
+                if is_sign(object, &place) {
+                    pointer::remove(&mut report, &place);
+                }
+            }
+        }
+        !reports_error(&report)
+    }
+}
+
+/// Whether the property of `object` at `place` reports an error by itself.
+fn is_sign(object: &Json, place: &str) -> bool {
+    let value = object.pointer(place).cloned().unwrap_or_default();
+    reports_error(&pointer::wrap(place, value))
+}
