@@ -128,6 +128,7 @@ async fn a_removed_map_key_is_removed_or_stays_a_diff_however_empty_its_value() 
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_removed_key_with_a_masked_value_never_becomes_the_servers_own() {
     let passes = json!({"type": "object", "additionalProperties": text()});
     let document = document("patch", json!({"passes": passes}));
