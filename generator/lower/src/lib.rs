@@ -105,17 +105,14 @@ fn lower_locked(
     lower_warned(only, api, mapping, inputs, sink).0
 }
 
-/// Like [`lower_locked`], and also returns what the diagnostics say of single types.
+/// Like [`lower_locked`], and also returns the diagnostics about single types.
 fn lower_warned(
     only: Option<lower::Part<'_>>,
     api: &openapi::Api,
     mapping: &mapping::Mapping,
     inputs: &Inputs,
     sink: &mut Sink,
-) -> (
-    (model::Provider, model::Known),
-    Vec<findings::warned::Warned>,
-) {
+) -> ((model::Provider, model::Known), Vec<diagnostic::Diagnostic>) {
     let lock = &inputs.lock;
     let previous = lock.previous().map(|model| {
         evolve::offers::check_names(&lock.updates, model, sink);

@@ -2,13 +2,13 @@
 
 use super::question::{Question, Topic, Weight};
 use crate::audit::{Kind, Repair};
-use crate::lower::settings_of;
+use crate::lower::{names_key, settings_of};
 use crate::model::{Candidate, Doubt, Provider, Resource};
 use crate::report::Analysis;
 
-/// What becomes of the doubts of one rule. Those of all other rules are remarks.
+/// What becomes of the doubts with one id, which is their rule's name. All others are remarks.
 struct Treatment {
-    rule: &'static str,
+    id: &'static str,
     /// The kind of the finding that reports the same fault.
     finding: Option<Kind>,
     /// Its weight without that finding.
@@ -18,13 +18,13 @@ struct Treatment {
 }
 
 const fn treat(
-    rule: &'static str,
+    id: &'static str,
     finding: Option<Kind>,
     weight: Weight,
     repair: Option<&'static str>,
 ) -> Treatment {
     Treatment {
-        rule,
+        id,
         finding,
         weight,
         repair,
@@ -56,8 +56,10 @@ const UNIDENTIFIED: [&str; 2] = ["create.untracked", "identity.unknown"];
 /// Adds the doubts of a resource to `own`, which has its findings.
 pub fn add(model: &Provider, type_name: &str, resource: &Resource, own: &mut Vec<Question>) {
     for doubt in &resource.doubts {
-        let treatment = TREATMENTS.iter().find(|one| one.rule == doubt.rule);
-        let question = of_doubt(model, type_name, doubt, treatment);
+        let mut question = of_doubt(model, type_name, doubt);
+        if question.id == NO_DELETE {
+            ask_for_delete(&mut question, resource);
+        }
         match own.iter_mut().find(|other| is_same_fault(other, &question)) {
             Some(other) => other.absorb(question),
             None => own.push(question),
@@ -65,15 +67,11 @@ pub fn add(model: &Provider, type_name: &str, resource: &Resource, own: &mut Vec
     }
 }
 
-fn of_doubt(
-    model: &Provider,
-    type_name: &str,
-    doubt: &Doubt,
-    treatment: Option<&Treatment>,
-) -> Question {
+fn of_doubt(model: &Provider, type_name: &str, doubt: &Doubt) -> Question {
+    let (id, message) = (doubt.rule.clone(), doubt.because.clone());
+    let treatment = TREATMENTS.iter().find(|one| one.id == id);
     let topic = treatment.and_then(|one| one.finding);
     let topic = topic.map_or(Topic::Guess, Topic::Fault);
-    let (id, message) = (doubt.rule.clone(), doubt.because.clone());
     let mut question = Question::new(model, type_name, id, topic, message);
     question.weight = treatment.map_or(Weight::Remark, |one| one.weight);
     let key = treatment.and_then(|one| one.repair);
@@ -82,12 +80,20 @@ fn of_doubt(
         .filter(|settings| settings.iter().all(|(own, _)| Some(own.as_str()) == key))
         .map(Repair::Entry)
         .collect();
-    if doubt.rule == NO_DELETE && !question.attempts.is_empty() {
-        question.weight = Weight::Question;
-        question.message =
-            "a destroy leaves the object, although an unused operation seems to delete it".into();
-    }
     question
+}
+
+/// A missing delete is a question if some operation seems to be it.
+fn ask_for_delete(question: &mut Question, resource: &Resource) {
+    if question.attempts.is_empty() {
+        return;
+    }
+    question.weight = Weight::Question;
+    question.message =
+        "a destroy leaves the object, although an unused operation seems to delete it".into();
+    question.attempts.retain(|attempt| {
+        matches!(attempt, Repair::Entry(keys) if keys.iter().all(|(_, delete)| names_key(delete, resource)))
+    });
 }
 
 /// A doubt is about the whole resource. A finding about its key or its parameters also names those.

@@ -24,7 +24,6 @@ use crate::report::{Analysis, one_line};
 use crate::source;
 use question::{Question, Topic, Weight};
 use std::collections::{BTreeMap, BTreeSet};
-use warned::Warned;
 
 #[derive(Debug, Default)]
 pub struct Findings {
@@ -99,7 +98,7 @@ fn grouped<'a>(all: impl Iterator<Item = &'a Question>) -> Vec<Vec<&'a Question>
 fn of_types(
     api: &Api,
     model: &Provider,
-    warned: &[Warned],
+    diagnostics: &[Diagnostic],
     is_wanted: &dyn Fn(&str) -> bool,
 ) -> Vec<Question> {
     let audit = Audit::new(api, model);
@@ -111,7 +110,7 @@ fn of_types(
         doubts::add(model, type_name, resource, &mut own);
         by_type.insert(type_name.clone(), own);
     }
-    for warning in warned {
+    for warning in diagnostics.iter().flat_map(warned::of_diagnostic) {
         let type_name = warning.type_name(model);
         if is_wanted(&type_name) {
             warning.add(model, by_type.entry(type_name).or_default());

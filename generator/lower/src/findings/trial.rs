@@ -3,7 +3,6 @@
 //! not grow with the API.
 
 use super::question::{Question, Topic};
-use super::warned::Warned;
 use super::{lines, of_types};
 use crate::audit::{Kind, Repair};
 use crate::diagnostic::{Diagnostic, Severity, Sink, Target};
@@ -111,7 +110,7 @@ impl Trial<'_> {
         written: &Written,
         round: &[Attempt],
         sink: &mut Sink,
-    ) -> (Provider, Vec<Warned>) {
+    ) -> (Provider, Vec<Diagnostic>) {
         let analysis = self.analysis;
         let added = mapping::read(&analysis.api.sources, written.file, sink);
         let mut mapping: Mapping = analysis.mapping.clone();
@@ -132,7 +131,7 @@ impl Trial<'_> {
     fn successful(
         self,
         model: &Provider,
-        warned: &[Warned],
+        warned: &[Diagnostic],
         mut round: Vec<Attempt>,
     ) -> Vec<Attempt> {
         let names = round.iter().map(|one| &*self.all[one.index].type_name);

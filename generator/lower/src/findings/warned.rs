@@ -10,8 +10,7 @@ use crate::source::Position;
 use tfsdk_conventions::suggestion::Value;
 
 /// What a diagnostic says of one of its subjects.
-#[derive(Clone, Debug)]
-pub(crate) struct Warned {
+pub(super) struct Warned {
     /// The type's name in the mapping.
     name: String,
     fault: Fault,
@@ -19,7 +18,6 @@ pub(crate) struct Warned {
     position: Option<Position>,
 }
 
-#[derive(Clone, Debug)]
 enum Fault {
     NoDelete,
     NoRead,
@@ -60,20 +58,22 @@ impl Fault {
     }
 }
 
-/// Collects what `sink` says of single types, and removes the diagnostics that the mapping dismisses for all of them.
-pub(crate) fn collect(mapping: &Mapping, sink: &mut Sink) -> Vec<Warned> {
+/// Returns the diagnostics about single types, and removes those from `sink` that the mapping dismisses for all of them.
+pub(crate) fn collect(mapping: &Mapping, sink: &mut Sink) -> Vec<Diagnostic> {
     let mut all = Vec::new();
     for diagnostic in std::mem::take(sink).diagnostics() {
         let warned = of_diagnostic(diagnostic);
         if warned.is_empty() || !warned.iter().all(|one| one.is_dismissed(mapping)) {
             sink.push(diagnostic.clone());
         }
-        all.extend(warned);
+        if !warned.is_empty() {
+            all.push(diagnostic.clone());
+        }
     }
     all
 }
 
-fn of_diagnostic(diagnostic: &Diagnostic) -> Vec<Warned> {
+pub(super) fn of_diagnostic(diagnostic: &Diagnostic) -> Vec<Warned> {
     let subjects = diagnostic.subjects.iter().enumerate();
     let all = subjects.filter_map(|(index, subject)| {
         let (name, part) = subject.split_once('.').unwrap_or((subject, ""));

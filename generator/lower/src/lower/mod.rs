@@ -77,7 +77,7 @@ pub(crate) use self::assembly::import_lists::add as add_import_lists;
 pub(crate) use self::assembly::{Part, Proposed, why_held_back};
 pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
-pub(crate) use self::lint::settings_of;
+pub(crate) use self::lint::{names_key, settings_of};
 pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
 pub(crate) use self::provider::optional_scopes;

@@ -8,7 +8,7 @@ mod summary;
 pub use coverage::{Coverage, Status};
 pub use explain::{Explanation, Unknown, explain};
 
-use crate::diagnostic::harmless;
+use crate::diagnostic::{Diagnostic, harmless};
 use crate::mapping::Mapping;
 use crate::model::{self, Provider};
 use crate::openapi::{self, Api};
@@ -25,7 +25,8 @@ pub struct Analysis {
     pub(crate) proposed: std::rc::Rc<crate::lower::Proposed>,
     /// The lock and the names under which a repair is tried.
     pub(crate) inputs: crate::Inputs,
-    pub(crate) warned: Vec<crate::findings::warned::Warned>,
+    /// The diagnostics about single types, also those that the mapping dismisses.
+    pub(crate) warned: Vec<Diagnostic>,
 }
 
 impl Analysis {

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use std::fmt;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 const REFERENCE: &str = include_str!("../../../findings.md");
 
@@ -37,9 +38,11 @@ impl fmt::Display for Meaning {
                 "Repair it with {keys}; `gen explain KEY` has examples."
             )?;
         }
+        let reason = Value::object([("ID", "REASON".into())]);
+        let line = Suggestion::at(["declined"]).set("NAME", Value::list([reason]));
         writeln!(
             out,
-            "If the provider is right, dismiss it with its whole id: `declined: {{NAME: [{{ID: REASON}}]}}`."
+            "If the provider is right, dismiss it by its whole id with {line}."
         )
     }
 }

@@ -2,6 +2,7 @@
 //! compared. Runs after all types are lowered.
 
 use super::proposals;
+use crate::audit::{Audit, Kind};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::Proposal;
 use crate::lower::attribute::cache::Objects;
@@ -15,6 +16,7 @@ use crate::lower::overrides::rules::Rules;
 use crate::lower::reference::lookup;
 use crate::mapping::Mapping;
 use crate::model::{self, AttributeMap, Body, Fact, Method, PlanRule, Presence, Provider, Reason};
+use crate::openapi::Api;
 use crate::source::{Pointer, Position, Tree};
 use std::cell::LazyCell;
 use std::rc::Rc;
@@ -114,6 +116,11 @@ pub fn report(
             let note = Diagnostic::note(Code::MappingKey, message).at(position, "");
             sink.push(note.help(format!("`gen explain {name}` shows the result")));
         }
+        let declines_wait = entry.get("wait").and_then(Tree::as_str) == Some("none");
+        if declines_wait && has_unawaited(api, &with_all_keys.0) {
+            // The key answers that question.
+            keys.retain(|pointer| pointer.as_str() != "/wait");
+        }
         for pointer in keys {
             let mut without = entry.clone();
             without.remove(&pointer);
@@ -135,6 +142,13 @@ pub fn report(
         // Schemas derived from the entry are cached by position, and later reports read them: restore them.
         trial.outcome(entry);
     }
+}
+
+fn has_unawaited(api: &Api, provider: &Provider) -> bool {
+    let audit = Audit::new(api, provider);
+    let resources = provider.resources.iter();
+    let mut findings = resources.flat_map(|(name, resource)| audit.resource(name, resource));
+    findings.any(|finding| finding.kind == Kind::StateUnawaited)
 }
 
 fn count(attributes: &AttributeMap) -> usize {
@@ -168,8 +182,6 @@ fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
         } else if key == "read" && value.as_str() == Some("always") && object.get("from").is_some()
         {
             // Mapping version 4 implies this key, but the provider's errors suggest it for all versions.
-        } else if key == "wait" && value.as_str() == Some("none") {
-            // It also answers the question whether anything should wait.
         } else if !UNCHECKED.contains(&key) || key == "description" && *at != Pointer::root() {
             all.push(place);
         }

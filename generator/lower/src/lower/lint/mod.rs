@@ -7,6 +7,8 @@ pub mod requests;
 mod unused_delete;
 pub mod unused_operations;
 
+pub use unused_delete::names_key;
+
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::lower::context::Subject;
 use crate::mapping::{Lint, Mapping};
@@ -22,6 +24,7 @@ pub fn review(subject: Subject<'_>, resource: &mut Resource) {
     resource.doubts = confidence::doubts(context, proposal, entry, resource);
     if Fact::NoDelete.is_among(&resource.reasons)
         && let Some(delete) = unused_delete::entry(context, proposal, resource)
+        && names_key(&delete, resource)
     {
         context.without_delete.suggest(&proposal.name, delete);
     }

@@ -82,6 +82,27 @@ fn a_missing_key_is_one_question_whose_dismissal_ends_its_warning() {
 }
 
 #[test]
+fn an_unused_delete_is_offered_only_if_it_takes_the_key() {
+    let with_delete = |property: &str| {
+        let list = json!({"type": "array", "items": {"type": "string"}});
+        let schema = json!({"type": "object", "properties": {property: list}});
+        let mut document = kilns(NO_DELETE);
+        document["paths"]["/kilns"]["delete"] = json!({
+            "summary": "Delete kilns",
+            "requestBody": {"content": {"application/json": {"schema": schema}}},
+            "responses": {"204": {"description": "Gone"}},
+        });
+        let entries = ask(&document, "version: 3").0.entries();
+        assert_eq!(ids(&entries), ["delete.none"]);
+        (document, entries[0].repair.concat())
+    };
+    assert_eq!(with_delete("glazes").1, "");
+    let (document, repair) = with_delete("targetIds");
+    assert!(repair.contains("DELETE /kilns"));
+    assert_settled(&document, &format!("version: 3\n{repair}"));
+}
+
+#[test]
 fn a_possible_envelope_is_one_question_whose_lines_end_its_warning() {
     let text = include_str!("../../../../../tests/errors/G309-payload/openapi.yaml");
     let document = line(text);
