@@ -297,7 +297,7 @@ impl<'a> Review<'a> {
                 .iter()
                 .map(|(name, candidate)| candidate_row(name, candidate)),
         );
-        rows.extend(self.document.unused_rows());
+        rows.extend(self.document.unused_rows(detail));
 
         let resources = Managed::all(model)
             .map(|managed| (managed, self.resource_sheet(managed, asked, Detail::Brief)));

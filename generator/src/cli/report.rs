@@ -62,7 +62,11 @@ pub fn mapping_warnings(sink: &Sink, sources: &Sources, input: &InputArguments) 
     {
         let is_about_line = matches!(
             one.code,
-            Code::MappingKey | Code::MappingValue | Code::MappingUnmatched | Code::RuleUnmatched
+            Code::MappingKey
+                | Code::MappingValue
+                | Code::MappingUnmatched
+                | Code::RuleUnmatched
+                | Code::OverlayUnmatched
         );
         if is_about_line && one.severity == Severity::Warning {
             warnings.push(one.clone());

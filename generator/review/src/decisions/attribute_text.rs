@@ -236,9 +236,26 @@ pub fn fine_print(attribute: &Attribute) -> Vec<String> {
     if attribute.plan == PlanRule::ChangesOnUpdate {
         details.push("may change with each update".to_owned());
     }
-    if attribute.equality == Equality::Json && attribute.kind != Kind::Json {
-        details.push("compared as json".to_owned());
+    if attribute.presence != Presence::Computed {
+        details.extend(match attribute.sent {
+            Sent::Always => None,
+            Sent::OnCreate => Some("not in the update's body".to_owned()),
+            Sent::OnUpdate => Some("not in the create's body".to_owned()),
+            Sent::Never => Some("in neither body".to_owned()),
+        });
     }
+    if attribute.returned == Returned::Never {
+        details.push("reads do not set it".to_owned());
+    }
+    let facts = [
+        (Fact::Key, "addresses the object"),
+        (Fact::MaybeReturned, "read if a response has it"),
+        (Fact::SurvivesRenames, "survives a rename"),
+        (Fact::KeepsImported, "keeps an imported value"),
+        (Fact::StrictlyEqual, "compared exactly"),
+    ];
+    let facts = facts.into_iter().filter(|(fact, _)| attribute.is(*fact));
+    details.extend(facts.map(|(_, text)| text.to_owned()));
     for own in &attribute.validators {
         match own {
             Validator::OneOf(values) if values.len() > MOST_VALUES => {

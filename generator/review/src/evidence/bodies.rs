@@ -145,16 +145,17 @@ impl<'a> Bodies<'a> {
     }
 }
 
+/// `disabled` is about the object, and `backups_disabled` about a feature.
 pub fn may_be_state(name: &str) -> bool {
-    const WORDS: &str = "active archived canceled cancelled closed deactivated disabled enabled lifecycle phase ready revoked \
-        state status";
-    let words = prose::words(name);
-    let mut nouns = words
-        .iter()
-        .rev()
-        .skip_while(|word| is_listed(word, "at on"));
-    nouns.next().is_some_and(|word| is_listed(word, WORDS))
-        || words.iter().any(|word| status::marks_deletion(word))
+    const FLAGS: &str =
+        "active archived canceled cancelled closed deactivated disabled enabled ready revoked";
+    let mut words = prose::words(name);
+    words.retain(|word| !is_listed(word, "at date is on time"));
+    match &words[..] {
+        [word] if is_listed(word, FLAGS) => true,
+        [.., last] if is_listed(last, "lifecycle phase state status") => true,
+        words => words.iter().any(|word| status::marks_deletion(word)),
+    }
 }
 
 impl<'a> Message<'a> {

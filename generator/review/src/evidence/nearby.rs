@@ -357,6 +357,8 @@ fn shared(
         }
         let is_shared = match home.nearness(neighbour) {
             _ if users.contains(&managed.type_name) => true,
+            // `/pet_shops` is near a pet, but its objects are no pets.
+            Some(Nearness::Named) if !neighbour.nouns.contains(&home.noun) => false,
             Some(Nearness::Named) => home.concerns_argument(neighbour) || home.is_linked(neighbour),
             Some(_) => home.concerns_argument(neighbour),
             None => false,

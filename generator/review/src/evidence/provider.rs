@@ -3,9 +3,9 @@
 use super::{ABOUT_LIMIT, Document, Status, operation, text_of};
 use crate::decisions::{About, Decided};
 use crate::prose;
-use crate::row::{Label, Quote, Row, Weight};
+use crate::row::{Detail, Label, Quote, Row, Weight};
 use crate::spelling::{count, word};
-use gen_input::openapi::{Location, Method, Parameter, SecurityScheme};
+use gen_input::openapi::{Dialect, Location, Method, Parameter, SecurityScheme};
 use gen_lower::infer;
 use gen_model::model::Provider;
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ const MOST_PATHS: usize = 60;
 
 impl Document<'_> {
     pub fn provider_rows(&self, model: &Provider, decided: Vec<Decided<'_>>) -> Vec<Row> {
-        let mut rows = Vec::from_iter(self.introduction());
+        let mut rows = vec![self.introduction()];
         let mut schemes = Some(self.schemes());
         for Decided { mut row, about } in decided {
             if let About::Scope = about {
@@ -45,11 +45,15 @@ impl Document<'_> {
             .flat_map(|operation| &operation.parameters)
     }
 
-    fn introduction(&self) -> Option<Row> {
-        let mut row = Row::new(Label::About, "", "");
+    fn introduction(&self) -> Row {
+        let dialect = match self.api.dialect {
+            Dialect::V2 => "Swagger 2.0",
+            Dialect::V3 | Dialect::V31 => "OpenAPI 3",
+        };
+        let mut row = Row::new(Label::About, "", dialect);
         row.title = gen_lower::report::one_line(&self.api.title);
         row.add_quote(Quote::prose("", &self.api.description, ABOUT_LIMIT));
-        Some(row).filter(|row| !row.title.is_empty() || !row.quotes.is_empty())
+        row
     }
 
     /// Each security scheme, and then what the API's description says of authentication.
@@ -118,7 +122,7 @@ impl Document<'_> {
     }
 
     /// A row for each path that has unused writes, those that could be a resource first, and one for all unused reads.
-    pub fn unused_rows(&self) -> Vec<Row> {
+    pub fn unused_rows(&self, detail: Detail) -> Vec<Row> {
         let mut by_collection = BTreeMap::<String, Vec<usize>>::new();
         for (number, operation) in self.api.operations.iter().enumerate() {
             if self.uses[number].status == Status::Unused {
@@ -155,7 +159,7 @@ impl Document<'_> {
             .iter()
             .filter(|row| row.weight == Weight::Minor)
             .count();
-        if hidden > 0 {
+        if hidden > 0 && detail == Detail::Brief {
             let text = format!(
                 "{} in all, of which `--full` lists the other {hidden}",
                 count(rows.len(), "path")
