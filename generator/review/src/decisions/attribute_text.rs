@@ -192,7 +192,8 @@ fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     let is_in_body = attribute.sent != Sent::Never || attribute.returned == Returned::Always;
     let has_place =
         is_in_body && !attribute.wire.is_empty() && !attribute.inline && !attribute.whole;
-    if !attribute.sent_at.is_empty() && attribute.sent_at != attribute.wire {
+    let is_sent = attribute.presence != Presence::Computed;
+    if is_sent && !attribute.sent_at.is_empty() && attribute.sent_at != attribute.wire {
         details.push(format!(
             "sent at {}, read at {}",
             word(&attribute.sent_at),

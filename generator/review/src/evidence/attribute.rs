@@ -49,6 +49,9 @@ pub fn add(
         }
     }
     details.extend(returned_values(attribute, &sightings));
+    if is_unsupplied_key(managed, &row.subject, attribute, &sightings) {
+        details.push("it identifies the object, but no response's schema has it".to_owned());
+    }
     if !details.is_empty() {
         row.weight = Weight::Line;
     }
@@ -229,6 +232,23 @@ fn disagreements(
         }
     }
     details
+}
+
+fn is_unsupplied_key(
+    managed: Managed<'_>,
+    address: &str,
+    attribute: &Attribute,
+    sightings: &[Sighting<'_>],
+) -> bool {
+    let resource = managed.resource;
+    let is_key = attribute.presence == Presence::Computed
+        && resource.import.iter().any(|key| key == address);
+    let mut responses = sightings
+        .iter()
+        .filter(|sighting| !sighting.message.role.is_request());
+    is_key
+        && resource.operations.create.told.is_none()
+        && responses.all(|sighting| !sighting.body.exists())
 }
 
 fn is_optional(attribute: &Attribute) -> bool {

@@ -22,7 +22,13 @@ pub fn spelled(value: &Tree) -> String {
 
 /// Whether a property's example is masked, has a password in a URL, or has another type than the property.
 pub fn is_telling(schema: &Schema, example: &Tree) -> bool {
-    example.as_str().is_some_and(hints_at_secret) || !has_type(&schema.shape, example)
+    let is_quoted_scalar = match (&schema.shape, example.as_str()) {
+        (Shape::Boolean, Some(text)) => text.parse::<bool>().is_ok(),
+        (Shape::Integer | Shape::Number, Some(text)) => text.parse::<f64>().is_ok(),
+        _ => false,
+    };
+    example.as_str().is_some_and(hints_at_secret)
+        || !has_type(&schema.shape, example) && !is_quoted_scalar
 }
 
 fn hints_at_secret(text: &str) -> bool {

@@ -62,6 +62,7 @@ pub fn rows(
     if matches!(row.label, Label::Create | Label::Read)
         && operation.success().is_none()
         && call.answers.is_none()
+        && (row.label == Label::Create || has_read_attributes(managed))
     {
         let mut media = operation
             .responses
@@ -106,6 +107,15 @@ pub fn rows(
         ));
     }
     rows
+}
+
+/// An association is only checked for its existence.
+fn has_read_attributes(managed: Managed<'_>) -> bool {
+    managed
+        .resource
+        .attributes
+        .values()
+        .any(model::Attribute::is_readable)
 }
 
 /// Adds the title and the description. `noun` is what a description may repeat without saying anything.
