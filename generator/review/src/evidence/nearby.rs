@@ -277,6 +277,7 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
     });
 
     let mut rows = shared(document, managed, &home, neighbours);
+    rows.extend(possible_tasks(document, managed, neighbours));
     let mut described = 0;
     for (nearness, _, number) in near {
         let (operation, status) = (
@@ -307,6 +308,54 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
         rows.push(row);
     }
     rows
+}
+
+/// If a write may return 202 and no task is polled: the reads of single objects that its response is named after.
+fn possible_tasks(
+    document: &Document<'_>,
+    managed: Managed<'_>,
+    neighbours: &[Neighbour],
+) -> Vec<Row> {
+    let (api, resource) = (document.api, managed.resource);
+    let polls_task =
+        |wait: &model::Wait| !matches!(wait.sign, model::Sign::Attribute(_) | model::Sign::Gone);
+    if resource.waiting.waits.iter().any(polls_task) {
+        return Vec::new();
+    }
+    let mut nouns = BTreeSet::new();
+    for call in managed
+        .requests()
+        .filter(|call| call.method != model::Method::Get)
+    {
+        let operation = document.operation(call);
+        if operation.is_some_and(|operation| {
+            operation
+                .responses
+                .iter()
+                .any(|response| response.status == "202")
+        }) {
+            let bodies = ["", &call.unwraps].map(|place| Body::response(api, operation, place));
+            let names = bodies.iter().flat_map(|body| body.names(api));
+            nouns.extend(names.map(|name| prose::words(&name).concat()));
+        }
+    }
+    let is_task = |neighbour: &Neighbour| {
+        let noun = neighbour
+            .nouns
+            .first()
+            .map(|noun| noun.concat())
+            .unwrap_or_default();
+        neighbour.key.ends_with("{}") && (nouns.contains(&noun) || nouns.contains(&(noun + "id")))
+    };
+    let operations = api.operations.iter().zip(neighbours).zip(&document.uses);
+    let tasks = operations.filter(|((operation, neighbour), usage)| {
+        operation.method == Method::Get && usage.resources.is_empty() && is_task(neighbour)
+    });
+    let rows = tasks.map(|((operation, neighbour), _)| {
+        let row = unused(operation, neighbour, managed.name());
+        row.with_details(["a response with 202 names such an object".to_owned()])
+    });
+    rows.collect()
 }
 
 fn unused(operation: &Operation, neighbour: &Neighbour, noun: &str) -> Row {
