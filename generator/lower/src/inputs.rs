@@ -58,11 +58,14 @@ pub fn load(
         lower::name_in(version, &api, &mapping, fallback, &mut Sink::default())
     };
     // An existing crate may be in a folder that has the name of an earlier version.
-    let name = [Version::One, Version::Two]
+    let newest = mapping.version.unwrap_or_default();
+    let mut names = Vec::from([Version::One, Version::Two, newest].map(name_in));
+    names.dedup();
+    let version = mapping.version.or_else(|| inputs.lock.find_version(&names));
+    let name = names
         .into_iter()
-        .map(name_in)
-        .find(|former| inputs.lock.mapping_version(former).is_some())
-        .unwrap_or_else(|| name_in(mapping.version.unwrap_or_default()));
+        .find(|name| inputs.lock.mapping_version(name).is_some())
+        .unwrap_or_else(|| name_in(version.unwrap_or_default()));
     let previous = inputs.lock.open(&name, &api.sources, sink);
     if let Some(previous) = previous {
         mapping
@@ -71,9 +74,11 @@ pub fn load(
             .get_or_insert_with(|| previous.name.clone());
         lower::restore_path_parameters(&mut api, &mapping, previous);
     }
+    // The open lock is more exact than a look at its file.
     mapping.version = mapping
         .version
-        .or_else(|| inputs.lock.mapping_version(&name));
+        .or_else(|| inputs.lock.mapping_version(&name))
+        .or(version);
     if mapping.follows(mapping::version::Rule::ConventionalOperations) {
         infer::keep_slashes(&mut api);
     }

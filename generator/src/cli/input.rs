@@ -125,7 +125,7 @@ fn run(
     review: Review<'_>,
 ) -> Option<Understood> {
     let (sources, mut inputs) = open(input, mapping_path(input), read)?;
-    inputs.lock = lock.clone().updating(&input.update);
+    inputs.lock = in_project(lock.clone(), input);
     let old = old_provider(input, &sources, &mut inputs).ok()?;
     let (types, mut sink) = (old.as_ref().map(OldProvider::types), Sink::default());
     let progress = Progress::start("inferring resources");
@@ -246,6 +246,16 @@ pub fn lock(input: &InputArguments) -> Lock {
     )
 }
 
+/// Completes a command's own `lock`. Where neither that nor the mapping has a version, the project's crate gives it, and
+/// then its install. Every command's inputs pass here, so that all describe the same provider.
+pub fn in_project(lock: Lock, input: &InputArguments) -> Lock {
+    let project = vec![
+        Lock::below(Path::new(GENERATED)),
+        super::install::installed(input),
+    ];
+    lock.updating(&input.update).or_version_of(project)
+}
+
 /// The provider's crate: that of `--lock`, the current folder if it has handwritten files, or the default one.
 pub fn crate_folder(input: &InputArguments, model: &Provider) -> PathBuf {
     let current = Path::new(crate::files::HANDWRITTEN)
@@ -329,7 +339,7 @@ pub fn open(
         mapping: mapping.flatten(),
         fallback_name: fallback_name(&sources.file(*document).path),
         name: input.name.clone(),
-        lock: lock(input).updating(&input.update),
+        lock: in_project(lock(input), input),
     };
     Some((sources, inputs))
 }

@@ -44,7 +44,7 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// Sets the mapping version to that of an existing crate, which changes only when its owner decides so.
+    /// Sets the mapping version to that of an existing provider, which changes only when its owner decides so.
     pub(crate) fn keep_version(&mut self, version: crate::mapping::version::Version) {
         self.root.entry("version").raw(&(version as u8).to_string());
     }

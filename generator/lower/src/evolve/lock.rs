@@ -23,6 +23,8 @@ pub struct Lock {
     /// Set by `--no-lock`: only the crate's mapping version is read.
     is_ignored: bool,
     version: Option<Version>,
+    /// Other records of the provider, which give only their mapping version.
+    others: Vec<Lock>,
     model: Arc<OnceLock<Option<Provider>>>,
     /// The file's path, and the complete model. `model` lacks the documentation, which is read only on demand.
     whole: Arc<(OnceLock<PathBuf>, OnceLock<Option<Provider>>)>,
@@ -129,6 +131,9 @@ impl Lock {
         if let (Some(Place::ByAddress(finder)), Some(address)) = (&self.place, address) {
             finder.address.get_or_init(|| address.to_owned());
         }
+        for other in &self.others {
+            other.note_address(address);
+        }
     }
 
     /// Reads and caches the previous model of the provider `name`. `None` if there is none, or after errors in `sink`.
@@ -205,6 +210,19 @@ impl Lock {
             version: Some(version),
             ..Self::default()
         }
+    }
+
+    /// Without a model of its own, takes the mapping version from the first of `others` that has one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn or_version_of(self, others: Vec<Self>) -> Self {
+        Self { others, ..self }
+    }
+
+    /// The mapping version of the first record that has one of the provider's possible `names`.
+    pub(crate) fn find_version(&self, names: &[String]) -> Option<Version> {
+        let mut locks = [self].into_iter().chain(&self.others);
+        locks.find_map(|lock| names.iter().find_map(|name| lock.mapping_version(name)))
     }
 
     /// The mapping version of the existing crate.

@@ -12,12 +12,14 @@ mod home;
 mod lock_file;
 mod mirror;
 mod package;
+mod project;
 mod required_providers;
 mod serve;
 pub mod uninstall;
 mod version;
 
 pub use address::HOSTS;
+pub use project::installed;
 pub use serve::serve_if_installed;
 
 use super::arguments::InputArguments;
@@ -154,19 +156,10 @@ fn differs(problem: &Problem, input: &InputArguments) -> u8 {
 /// Where to look for earlier installs. A new lock goes beside the file of `--out`, or else into the current folder.
 fn history(arguments: &Arguments) -> Result<History, Problem> {
     let out = arguments.out.as_deref();
-    let input = &arguments.input;
-    let inputs = input
-        .mapping
-        .iter()
-        .chain(input.spec.first())
-        .filter_map(|file| file.parent());
-    let folders = out
-        .and_then(Path::parent)
-        .into_iter()
-        .chain([Path::new("")])
-        .chain(inputs);
+    let beside_out = out.and_then(Path::parent).map(Path::to_owned);
+    let folders = beside_out.into_iter().chain(project::folders(&arguments.input));
     Ok(History {
-        folders: folders.map(Path::to_owned).collect(),
+        folders: folders.collect(),
         mirror: Mirror::at(arguments.mirror.as_deref())?,
         requirements: out.map(Requirements::read).transpose()?,
     })
