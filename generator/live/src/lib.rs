@@ -165,6 +165,7 @@ pub async fn clean_up(
     let (store, progress) = (environment.journal, environment.progress);
     let count = journal.objects.len();
     let context = Context::start(options, journal, store, progress, BTreeSet::new()).await?;
+    context.server.restore_headers(&analysis.model);
     let leftovers = lifecycle::clean_up(&context, &analysis.model).await?;
     Ok(Report::of_cleanup(&context, count, leftovers))
 }

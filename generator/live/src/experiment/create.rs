@@ -166,7 +166,8 @@ impl Experiment<'_> {
         {
             self.instances.push(instance.clone());
         }
-        let intent = fixture::intent(self.test_plan, instance);
+        let scope = self.fixture.scope(self.test_plan, instance);
+        let intent = fixture::intent(self.test_plan, instance, scope);
         self.context.server.expect_create(Some(intent));
         let result = self.write(&request).await;
         self.context.server.expect_create(None);

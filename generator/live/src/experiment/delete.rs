@@ -18,7 +18,7 @@ impl Experiment<'_> {
         let read = object
             .read
             .as_ref()
-            .and_then(|read| read.request(object.id()));
+            .and_then(|read| read.request(object.id(), &object.scope));
         let delete = object
             .delete_request(object.id())
             .filter(|_| !self.test_plan.is_singleton());

@@ -43,7 +43,7 @@ impl Experiment<'_> {
             .filter(|one| one.method == Method::Get)?;
         let object = server.object(self.subject.index);
         let request =
-            crate::server::Route::to_list(list, &self.test_plan.resource).request(object.id())?;
+            crate::server::Route::to_list(list, &self.test_plan.resource).request(object.id(), &object.scope)?;
         let page = server
             .send(&request)
             .await

@@ -178,7 +178,7 @@ impl Experiment<'_> {
         let server = &self.context.server;
         let journaled = server.object(object.index);
         let route = journaled.read.as_ref().or(journaled.list.as_ref())?;
-        let mut request = route.request(journaled.id())?;
+        let mut request = route.request(journaled.id(), &journaled.scope)?;
         for (name, value) in &selection.query {
             request.query.retain(|(known, _)| {
                 percent_encoding::percent_decode_str(known).decode_utf8_lossy() != *name

@@ -52,13 +52,18 @@ impl Lifecycle<'_> {
                 operation.path_parameters.get(parameter).unwrap_or(name),
             )
         });
-        let in_query = source.read.query.iter().filter_map(|(parameter, name)| {
-            Some((
-                name.attribute()?,
-                operation.query.get(parameter)?.attribute()?,
-            ))
+        let places = [
+            (&source.read.query, &operation.query),
+            (&source.read.headers, &operation.headers),
+        ];
+        let in_request = places.into_iter().flat_map(|(theirs, own)| {
+            theirs.iter().filter_map(|(parameter, name)| {
+                Some((name.attribute()?, own.get(parameter)?.attribute()?))
+            })
         });
-        let in_query = in_query.filter(|(_, own)| self.test_plan.resource.import.contains(own));
+        let in_request = in_request.filter(|(_, own)| {
+            self.test_plan.resource.import.contains(own) || self.test_plan.is_optional_scope(own)
+        });
         let mut required = source
             .arguments
             .iter()
@@ -71,11 +76,14 @@ impl Lifecycle<'_> {
                 source
                     .arguments
                     .keys()
-                    .filter(|name| source.lookup != Lookup::One && self.names_parent(name)),
+                    .filter(|name| {
+                        source.lookup != Lookup::One && self.names_parent(name)
+                            || self.test_plan.is_optional_scope(name)
+                    }),
             )
             .map(|name| (name, name))
             .chain(in_path)
-            .chain(in_query)
+            .chain(in_request)
         {
             let value = body::get(&state, own);
             let takes_many = source

@@ -21,7 +21,8 @@ impl Lifecycle<'_> {
                 ))
             })
             .collect();
-        let Some(request) = read.as_ref().and_then(|read| read.request(&parameters)) else {
+        let scope = self.fixture.scope(self.test_plan, instance);
+        let Some(request) = read.and_then(|read| read.request(&parameters, &scope)) else {
             return;
         };
         if self.original.is_some() || server.is_own_path(&request.path) {

@@ -13,6 +13,7 @@ mod references;
 mod risk;
 mod rows;
 mod rules;
+mod scopes;
 mod suspects;
 mod validators;
 mod values;
@@ -23,13 +24,14 @@ pub use probes::{DEEPEST, Probe, candidates, unsorted};
 pub use references::Reference;
 pub use risk::is_harmless;
 pub use rules::{Companions, Rule, Rules};
+pub use scopes::{is_optional_scope, is_parameter};
 pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits};
 pub use values::{Adjustments, Format, Sampler, is_setting, may_address};
 
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
-    Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent,
+    Argument, Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent,
 };
 use gen_search::tree::Steps;
 use references::referring;
@@ -48,7 +50,7 @@ pub struct TestPlan {
     pub name: Option<String>,
     /// By attribute path.
     pub references: BTreeMap<String, Reference>,
-    /// The references for which this run creates nothing, each with the reason.
+    /// The references for which this run creates nothing, and the unset scopes, each with the reason.
     pub untried: BTreeMap<String, String>,
     /// The resource's entry in the overrides file, with the values of `rules`.
     pub overrides: Json,
@@ -77,6 +79,9 @@ impl TestPlan {
     /// Adds the arguments that the provider's environment variables supply.
     pub fn add_provider_values(&self, model: &Provider, config: &mut Json) {
         for name in &self.provided {
+            if !body::get(config, name).is_null() {
+                continue;
+            }
             let setting = self
                 .resource
                 .from_provider
@@ -251,7 +256,10 @@ impl TestPlan {
     pub fn is_singleton(&self) -> bool {
         let operations = &self.resource.operations;
         let is_in_place = operations.read.as_ref().is_some_and(|read| {
-            read.path == operations.create.path && read.among.is_empty() && read.query.is_empty()
+            let mut query = read.query.values().map(Argument::attribute);
+            read.path == operations.create.path
+                && read.among.is_empty()
+                && query.all(|name| name.is_some_and(|name| self.is_optional_scope(name)))
         });
         matches!(self.resource.on_destroy, OnDestroy::Reset(_))
             || is_in_place
@@ -384,11 +392,14 @@ pub fn arguments(attributes: &AttributeMap, depth: usize) -> Vec<(String, &Attri
 
 /// The import ID of the object with this state.
 pub fn import_id(resource: &Resource, state: &Json) -> String {
-    let import = resource
-        .import_formats()
-        .into_iter()
-        .next()
-        .unwrap_or_else(|| "singleton".to_owned());
+    let formats = resource.import_formats();
+    let has_scope = |format: &&String| {
+        let mut names = values::placeholders(format);
+        names.any(|name| is_optional_scope(resource, name))
+            && values::placeholders(format).all(|name| !body::get(state, name).is_null())
+    };
+    let format = formats.iter().find(has_scope).or(formats.first());
+    let import = format.map_or_else(|| "singleton".to_owned(), String::clone);
     tfsdk_acceptance::Case {
         import,
         ..Default::default()

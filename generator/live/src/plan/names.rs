@@ -62,6 +62,7 @@ pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) 
             && choices(one).is_none()
             && !has_format
             && !is_parent
+            && !super::is_optional_scope(resource, path)
             && !references.contains_key(crate::body::root(path))
             && !references.contains_key(path)
     });

@@ -103,6 +103,7 @@ impl<'a> Planner<'a> {
         plan.name = names::attribute(resource, &plan.references);
         references::vary_placeholders(&mut plan);
         plan.untried = self.untried(&plan);
+        plan.untried.extend(plan.untried_scopes(self.model));
         plan.references
             .retain(|path, _| !plan.untried.contains_key(path));
         Some(plan)
@@ -371,6 +372,7 @@ fn mapped_examples(plan: &TestPlan) -> Vec<(String, Json)> {
             && Some(&path) != name.as_ref()
             && !(plan.is_key(&path)
                 || plan.is_reference(&path)
+                || plan.is_optional_scope(&path)
                 || plan.is_surely_reference(&path, one))
             && !(values::may_address(&path, one) || values::is_command(&path));
         let value = is_usable.then(|| values::documented(&path, one))??;

@@ -162,6 +162,7 @@ fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> b
     has_plain_members
         && !is_given
         && !selects_others
+        && !test_plan.is_optional_scope(path)
         && !attribute.write_only
         && attribute.deprecated.is_empty()
         && attribute.sent != Sent::Never

@@ -121,6 +121,7 @@ impl Sampler<'_> {
                 && !self.adjustments.added.iter().any(|own| own == name);
             !test_plan.references.contains_key(name)
                 && !test_plan.provided.contains(name)
+                && !test_plan.is_optional_scope(name)
                 && !is_defaulted
         });
         overrides::remove_given(&mut attributes, given);
@@ -225,7 +226,7 @@ impl Sampler<'_> {
                 && given.get(name).is_none()
                 && !test_plan.provided.contains(*name)
                 && test_plan.untried.contains_key(*name)
-                && test_plan.is_surely_reference(name, one)
+                && (test_plan.is_surely_reference(name, one) || test_plan.is_optional_scope(name))
         });
         lacking.map(|(name, _)| name.clone()).collect()
     }

@@ -3,7 +3,7 @@
 
 use crate::fixture::{self, Fixture, Instance};
 use crate::plan::{Adjustments, is_harmless};
-use crate::server::{Exchange, Object, Parameters, Route, decoded};
+use crate::server::{Exchange, Object, Parameters, Route, Scope, Takes, decoded};
 use crate::{body, table};
 use gen_search::{BODY, Call, Creation, Family, PATH, Proof, QUERY, Response, Sample, tree};
 use serde_json::{Value as Json, json};
@@ -127,7 +127,9 @@ impl<'a> Host<'a> {
             .and_then(|key| gen_model::naming::attribute(&key.name).ok());
         // The trailing `_` keeps the name apart from those of the parents' parameters.
         let name = format!("{}_", name.unwrap_or_else(|| "id".to_owned()));
-        let route = self.base.to_call(call, &name);
+        let mut route = self.base.to_call(call, &name);
+        let documented = &self.fixture.analysis.api.operations[call.operation.index];
+        route.takes = Takes::of_documented(documented, &self.fixture.test_plan.resource);
         let value = call.key().and_then(|key| tree::text(&key.value));
         (
             route,
@@ -135,12 +137,32 @@ impl<'a> Host<'a> {
         )
     }
 
-    async fn send(&self, request: Option<HttpRequest>) -> Response {
+    /// The scope of the latest object.
+    fn scope(&self) -> Scope {
+        let scope = |instance| self.fixture.scope(self.fixture.test_plan, instance);
+        self.instances.last().map(scope).unwrap_or_default()
+    }
+
+    /// The request for `call`. An optional scope never takes the key, even if it is named like one.
+    fn request(&self, call: &Call) -> Result<HttpRequest, String> {
+        let (route, id) = self.route(call);
+        if let Some((steps, _)) = &call.key
+            && steps[0] == QUERY
+            && let Some(name) = route.takes.attribute_in_query(&steps[1])
+            && self.fixture.test_plan.is_optional_scope(name)
+        {
+            return Err("its key cannot be a scope".to_owned());
+        }
+        let request = route.request(&id, &self.scope());
+        request.ok_or_else(|| "its key cannot be part of a path".to_owned())
+    }
+
+    async fn send(&self, request: Result<HttpRequest, String>) -> Response {
         let server = &self.fixture.context.server;
         server.take_traffic();
         let sent = match request {
-            Some(request) => server.send(&request).await,
-            None => Err("its key cannot be part of a path".to_owned()),
+            Ok(request) => server.send(&request).await,
+            Err(why) => Err(why),
         };
         sent.map_or_else(
             |why| Response::new(0, Default::default(), why.into()),
@@ -200,7 +222,7 @@ impl<'a> Host<'a> {
                 });
             });
         }
-        self.send(route.request(&id)).await
+        self.send(self.request(call)).await
     }
 }
 
@@ -237,7 +259,7 @@ impl gen_search::Server for Host<'_> {
             &self.fixture.context.server,
             self.instances.last().cloned().unwrap_or_default(),
         );
-        let mut intent = fixture::intent(self.fixture.test_plan, &instance);
+        let mut intent = fixture::intent(self.fixture.test_plan, &instance, self.scope());
         intent.object.is_read_guessed = self.is_assumed;
         // A read without a key is not that of a new object.
         if intent.object.is_singleton() && !self.fixture.test_plan.is_singleton() {
@@ -254,7 +276,7 @@ impl gen_search::Server for Host<'_> {
         self.note_changes(call);
         server.learn_secrets(&call.request);
         server.expect_create(Some(intent));
-        let mut request = self.route(call).0.request(&Parameters::new());
+        let mut request = self.request(call);
         request
             .iter_mut()
             .for_each(|request| request.headers.clone_from(&self.headers));
@@ -275,10 +297,8 @@ impl gen_search::Server for Host<'_> {
     }
 
     async fn read(&mut self, call: &Call) -> Response {
-        let (route, id) = self.route(call);
-        let request = route.request(&id);
-        self.fixture.context.server.allow_read(route);
-        self.send(request).await
+        self.fixture.context.server.allow_read(self.route(call).0);
+        self.send(self.request(call)).await
     }
 
     async fn update(&mut self, call: &Call, proof: &Proof) -> Response {

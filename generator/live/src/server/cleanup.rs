@@ -46,10 +46,8 @@ impl Object {
         let deletes = self.delete.iter().filter(|route| {
             route.path.trim_end_matches('/').ends_with('}') && route.path != self.create.path
         });
-        let requests = deletes.filter_map(|route| route.request(self.ids.last()?));
-        self.paths()
-            .chain(requests.map(|request| request.path))
-            .collect()
+        let paths = deletes.filter_map(|route| route.path_of(self.ids.last()?));
+        self.paths().chain(paths).collect()
     }
 
     /// Whether nothing rules out that an element of the list is this object.

@@ -43,6 +43,8 @@ pub fn identity(resource: &Resource) -> Vec<String> {
         .chain(state.identity.clone())
         .collect();
     all.extend(in_formats.map(str::to_owned).chain(resource.import.clone()));
+    // The last one is the id, also in a resource that has no other source for it than its requests.
+    all.sort_by_key(|name| !crate::plan::is_optional_scope(resource, name));
     all
 }
 

@@ -120,7 +120,7 @@ impl Server {
     }
 
     pub(super) async fn read_raw(&self, object: &Object, id: &Parameters) -> Option<Exchange> {
-        let request = object.read.as_ref()?.request(id)?;
+        let request = object.read.as_ref()?.request(id, &object.scope)?;
         self.fetch(&request).await
     }
 
@@ -279,7 +279,8 @@ impl Server {
 
     /// Pages through the collection until the object appears. Returns the elements, and whether they are all.
     pub async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
-        let mut request = object.list.as_ref()?.request(object.id())?;
+        let route = object.list.as_ref()?;
+        let mut request = route.request(object.id(), &object.scope)?;
         if request.method != tfsdk_rest::declaration::Method::Get && request.body.is_empty() {
             request.body = object.search.as_deref().unwrap_or("{}").into();
         }
@@ -348,6 +349,8 @@ impl Server {
                         .collect()
                 }
             };
+            // The link to the next page may have only the cursor.
+            route.takes.add_to(&mut request, &object.scope)?;
         }
         Some((all, false))
     }

@@ -4,7 +4,7 @@
 //! which asks `vacancy` whether the name is free, and any other write to `ownership`. That decides by the evidence in
 //! `object`: its *marker* (a unique text in its values), the `existing_objects` before it, and its `history`. `locate`
 //! finds objects, `journal` persists them, and `cleanup` deletes them, also their `copies` and what a `failed_create`
-//! has left.
+//! has left. Each request of the test's own is built by a `route`, which adds the object's `scope`.
 
 mod access;
 mod cleanup;
@@ -28,6 +28,7 @@ mod reroute;
 mod restore;
 mod reuse;
 mod route;
+mod scope;
 mod secrets;
 mod vacancy;
 
@@ -38,6 +39,7 @@ pub use journal::{Journal, Store};
 pub use locate::Lookup;
 pub use object::{Object, Stage};
 pub use route::{Parameters, Route, split_link};
+pub use scope::{Scope, Takes};
 pub use secrets::MASK;
 
 use async_trait::async_trait;
@@ -100,6 +102,8 @@ struct Worker {
     creating: Option<usize>,
     /// The object whose update or delete is in flight.
     target: Option<ownership::Target>,
+    /// The object that the latest write was for.
+    written: Option<usize>,
     /// The object and id that the latest exchange has proven.
     proof: Option<(usize, Parameters)>,
     /// Operations that read although their method is not `GET`.
@@ -347,6 +351,7 @@ impl Server {
         self.count()?;
         let write_lock = self.lock_for_write(request).await;
         Box::pin(self.authorise(request)).await?;
+        self.note_written();
         self.worker().write_lock = write_lock;
         self.worker().latest = None;
         Ok(())

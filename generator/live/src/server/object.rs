@@ -8,6 +8,7 @@ use super::history::History;
 use super::keys::is_id;
 use super::restore::Original;
 use super::route::{Parameters, Route};
+use super::scope::Scope;
 use crate::body::{self, members};
 use crate::marks::{has_mark, is_mark, is_marked};
 use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete, Told};
@@ -41,6 +42,8 @@ pub struct Object {
     pub created_at: String,
     /// The parameters of that request.
     pub parents: Parameters,
+    #[serde(default, skip_serializing_if = "Scope::is_empty")]
+    pub scope: Scope,
     /// The parameters under which it has been recognised, the latest last.
     pub ids: Vec<Parameters>,
     pub create: Route,
@@ -154,6 +157,7 @@ impl Object {
             name: None,
             created_at: String::new(),
             parents: Parameters::new(),
+            scope: Scope::default(),
             ids: Vec::new(),
             create: Route::to_create(resource),
             read: direct.into_iter().next().map(route),
@@ -218,11 +222,8 @@ impl Object {
 
     /// The paths at which it has been read.
     pub fn paths(&self) -> impl Iterator<Item = String> {
-        let requests = self
-            .ids
-            .iter()
-            .filter_map(|id| self.read.as_ref()?.request(id));
-        requests.map(|request| request.path)
+        let ids = self.ids.iter();
+        ids.filter_map(|id| self.read.as_ref()?.path_of(id))
     }
 
     /// Whether it may still exist.
@@ -464,7 +465,7 @@ impl Object {
                 && delete.path.ends_with('}');
         let created = self.creation.as_ref().map_or(&Json::Null, |one| &one.sent);
         delete
-            .request_like(id, created)
+            .request_like(id, &self.scope, created)
             .filter(|_| is_specific && self.stage != Stage::Borrowed)
     }
 }

@@ -2,7 +2,7 @@
 //! have since been found to work.
 
 use super::{Object, Server, Stage};
-use gen_model::model::Resource;
+use gen_model::model::{Provider, Resource};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -48,6 +48,27 @@ impl Server {
             if self.reroute(index) {
                 // An object that remains is tried again, and reported, at the end of the run.
                 let _ = self.remove_by_its_routes(index, Duration::ZERO).await;
+            }
+        }
+    }
+
+    /// Gives the objects of a journal the constant headers of their operations, such as the API's version.
+    pub fn restore_headers(&self, model: &Provider) {
+        for object in &mut self.state().objects {
+            let Some(resource) = model.resources.get(&object.type_name) else {
+                continue;
+            };
+            let modelled = Object::new(&object.type_name, resource, &object.marker);
+            for (own, route) in [
+                (&mut object.read, &modelled.read),
+                (&mut object.list, &modelled.list),
+                (&mut object.delete, &modelled.delete),
+            ] {
+                // A search has sent the headers of the create.
+                let route = route.as_ref().filter(|_| !object.is_searched);
+                if let Some(own) = own {
+                    own.restore_headers(route.unwrap_or(&modelled.create));
+                }
             }
         }
     }

@@ -4,7 +4,9 @@
 use super::exchange::decoded;
 use super::form;
 use super::keys::{self, BodyKey};
+use super::scope::{Scope, Takes};
 use crate::body::{is_name_step, is_opaque};
+use crate::plan::is_optional_scope;
 use gen_model::model::{self, Argument, Operation, Presence, Resource};
 use gen_search::{BODY, Call, PATH, QUERY, tree};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -39,6 +41,8 @@ pub struct Route {
     /// The attributes of the query and the body that an object may lack.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     optional: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "Takes::is_empty")]
+    pub takes: Takes,
     /// Not journaled, because a mapping may put a credential there.
     #[serde(skip)]
     headers: Vec<(String, String)>,
@@ -89,6 +93,7 @@ impl Route {
             template: keys::template(operation),
             body_keys: BTreeMap::new(),
             optional: BTreeSet::new(),
+            takes: Takes::of(operation),
             headers: headers.collect(),
             server: operation.server.clone(),
             signing: operation.signing.clone(),
@@ -127,6 +132,7 @@ impl Route {
         let parents = parents(resource);
         let mut route = Self::with_keys(operation, resource, &parents, &parents);
         route.optional.extend(parents);
+        route.takes = Takes::of_list(operation, resource);
         route
     }
 
@@ -149,8 +155,9 @@ impl Route {
         route.body_keys = body_keys;
         let is_optional = |name: &&String| {
             let attribute = resource.attributes.find(name);
-            Some(*name) != in_query.last()
-                && attribute.is_some_and(|one| one.presence == Presence::Optional)
+            is_optional_scope(resource, name)
+                || Some(*name) != in_query.last()
+                    && attribute.is_some_and(|one| one.presence == Presence::Optional)
         };
         route.optional = in_query.iter().filter(is_optional).cloned().collect();
         route
@@ -209,6 +216,13 @@ impl Route {
             headers: self.headers.iter().cloned().chain(media_type).collect(),
             envelope: String::new(),
             ..self.clone()
+        }
+    }
+
+    /// Takes the constant headers of `model`, the same operation, which a journal lacks.
+    pub(super) fn restore_headers(&mut self, model: &Self) {
+        if self.headers.is_empty() {
+            self.headers.clone_from(&model.headers);
         }
     }
 
@@ -297,12 +311,17 @@ impl Route {
     }
 
     /// `None` if a parameter is missing, or would lead to another path.
-    pub fn request(&self, parameters: &Parameters) -> Option<HttpRequest> {
-        self.request_like(parameters, &Json::Null)
+    pub fn request(&self, parameters: &Parameters, scope: &Scope) -> Option<HttpRequest> {
+        self.request_like(parameters, scope, &Json::Null)
+    }
+
+    /// The path of [`Self::request`].
+    pub fn path_of(&self, parameters: &Parameters) -> Option<String> {
+        Some(self.request(parameters, &Scope::default())?.path)
     }
 
     /// Like [`Self::request`]. The other attributes of a fixed body take their values from the body `example`.
-    pub fn request_like(&self, parameters: &Parameters, example: &Json) -> Option<HttpRequest> {
+    pub fn request_like(&self, parameters: &Parameters, scope: &Scope, example: &Json) -> Option<HttpRequest> {
         if !self
             .attributes()
             .iter()
@@ -339,7 +358,7 @@ impl Route {
         let leak = |names: &Vec<String>| {
             &*Vec::from_iter(names.iter().map(|one| &*one.clone().leak())).leak()
         };
-        Some(HttpRequest {
+        let mut request = HttpRequest {
             method: method(self.method),
             path: pieces.collect::<Option<_>>()?,
             is_from_host: false,
@@ -348,7 +367,9 @@ impl Route {
             body: self.body(parameters, example),
             server: self.server.clone(),
             signing: Vec::from_iter(self.signing.iter().map(leak)).leak(),
-        })
+        };
+        self.takes.add_to(&mut request, scope)?;
+        Some(request)
     }
 
     fn body(&self, parameters: &Parameters, example: &Json) -> Vec<u8> {
@@ -407,7 +428,7 @@ fn method(method: model::Method) -> Method {
     }
 }
 
-fn encoded(text: &str) -> String {
+pub(super) fn encoded(text: &str) -> String {
     utf8_percent_encode(text, RESERVED).to_string()
 }
 

@@ -2,7 +2,7 @@
 //! model's names where it can.
 
 use super::Lines;
-use crate::server::{Parameters, Route};
+use crate::server::{Parameters, Route, Scope};
 use gen_model::model::{Operation, Presence, Resource};
 use gen_search::{Entries, Key, Step, Structure, tree};
 use tfsdk_conventions::fold;
@@ -52,7 +52,7 @@ pub(super) fn key_attribute(
     let value = tree::text(&step.call.key()?.value)?;
     let route = Route::to_object(modelled, resource);
     let own = Parameters::from([("key".to_owned(), value.clone())]);
-    let found = route.matches(&route.to_call(&step.call, "key").request(&own)?)?;
+    let found = route.matches(&route.to_call(&step.call, "key").request(&own, &Scope::default())?)?;
     found
         .into_iter()
         .find(|(_, one)| *one == value)
