@@ -116,3 +116,55 @@ fn out_sees_the_files_that_terraform_and_opentofu_read() {
     project.json(INSTALL);
     assert_has(&project.read("versions.tf"), &["acme/acme"]);
 }
+
+/// The mapping version under which each command that prints a model or a mapping works.
+fn versions(project: &Project) -> Vec<String> {
+    let commands = ["model", "init --print", "provider --print --sdk 0.1"];
+    let version = |command| {
+        let text = project.text(command);
+        let mut values = text.lines().filter_map(|line| {
+            let line = line.strip_prefix("mapping_").unwrap_or(line);
+            line.strip_prefix("version: ")?.split(' ').next()
+        });
+        values
+            .find(|value| value.len() == 1)
+            .unwrap_or("none")
+            .to_owned()
+    };
+    commands.map(version).into()
+}
+
+#[test]
+fn without_a_mapping_every_command_takes_the_version_of_the_install() {
+    for (out, registry) in [
+        ("versions.tf", "acme/acme"),
+        ("versions.tf", "tf.example/team/acme"),
+        ("infra/prod/versions.tf", "acme/acme"),
+    ] {
+        let project = project("integer");
+        std::fs::create_dir_all(project.0.path().join("infra/prod")).unwrap();
+        assert_eq!(versions(&project), ["5"; 3]);
+        let mapping = format!("version: 4\nprovider: {{registry: {registry}}}");
+        project.write("mapping.yaml", &mapping);
+        project.json(&format!("install --mirror mirror --out {out}"));
+        std::fs::remove_file(project.0.path().join("mapping.yaml")).unwrap();
+        assert_eq!(versions(&project), ["4"; 3], "{out} {registry}");
+        project.write("mapping.yaml", "version: 3");
+        assert_eq!(project.json("model")["mapping_version"], 3);
+    }
+}
+
+#[test]
+fn a_first_install_takes_the_version_of_the_crate_and_a_later_one_its_own() {
+    let project = project("integer");
+    let generate = |version: u8| {
+        project.write("mapping.yaml", &format!("version: {version}"));
+        project.text("provider --sdk 0.1 --no-lock");
+        project.write("mapping.yaml", "generate: {docs: false}");
+    };
+    for version in [3, 4] {
+        generate(version);
+        project.json(INSTALL);
+        assert_has(&project.read(LOCK), &["mapping_version: 3"]);
+    }
+}

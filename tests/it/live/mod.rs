@@ -19,6 +19,7 @@ mod report;
 mod rounds;
 mod safety;
 mod samples;
+mod scopes;
 mod search;
 pub(crate) mod shop;
 mod stale;

@@ -42,8 +42,8 @@ impl Experiment<'_> {
             .as_ref()
             .filter(|one| one.method == Method::Get)?;
         let object = server.object(self.subject.index);
-        let request =
-            crate::server::Route::to_list(list, &self.test_plan.resource).request(object.id(), &object.scope)?;
+        let request = crate::server::Route::to_list(list, &self.test_plan.resource)
+            .request(object.id(), &object.scope)?;
         let page = server
             .send(&request)
             .await

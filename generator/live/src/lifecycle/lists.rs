@@ -72,15 +72,10 @@ impl Lifecycle<'_> {
         for (name, own) in required
             .clone()
             .chain(source.read.among.values())
-            .chain(
-                source
-                    .arguments
-                    .keys()
-                    .filter(|name| {
-                        source.lookup != Lookup::One && self.names_parent(name)
-                            || self.test_plan.is_optional_scope(name)
-                    }),
-            )
+            .chain(source.arguments.keys().filter(|name| {
+                source.lookup != Lookup::One && self.names_parent(name)
+                    || self.test_plan.is_optional_scope(name)
+            }))
             .map(|name| (name, name))
             .chain(in_path)
             .chain(in_request)

@@ -321,7 +321,12 @@ impl Route {
     }
 
     /// Like [`Self::request`]. The other attributes of a fixed body take their values from the body `example`.
-    pub fn request_like(&self, parameters: &Parameters, scope: &Scope, example: &Json) -> Option<HttpRequest> {
+    pub fn request_like(
+        &self,
+        parameters: &Parameters,
+        scope: &Scope,
+        example: &Json,
+    ) -> Option<HttpRequest> {
         if !self
             .attributes()
             .iter()

@@ -105,7 +105,8 @@ impl Takes {
     /// Those of an operation that the model may lack, such as the read of a task: each parameter that it has in common
     /// with the resource's operations. Only a required one takes their constant.
     pub fn of_documented(documented: &openapi::Operation, resource: &Resource) -> Self {
-        let known = Vec::from_iter(operations(resource).map(|one| (one, Self::of_list(one, resource))));
+        let known =
+            Vec::from_iter(operations(resource).map(|one| (one, Self::of_list(one, resource))));
         let mut takes = Self::default();
         for parameter in &documented.parameters {
             let name = &parameter.name;
@@ -117,7 +118,9 @@ impl Takes {
             let (place, argument) = match parameter.location {
                 Location::Query => (
                     &mut takes.query,
-                    known.find_map(|(operation, own)| own.query.get(name).cloned().or_else(|| constant(operation))),
+                    known.find_map(|(operation, own)| {
+                        own.query.get(name).cloned().or_else(|| constant(operation))
+                    }),
                 ),
                 Location::Header => (
                     &mut takes.headers,
@@ -180,7 +183,9 @@ impl Server {
     /// The scope of the worker's latest write, in which its task is polled.
     pub fn written_scope(&self) -> Scope {
         let index = self.worker().written;
-        index.map(|index| self.object(index).scope).unwrap_or_default()
+        index
+            .map(|index| self.object(index).scope)
+            .unwrap_or_default()
     }
 }
 

@@ -157,7 +157,9 @@ fn differs(problem: &Problem, input: &InputArguments) -> u8 {
 fn history(arguments: &Arguments) -> Result<History, Problem> {
     let out = arguments.out.as_deref();
     let beside_out = out.and_then(Path::parent).map(Path::to_owned);
-    let folders = beside_out.into_iter().chain(project::folders(&arguments.input));
+    let folders = beside_out
+        .into_iter()
+        .chain(project::folders(&arguments.input));
     Ok(History {
         folders: folders.collect(),
         mirror: Mirror::at(arguments.mirror.as_deref())?,

@@ -52,7 +52,11 @@ pub(super) fn key_attribute(
     let value = tree::text(&step.call.key()?.value)?;
     let route = Route::to_object(modelled, resource);
     let own = Parameters::from([("key".to_owned(), value.clone())]);
-    let found = route.matches(&route.to_call(&step.call, "key").request(&own, &Scope::default())?)?;
+    let found = route.matches(
+        &route
+            .to_call(&step.call, "key")
+            .request(&own, &Scope::default())?,
+    )?;
     found
         .into_iter()
         .find(|(_, one)| *one == value)
