@@ -54,6 +54,28 @@ const COMMANDS: [&str; 3] = [PROVIDER, "coverage", "test"];
 const PROVIDER: &str = "provider --print --sdk 0.1";
 const MOST_FOR_COMMANDS: f64 = 12.0;
 
+/// Objects with many properties, on which each of [`DRAFTING`] is measured.
+const WIDE: [Kind; 5] = [
+    ("optional properties", 500, |count| {
+        one(wide(count, "", plain))
+    }),
+    ("described properties", 500, |count| {
+        one(wide(count, "", described))
+    }),
+    ("properties of a nested object", 500, |count| {
+        one(nested(&wide(count, "", described)))
+    }),
+    ("properties that responses rename", 500, |count| {
+        separate(&wide(count, "", plain), &wide(count, "Out", plain))
+    }),
+    ("properties that responses nest", 500, |count| {
+        let sent = wide(count, "", plain);
+        separate(&sent, &nested(&sent))
+    }),
+];
+const DRAFTING: [&str; 4] = [PROVIDER, "coverage", "model", "init --print"];
+const MOST_FOR_WIDE: f64 = 20.0;
+
 /// Measures all kinds.
 ///
 /// # Errors
@@ -73,6 +95,14 @@ pub fn measure(root: &Path) -> Result<()> {
         });
         if growth(root, &generator, command, kind)? > MOST_FOR_COMMANDS {
             wrong.push(command);
+        }
+    }
+    for command in DRAFTING {
+        println!("gen {command}");
+        for kind in WIDE {
+            if growth(root, &generator, command, kind)? > MOST_FOR_WIDE {
+                wrong.push(kind.0);
+            }
         }
     }
     ensure!(wrong.is_empty(), "growing too fast: {}", wrong.join(", "));
@@ -190,6 +220,36 @@ fn object(count: usize) -> Json {
     let names: Vec<String> = (0..count).map(|number| format!("p{number}")).collect();
     let all = properties(count, |_| json!({"type": "string"}));
     json!({"type": "object", "properties": all, "required": names})
+}
+
+fn plain(_: usize) -> Json {
+    json!({"type": "string"})
+}
+
+/// Every other one is read-only.
+fn described(number: usize) -> Json {
+    let description = format!("Setting {number} of the thing.");
+    json!({"type": "string", "description": description, "readOnly": number.is_multiple_of(2)})
+}
+
+fn wide(count: usize, suffix: &str, of: fn(usize) -> Json) -> Json {
+    let own = (0..count).map(|number| (format!("p{number}{suffix}"), of(number)));
+    let mut schema = json!({"type": "object", "properties": Map::from_iter(own)});
+    schema["properties"]["id"] = json!({"type": "string", "readOnly": true});
+    schema
+}
+
+fn nested(inner: &Json) -> Json {
+    json!({"type": "object", "properties": {"id": {"type": "string"}, "spec": inner}})
+}
+
+/// A document of one resource, whose requests have a schema of their own.
+fn separate(request: &Json, response: &Json) -> Json {
+    let mut document = one(response.clone());
+    for (path, method) in [("/things", "post"), ("/things/{id}", "put")] {
+        document["paths"][path][method]["requestBody"] = content(request);
+    }
+    document
 }
 
 /// Half of the names are those of no property.

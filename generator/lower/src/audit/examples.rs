@@ -9,6 +9,7 @@ use crate::fit::{Role, is_described};
 use crate::model::{self, Attribute, AttributeMap, Literal, Presence};
 use crate::openapi::Api;
 use crate::source::Tree;
+use std::collections::BTreeMap;
 use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -123,6 +124,13 @@ impl Mismatches {
         if takes_any || !is_described(body) {
             return;
         }
+        let mut by_property = BTreeMap::<_, Vec<&Attribute>>::new();
+        for attribute in all.into_iter().filter(|one| !one.inline) {
+            by_property
+                .entry(attribute.request_property())
+                .or_default()
+                .push(attribute);
+        }
         for (name, value) in example
             .members()
             .iter()
@@ -130,10 +138,7 @@ impl Mismatches {
         {
             let path = format!("{prefix}{name}");
             let place = body.at(api, pointer("").child(name).as_str());
-            let own = all
-                .iter()
-                .filter(|one| !one.inline && one.request_property() == **name);
-            let own = Vec::from_iter(own.copied());
+            let own = by_property.get(&**name).map_or(&[][..], Vec::as_slice);
             let senders = Vec::from_iter(own.iter().copied().filter(|one| is_sent(one)));
             let is_servers = words::is_servers_value(name)
                 || own

@@ -160,7 +160,8 @@ fn is_sent_back(attribute: &Attribute) -> bool {
 /// The schema requires a property that it does not describe, so no attribute sends it.
 fn undescribed(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
     let body = step.request(subject.api);
-    let Shape::Object(object) = &body.schemas.first()?.shape else {
+    let schema = body.schemas.first()?;
+    let Shape::Object(object) = &schema.shape else {
         return None;
     };
     if !step.call.sends_full_object()
@@ -172,7 +173,7 @@ fn undescribed(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
     }
     let is_unknown = |name: &&String| {
         let mut attributes = subject.resource.attributes.values();
-        object.properties.iter().all(|one| one.name != **name)
+        schema.property(name).is_none()
             && !words::is_servers_value(name)
             && !attributes.any(|one| is_sent(one) && one.request_property() == **name)
     };

@@ -9,6 +9,7 @@ use crate::lexicon::{has_phrase, writes};
 use crate::model;
 use crate::naming::{fold, singular};
 use crate::openapi::{Location, Method, Operation};
+use std::collections::{BTreeMap, BTreeSet};
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     if let Some(finding) = unused(subject).or_else(|| repeatable_create(subject)) {
@@ -17,10 +18,11 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let replacing = subject.members.iter().filter(|one| {
         one.outer.is_empty() && one.attribute.replaces && !one.attribute.has_mapped("replace")
     });
+    let update_only = update_only(subject);
     replacing
         .filter_map(|one| {
             own_operation(subject, one)
-                .or_else(|| respelled(subject, one))
+                .or_else(|| respelled(subject, one, &update_only))
                 .or_else(|| option(subject, one))
         })
         .collect()
@@ -67,6 +69,7 @@ fn taken_by<'a>(subject: &Subject<'a>, operation: &Operation) -> Vec<&'a str> {
             .parameters_in(Location::Query)
             .map(|one| one.name.clone()),
     );
+    let properties = BTreeSet::from_iter(properties);
     let taken = subject.members.iter().filter(|one| {
         one.outer.is_empty()
             && one.attribute.replaces
@@ -173,19 +176,34 @@ fn option(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
     ))
 }
 
+/// Arguments by the [`stem`] of their name.
+type ByStem<'a> = BTreeMap<String, Vec<&'a Member<'a>>>;
+
+fn update_only<'a>(subject: &'a Subject<'a>) -> ByStem<'a> {
+    let mut all = ByStem::new();
+    for argument in subject.arguments() {
+        if argument.attribute.sent == model::Sent::OnUpdate {
+            all.entry(stem(argument.name)).or_default().push(argument);
+        }
+    }
+    all
+}
+
+fn stem(name: &str) -> String {
+    let bare = name.trim_start_matches("is_").trim_start_matches("new_");
+    fold(bare.trim_end_matches("_id"))
+}
+
 /// The update takes the same value under another name, which has become a second argument.
-fn respelled(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
+fn respelled(
+    subject: &Subject<'_>,
+    argument: &Member<'_>,
+    update_only: &ByStem<'_>,
+) -> Option<Finding> {
     let update = subject.step(Role::Update)?.documented;
-    let stem = |name: &str| {
-        let bare = name.trim_start_matches("is_").trim_start_matches("new_");
-        fold(bare.trim_end_matches("_id"))
-    };
-    let twin = subject.arguments().find(|one| {
-        one.attribute.sent == model::Sent::OnUpdate
-            && one.name != argument.name
-            && one.attribute.kind == argument.attribute.kind
-            && stem(one.name) == stem(argument.name)
-    })?;
+    let mut alike = update_only.get(&stem(argument.name))?.iter();
+    let twin = alike
+        .find(|one| one.name != argument.name && one.attribute.kind == argument.attribute.kind)?;
     let address = &argument.address;
     let message = format!(
         "a change of `{address}` replaces the object, although `{}` takes it as the second argument `{}`",

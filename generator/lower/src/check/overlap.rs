@@ -2,6 +2,8 @@
 
 use super::findings::Findings;
 use crate::model::{AttributeMap, Presence, Sent};
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
 
 pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findings) {
     let sent = || {
@@ -9,6 +11,15 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findi
             one.presence != Presence::Computed && one.sent != Sent::Never && !one.inline
         })
     };
+    let by_path = LazyCell::new(|| {
+        let mut all = BTreeMap::<_, Vec<_>>::new();
+        for (name, attribute) in sent() {
+            all.entry(attribute.request_path())
+                .or_default()
+                .push((name, attribute));
+        }
+        all
+    });
     for (name, moved) in
         sent().filter(|(_, one)| one.wire.starts_with('/') || !one.sent_at.is_empty())
     {
@@ -19,12 +30,11 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findi
                 (Sent::OnCreate, Sent::OnUpdate) | (Sent::OnUpdate, Sent::OnCreate)
             )
         };
-        let around = sent().find(|(other, one)| {
-            *other != name
-                && !is_in_other_request(one.sent)
-                && path.starts_with(&one.request_path())
-        });
-        if let Some((other, _)) = around {
+        let around = (0..=path.len()).filter_map(|end| by_path.get(&path[..end]));
+        let around = around
+            .flatten()
+            .filter(|(other, one)| *other != name && !is_in_other_request(one.sent));
+        if let Some(other) = around.map(|(other, _)| other).min() {
             let word = if moved.sent_at.is_empty() {
                 "from"
             } else {

@@ -155,12 +155,27 @@ fn locate(analysis: &Analysis, all: &mut [Question]) {
     sources.locate_all(&Vec::from_iter(
         positions.map(|position| (position, source::Place::Key)),
     ));
+    let mut by_file = BTreeMap::<usize, BTreeMap<usize, Vec<&mut Question>>>::new();
     for question in all {
         if let Some(position) = &question.position {
             let (file, bytes) = sources.locate(position, source::Place::Key);
-            let file = sources.file(file);
-            let (line, column) = line_and_column(&file.text, bytes.start);
-            question.document = format!("{}:{line}:{column}", file.path.display());
+            let by_offset = by_file.entry(file).or_default();
+            by_offset.entry(bytes.start).or_default().push(question);
+        }
+    }
+    for (file, by_offset) in by_file {
+        let file = sources.file(file);
+        // Counting goes on from the previous question, so each file is read once.
+        let (mut previous, mut line, mut column) = (0, 1, 1);
+        for (offset, questions) in by_offset {
+            (line, column) = match line_and_column(&file.text[previous..], offset - previous) {
+                (1, columns) => (line, column + columns - 1),
+                (lines, column) => (line + lines - 1, column),
+            };
+            previous = offset;
+            for question in questions {
+                question.document = format!("{}:{line}:{column}", file.path.display());
+            }
         }
     }
 }

@@ -3,24 +3,26 @@
 
 use super::{BODY, Family, Input, Operation, PATH};
 use gen_model::naming::Verb;
+use std::collections::BTreeSet;
 
 impl Family {
     /// Finds the create's input whose value `input` repeats: the path parameter at the same position, or else an input
     /// of the same name.
     pub(crate) fn source_of(&self, operation: &Operation, input: &Input) -> Option<&Input> {
         let path_before = |operation: &Operation, one: &Input| {
+            if !one.is_in(PATH) {
+                return None;
+            }
             let (start, _) = operation
                 .path
                 .split_once(&format!("{{{}}}", one.steps[1]))?;
-            let fixed: String = start.split(['{', '}']).step_by(2).collect();
-            Some(fixed).filter(|_| one.is_in(PATH))
+            Some(String::from_iter(start.split(['{', '}']).step_by(2)))
         };
-        let all = self.create.inputs.iter();
-        let place = path_before(operation, input);
-        let aligned = all
-            .clone()
-            .find(|one| place.is_some() && path_before(&self.create, one) == place);
-        let named = all.filter(|one| one.name == input.name);
+        let aligned = path_before(operation, input).and_then(|place| {
+            let mut all = self.create.inputs.iter();
+            all.find(|one| path_before(&self.create, one).as_ref() == Some(&place))
+        });
+        let named = self.create.named(&input.name);
         aligned.or(named.min_by_key(|one| !one.is_required))
     }
 
@@ -40,14 +42,14 @@ impl Family {
     /// The inputs that may take the object's key, the likeliest first.
     pub(crate) fn key_inputs<'a>(&self, operation: &'a Operation) -> Vec<&'a Input> {
         let unsupplied = self.unsupplied_inputs(operation);
-        let is_unsupplied = |one: &Input| unsupplied.iter().any(|other| other.steps == one.steps);
+        let places = BTreeSet::from_iter(unsupplied.iter().map(|one| &one.steps));
+        let is_unsupplied = |one: &Input| places.contains(&one.steps);
         let mut all = Vec::from_iter(&operation.inputs);
         all.retain(|one| self.may_take_key(operation, one, is_unsupplied(one)));
         // An update may take further required values from the object.
-        let needed = unsupplied
-            .iter()
-            .filter(|one| !one.is_in(BODY) || !Self::has_fields(operation));
-        all.retain(|one| needed.clone().all(|other| other.steps == one.steps));
+        let mut needed = unsupplied.clone();
+        needed.retain(|one| !one.is_in(BODY) || !Self::has_fields(operation));
+        all.retain(|one| needed.iter().all(|other| other.steps == one.steps));
         all.sort_by_key(|one| {
             let is_named = self.may_name_key(&one.name);
             (
@@ -86,7 +88,7 @@ impl Family {
         let is_plain =
             operation.wording.verb != Some(Verb::End) && self.extra_words(operation).is_empty();
         let marks_nothing =
-            (self.create.body().chain(operation.body())).all(|one| !one.is_required);
+            || (self.create.body().chain(operation.body())).all(|one| !one.is_required);
         match input.is_required {
             _ if !input.may_be_key() || source.is_some_and(|own| self.is_scope(own)) => false,
             _ if operation.wording.verb == Some(Verb::Read) => input.is_required || is_named,
@@ -94,7 +96,7 @@ impl Family {
             true => {
                 is_plain && (is_unsupplied || !input.is_in(BODY) || !Self::has_fields(operation))
             }
-            false => is_named && marks_nothing && input.is_in(BODY),
+            false => is_named && marks_nothing() && input.is_in(BODY),
         }
     }
 

@@ -134,7 +134,7 @@ impl Family {
     fn update_rank(&self, operation: &Operation) -> Option<u8> {
         let (verb, extra_count) = (operation.wording.verb, self.extra_words(operation).len());
         let own = operation.body().filter(|one| !self.may_name_key(&one.name));
-        let is_shared = |one: &&Input| self.create.body().any(|own| own.name == one.name);
+        let is_shared = |one: &&Input| self.create.has_in_body(&one.name);
         let shared = own.clone().filter(is_shared).count();
         let takes_most =
             shared >= MIN_SHARED_ARGUMENTS && 2 * (shared + 1) > self.create.body().count();
@@ -176,7 +176,7 @@ impl Family {
 
     /// Whether the operation's words suggest an update of the whole object and nothing else.
     pub(crate) fn is_plain_update(&self, operation: &Operation) -> bool {
-        let is_argument = |one: &Input| self.create.body().any(|own| own.name == one.name);
+        let is_argument = |one: &Input| self.create.has_in_body(&one.name);
         let is_at_object = operation.method == Method::Post
             && operation.wording.verb.is_none()
             && operation.wording.last_parameter.is_some()

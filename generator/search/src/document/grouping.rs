@@ -18,6 +18,7 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
         Operation {
             main_object: super::main_object(&inputs),
             has_named_object: false,
+            by_name: super::by_name(&inputs),
             index,
             method: one.method,
             path: one.path.clone(),

@@ -35,6 +35,8 @@ pub struct Operation {
     /// The media type of the request body, if there is one.
     pub media_type: Option<String>,
     pub(crate) inputs: Vec<Input>,
+    /// The positions in `inputs`, by their name.
+    by_name: BTreeMap<String, Vec<usize>>,
     /// The values in its response.
     returned: Vec<Input>,
     wording: Wording,
@@ -89,6 +91,16 @@ impl Operation {
         !self.returned.is_empty()
     }
 
+    /// The inputs with this folded name.
+    fn named(&self, name: &str) -> impl Iterator<Item = &Input> + use<'_> {
+        let positions = self.by_name.get(name).into_iter().flatten();
+        positions.map(|at| &self.inputs[*at])
+    }
+
+    fn has_in_body(&self, name: &str) -> bool {
+        self.named(name).any(|one| one.is_in(BODY))
+    }
+
     pub(crate) fn body(&self) -> impl Iterator<Item = &Input> + Clone {
         self.inputs.iter().filter(|one| one.is_in(BODY))
     }
@@ -112,6 +124,14 @@ impl Operation {
     pub(crate) fn main_object(&self) -> Steps {
         self.main_object.clone()
     }
+}
+
+fn by_name(inputs: &[Input]) -> BTreeMap<String, Vec<usize>> {
+    let mut positions = BTreeMap::<_, Vec<_>>::new();
+    for (at, input) in inputs.iter().enumerate() {
+        positions.entry(input.name.clone()).or_default().push(at);
+    }
+    positions
 }
 
 fn main_object(inputs: &[Input]) -> Steps {

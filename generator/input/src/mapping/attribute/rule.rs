@@ -39,6 +39,12 @@ impl Rule {
         self.attributes.iter().filter(|one| !one.contains('*'))
     }
 
+    /// Whether it may match other attributes than its [`Self::literal_addresses`].
+    #[doc(hidden)]
+    pub fn has_wildcard(&self) -> bool {
+        self.attributes.iter().any(|one| one.contains('*'))
+    }
+
     /// Whether a pattern spells out the attribute's own name.
     pub fn spells_out(&self, address: &str) -> bool {
         let name = address.rsplit('.').next();

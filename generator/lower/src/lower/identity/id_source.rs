@@ -136,12 +136,13 @@ fn returns_part(api: &Api, shapes: &Shapes) -> bool {
         return false;
     };
     let shared = |other: &Schema| {
-        let own = response.properties().iter();
-        own.filter(|one| other.property(&one.name).is_some())
+        let theirs = other.properties().iter();
+        theirs
+            .filter(|one| response.property(&one.name).is_some())
             .count()
     };
-    let mut parts = request.properties().iter();
-    parts.any(|part| shared(&api.schema(&part.schema)) > shared(read))
+    let (mut parts, with_read) = (request.properties().iter(), shared(read));
+    parts.any(|part| shared(&api.schema(&part.schema)) > with_read)
 }
 
 /// The id, if the API may choose it.

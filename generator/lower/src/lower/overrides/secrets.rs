@@ -82,9 +82,10 @@ fn showing(attributes: &AttributeMap, path: &[String], secret: &Attribute) -> Ve
 
 /// Marks each attribute as sensitive whose counterpart in `resource` is.
 pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
-    for moved in resource.values().filter(|one| !one.sent_at.is_empty()) {
+    let is_moved_secret = |one: &&Attribute| !one.sent_at.is_empty() && retype::holds_secret(one);
+    for moved in resource.values().filter(is_moved_secret) {
         let steps = infer::json_pointer::steps(&infer::json_pointer::normalize(&moved.wire));
-        hide_at(attributes, &steps, moved);
+        hide_at(attributes, &steps);
     }
     for (name, attribute) in attributes {
         let Some(source) = resource
@@ -100,21 +101,19 @@ pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
     }
 }
 
-/// Marks the property at `steps` as sensitive if `moved`, the attribute that is read from there, holds a secret.
-fn hide_at(attributes: &mut AttributeMap, steps: &[String], moved: &Attribute) {
+/// Marks the property at `steps` as sensitive.
+fn hide_at(attributes: &mut AttributeMap, steps: &[String]) {
     let Some((first, rest)) = steps.split_first() else {
         return;
     };
     let rest = rest.strip_prefix(&["*".to_owned()]).unwrap_or(rest);
     for attribute in attributes.values_mut().filter(|one| one.wire == *first) {
         if !rest.is_empty() && attribute.kind.object().is_some() {
-            if retype::holds_secret(moved)
-                && let Some(inner) = attribute.kind.object_mut()
-            {
-                hide_at(inner, rest, moved);
+            if let Some(inner) = attribute.kind.object_mut() {
+                hide_at(inner, rest);
             }
         } else {
-            attribute.sensitive |= retype::holds_secret(moved);
+            attribute.sensitive = true;
         }
     }
 }

@@ -2,13 +2,14 @@
 //! from `editors.*.id`.
 
 use super::row::{self, Row};
-use super::{Table, is_same_noun, references};
+use super::{Index, Table, is_same_noun, noun_key, references};
 use crate::infer::{self, keywords};
 use crate::lower::field::projection::EACH;
 use crate::lower::field::{compatibility, secrets};
 use crate::naming;
 use crate::openapi::{Api, Property, Schema, Shape};
 use crate::source::Position;
+use std::cell::OnceCell;
 use std::rc::Rc;
 use tfsdk_conventions::id;
 
@@ -66,6 +67,7 @@ pub struct Wanted<'a> {
 /// Makes each request field that responses do not return directly read its value from inside an expanded object.
 pub fn project(table: &mut Table<'_>) {
     let api = table.api;
+    let by_stem = OnceCell::new();
     for at in table.select(|row| is_unread(api, row)) {
         read_as_many(api, &mut table.rows[at]);
         let own = table.rows[at].clone();
@@ -74,7 +76,8 @@ pub fn project(table: &mut Table<'_>) {
             continue;
         };
         let in_itself = || Some((at, wanted.locate(api, &own)?));
-        let Some((source, mut steps)) = in_itself().or_else(|| wanted.in_sibling(table)) else {
+        let in_sibling = || wanted.in_sibling(table, by_stem.get_or_init(|| table.index(stem_key)));
+        let Some((source, mut steps)) = in_itself().or_else(in_sibling) else {
             continue;
         };
         let copy = table.rows[source].clone();
@@ -192,6 +195,16 @@ fn split_key(name: &str) -> (&str, &'static [&'static str]) {
     keyed.unwrap_or((name, &[]))
 }
 
+/// `owner` for `owner_details` and `owner_id`.
+fn stem_of(name: &str) -> &str {
+    twin_of(name).unwrap_or(split_key(name).0)
+}
+
+/// The key under which [`Wanted::related`] finds a row of this name.
+pub fn stem_key(name: &str) -> String {
+    noun_key(stem_of(name))
+}
+
 impl<'a> Wanted<'a> {
     pub fn of(api: &Api, name: &'a str, sent: &'a Rc<Schema>) -> Option<Self> {
         let (scalar, is_list) = row::element(api, sent);
@@ -207,10 +220,12 @@ impl<'a> Wanted<'a> {
     }
 
     /// Finds a response-only row with a related name that holds the value. Returns its position and the path inside it.
-    pub fn in_sibling(&self, table: &Table<'_>) -> Option<(usize, Vec<String>)> {
-        let siblings = table.select(|row| row.is_response_only() && self.has_related_name(row));
+    pub fn in_sibling(&self, table: &Table<'_>, by_stem: &Index) -> Option<(usize, Vec<String>)> {
+        let siblings = self.related(by_stem).filter(|at| {
+            let row = &table.rows[*at];
+            row.is_response_only() && self.has_related_name(row)
+        });
         let located = siblings
-            .into_iter()
             .filter_map(|at| Some((at, self.locate(table.api, &table.rows[at])?)))
             .filter(|(at, steps)| !steps.is_empty() || self.may_be_same(&table.rows[*at]));
         located.min_by_key(|(_, steps)| steps.len())
@@ -235,9 +250,13 @@ impl<'a> Wanted<'a> {
         is_match.then_some(steps)
     }
 
+    /// The positions that may have a related name, in an index by [`stem_key`].
+    pub fn related<'i>(&self, by_stem: &'i Index) -> impl Iterator<Item = usize> + use<'i> {
+        by_stem.get(&noun_key(self.stem))
+    }
+
     fn has_related_name(&self, row: &Row) -> bool {
-        let stem = twin_of(&row.name).unwrap_or(split_key(&row.name).0);
-        is_same_noun(self.stem, stem)
+        is_same_noun(self.stem, stem_of(&row.name))
     }
 
     /// Whether a scalar of a similar name is the same value: `owner_id` may be `owner`, but not `owner_name`.

@@ -5,6 +5,7 @@
 //! [`apply`] has their order. A property that the mapping names keeps its name and structure.
 
 mod expanded;
+mod index;
 mod json_api;
 mod key_references;
 mod keys;
@@ -20,6 +21,7 @@ mod spelling;
 pub mod targets;
 mod untyped;
 
+use self::index::Index;
 use self::row::Row;
 use super::Fields;
 use super::per_body::Shapes;
@@ -153,20 +155,33 @@ impl Table<'_> {
         all.filter(|at| test(&self.rows[*at])).collect()
     }
 
+    /// The rows by a key of their present name.
+    fn index(&self, key: fn(&str) -> String) -> Index {
+        Index::new(self.rows.iter().map(|row| key(&row.name)).enumerate())
+    }
+
     fn remove_merged(&mut self) {
         self.rows.retain(|row| !row.is_merged);
     }
 }
 
+const ABBREVIATIONS: [(&str, &str); 5] = [
+    ("org", "organization"),
+    ("org", "organisation"),
+    ("repo", "repository"),
+    ("env", "environment"),
+    ("app", "application"),
+];
+
+/// What all names have in common for which [`is_same_noun`] holds.
+fn noun_key(name: &str) -> String {
+    let noun = crate::naming::singular(name);
+    let abbreviation = ABBREVIATIONS.iter().find(|(_, long)| *long == noun);
+    abbreviation.map_or(noun, |(short, _)| (*short).to_owned())
+}
+
 /// Whether `short` is `name` or its usual abbreviation, in singular or plural.
 fn is_same_noun(short: &str, name: &str) -> bool {
-    const ABBREVIATIONS: [(&str, &str); 5] = [
-        ("org", "organization"),
-        ("org", "organisation"),
-        ("repo", "repository"),
-        ("env", "environment"),
-        ("app", "application"),
-    ];
     let starts_alike = short.bytes().next() == name.bytes().next();
     starts_alike && {
         let [short, name] = [short, name].map(crate::naming::singular);

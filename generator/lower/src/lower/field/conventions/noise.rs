@@ -66,7 +66,10 @@ pub(super) fn mark(table: &mut Table<'_>) {
                 own.map(|steps| ("self_link".to_owned(), steps)),
             );
             "it is a collection of links"
-        } else if links.len() >= MANY_LINKS && links.contains(&at) && is_link_to_others(&row) {
+        } else if links.len() >= MANY_LINKS
+            && links.binary_search(&at).is_ok()
+            && is_link_to_others(&row)
+        {
             "it is one of many links to related collections"
         } else if row.name == "managed_fields" && table.position("resource_version").is_some() {
             "it is the server's record of field managers"

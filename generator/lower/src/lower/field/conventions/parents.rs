@@ -71,7 +71,7 @@ fn read_back(table: &mut Table<'_>, name: &str, schema: &Rc<Schema>) {
     let Some(wanted) = Wanted::of(api, name, schema) else {
         return;
     };
-    let found = wanted.in_sibling(table);
+    let found = wanted.in_sibling(table, &table.index(super::expanded::stem_key));
     let Some((at, steps)) = found.filter(|_| is_expanded || !table.is_taken(name)) else {
         return;
     };

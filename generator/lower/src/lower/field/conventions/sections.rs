@@ -1,11 +1,13 @@
 //! Pairs fields that requests have at the top level and responses inside a *section* (a grouping object such as
 //! `settings`), or the other way round.
 
-use super::expanded::Wanted;
+use super::expanded::{Wanted, stem_key};
 use super::row::{self, Row};
-use super::{Table, noise, references, spelling};
+use super::spelling::{self, letters};
+use super::{Index, Table, noise, references};
 use crate::lower::field::Occurrence;
-use crate::openapi::Api;
+use crate::openapi::{Api, Shape};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Names of objects that group fields, and are no objects of their own.
 pub const SECTIONS: [&str; 18] = [
@@ -70,25 +72,34 @@ pub fn unwrap_requests(table: &mut Table<'_>) {
     let api = table.api;
     let is_wrapper =
         |row: &Row| row.is_request_only() && !table.is_named(row) && row.is_plain_object(api);
-    for at in table.select(is_wrapper) {
+    let wrappers = table.select(is_wrapper);
+    if wrappers.is_empty() {
+        return;
+    }
+    let by_letters = table.index(letters);
+    for at in wrappers {
         let wrapper = table.rows[at].clone();
         let mut members = wrapper.members(api);
         members.retain(|one| one.sent.is_some());
         let partner = |member: &Row| {
-            table.rows.iter().position(|other| {
+            by_letters.get(&letters(&member.name)).find(|other| {
+                let other = &table.rows[*other];
                 other.is_response_only()
                     && spelling::is_respelled(member, other)
                     && spelling::fits(api, member, other)
             })
         };
         let partners: Vec<_> = members.iter().map(partner).collect();
+        let paired = partners.iter().flatten().count();
+        if 2 * paired <= members.len() {
+            continue;
+        }
         let mut pairs = members.iter().zip(&partners);
         let collides = pairs.any(|(one, partner)| partner.is_none() && table.is_taken(&one.name));
         let is_section = SECTIONS.contains(&wrapper.name.as_str())
             || table.select(|row| row.sent.is_some()).len() == 1;
-        let paired = partners.iter().flatten().count();
         let is_reference = references::id_steps(api, &api.schema(&schema_of(&wrapper))).is_some();
-        if collides || 2 * paired <= members.len() || !is_section && (paired < 2 || is_reference) {
+        if collides || !is_section && (paired < 2 || is_reference) {
             continue;
         }
         table.rows[at].is_merged = true;
@@ -133,22 +144,26 @@ pub fn read_from_sections(table: &mut Table<'_>) {
         let own = &table.rows[at];
         spelling::is_respelled(own, &member.row) && spelling::fits(api, own, &member.row)
     };
-    let repeated = members
+    let unread_by_letters =
+        Index::new(unread.iter().map(|&at| (at, letters(&table.rows[at].name))));
+    let repeated = Vec::from_iter(members.iter().filter(|one| {
+        let mut alike = unread_by_letters.get(&letters(&one.row.name));
+        alike.any(|at| has(one, at))
+    }));
+    let repeated_by_section =
+        Index::new(repeated.iter().map(|one| one.section.clone()).enumerate());
+    let repeats_known_section = repeated
         .iter()
-        .filter(|one| unread.iter().any(|at| has(one, *at)));
-    let repeated: Vec<_> = repeated.collect();
+        .any(|one| one.steps.len() == 1 && is_section_name(&one.section));
     // One matching name in an arbitrary object may be a coincidence, unless known sections have matches too.
     let is_section = |member: &Member| {
-        let in_same = repeated.iter().filter(|one| one.section == member.section);
+        let has_several = repeated_by_section.get(&member.section).nth(1).is_some();
         let is_in_sections = || {
             member.steps.len() == 1
                 && !noise::names_other_object(table.site.collections, &member.section)
-                && repeated
-                    .iter()
-                    .any(|one| one.steps.len() == 1 && is_section_name(&one.section))
+                && repeats_known_section
         };
-        is_section_name(&member.section)
-            || !member.is_foreign && (in_same.count() > 1 || is_in_sections())
+        is_section_name(&member.section) || !member.is_foreign && (has_several || is_in_sections())
     };
     let is_prefixed = |member: &Member, at: usize| {
         let own = &table.rows[at];
@@ -156,22 +171,36 @@ pub fn read_from_sections(table: &mut Table<'_>) {
         rest.and_then(|rest| rest.strip_prefix('_')) == Some(&member.row.name)
             && spelling::fits(api, own, &member.row)
     };
+    let by_letters = index_by_letters(&members);
     let found = unread.iter().filter_map(|&at| {
-        let mut all = members
-            .iter()
+        let alike = by_letters.get(&letters(&table.rows[at].name));
+        let mut all = alike
+            .map(|member| &members[member])
             .filter(|one| has(one, at) && is_section(one) || is_prefixed(one, at));
         Some((at, all.next().filter(|_| all.next().is_none())?))
     });
     let found: Vec<_> = found.collect();
+    let mut moved = BTreeMap::<usize, Vec<&[String]>>::new();
     for (at, member) in &found {
         read_from(api, &mut table.rows[*at], member, &[]);
-        remove(api, &mut table.rows[member.owner], &member.steps);
+        moved.entry(member.owner).or_default().push(&member.steps);
     }
-    let is_proven = |member: &&Member| {
-        member.steps.len() == 1 && found.iter().any(|(_, one)| one.section == member.section)
-    };
+    for (owner, paths) in moved {
+        remove(api, &mut table.rows[owner], &paths);
+    }
+    let proven = BTreeSet::from_iter(found.iter().map(|(_, member)| &member.section));
+    let is_proven = |member: &&Member| member.steps.len() == 1 && proven.contains(&member.section);
     read_references(table, &Vec::from_iter(members.iter().filter(is_proven)));
     table.remove_merged();
+}
+
+/// The members by the letters of their name, with and without that of their section before it.
+fn index_by_letters(members: &[Member]) -> Index {
+    Index::new(members.iter().enumerate().flat_map(|(at, member)| {
+        let own = letters(&member.row.name);
+        let keys = BTreeSet::from([letters(&member.section) + &own, own]);
+        keys.into_iter().map(move |key| (at, key))
+    }))
 }
 
 /// Reads ids and names from the expanded objects inside sections.
@@ -182,6 +211,12 @@ fn read_references(table: &mut Table<'_>, members: &[&Member]) {
         let bodies = &row.field.bodies;
         bodies.update.is_some() || bodies.create.as_ref().is_some_and(|one| one.required)
     };
+    let by_stem = Index::new(
+        members
+            .iter()
+            .map(|one| stem_key(&one.row.name))
+            .enumerate(),
+    );
     for at in table.select(|row| !members.is_empty() && row.is_request_only() && is_safe(row)) {
         let own = table.rows[at].clone();
         let Some(wanted) = own
@@ -191,8 +226,8 @@ fn read_references(table: &mut Table<'_>, members: &[&Member]) {
         else {
             continue;
         };
-        let mut all =
-            (members.iter()).filter_map(|one| Some((one, wanted.in_member(table, &one.row)?)));
+        let related = wanted.related(&by_stem).map(|at| members[at]);
+        let mut all = related.filter_map(|one| Some((one, wanted.in_member(table, &one.row)?)));
         if let (Some((member, steps)), None) = (all.next(), all.next()) {
             read_from(api, &mut table.rows[at], member, &steps);
         }
@@ -232,10 +267,21 @@ fn collect(api: &Api, (owner, section): (usize, &Row), steps: &[String], all: &m
     }
 }
 
-fn remove(api: &Api, section: &mut Row, steps: &[String]) {
+fn remove(api: &Api, section: &mut Row, paths: &[&[String]]) {
+    let (own, deeper): (Vec<&[String]>, Vec<_>) =
+        paths.iter().copied().partition(|steps| steps.len() == 1);
+    let own = BTreeSet::from_iter(own.into_iter().flatten());
     let without = |one: &Occurrence| {
-        let rest = api.without(&api.schema(&one.schema), steps);
-        one.changed(api, &format!("without {steps:?}"), |schema| *schema = rest)
+        one.changed(api, &format!("without {paths:?}"), |schema| {
+            if let Shape::Object(object) = &mut schema.shape {
+                object
+                    .properties
+                    .retain(|property| !own.contains(&property.name));
+            }
+            for steps in &deeper {
+                *schema = api.without(schema, steps);
+            }
+        })
     };
     let bodies = &mut section.field.bodies;
     bodies.read = bodies.read.as_ref().map(without);

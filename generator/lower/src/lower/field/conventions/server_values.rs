@@ -15,16 +15,20 @@ use tfsdk_conventions::{id, is_listed};
 /// The fields of one object, which are the context of each.
 struct Object<'a> {
     table: &'a Table<'a>,
-    rows: &'a [Row],
     is_root: bool,
+    has_id: bool,
+    has_settable_id: bool,
+    /// Whether it describes a stored object. In a filter, `created_by` and `state` are conditions.
+    is_record: bool,
+    /// Whether `required` describes responses: a client does not choose both the id and the time of the creation.
+    requires_responses_values: bool,
 }
 
+/// An object without an id is a record if it has this many values such as `created_by`.
+const AUDIT_VALUES_OF_RECORD: usize = 3;
+
 pub fn withhold(table: &mut Table<'_>) {
-    let object = Object {
-        table,
-        rows: &table.rows,
-        is_root: table.site.is_root,
-    };
+    let object = Object::new(table, &table.rows, table.site.is_root);
     let is_mirrored = table.shapes.is_mirrored();
     let shared = table.select(|row| is_shared(row, is_mirrored) && !table.is_mentioned(row));
     let found = shared.into_iter().filter_map(|at| {
@@ -64,15 +68,31 @@ fn is_shared(row: &Row, is_mirrored: bool) -> bool {
     row.is_inherited() || is_mirrored && is_alike
 }
 
-impl Object<'_> {
+impl<'a> Object<'a> {
+    fn new(table: &'a Table<'a>, rows: &[Row], is_root: bool) -> Self {
+        let has_id = rows.iter().any(is_id);
+        let audited = || rows.iter().filter(|row| is_audit_value(row));
+        let is_required = |row: &Row| row.is_required() && row.is_inherited();
+        Self {
+            table,
+            is_root,
+            has_id,
+            has_settable_id: rows.iter().any(|row| is_id(row) && row.sent.is_some()),
+            is_record: is_root || has_id || audited().count() >= AUDIT_VALUES_OF_RECORD,
+            requires_responses_values: is_root
+                && rows.iter().any(|row| is_id(row) && is_required(row))
+                && audited().any(is_required),
+        }
+    }
+
     /// Why the server sets the row.
     fn evidence(&self, row: &Row) -> Option<&'static str> {
         let schema = row.sent.as_ref()?;
         // In a nested object, an id that the server has assigned selects another object.
         let is_key = is_id(row) || row.name.ends_with("_id") && !self.is_root;
-        if row.is_required() && !self.requires_responses_values() {
+        if row.is_required() && !self.requires_responses_values {
             None
-        } else if is_audit_value(row) && self.is_record() {
+        } else if is_audit_value(row) && self.is_record {
             Some("the server records when and by whom the object is changed or used")
         } else if self.is_link(row, schema) {
             Some("the server adds links")
@@ -80,7 +100,7 @@ impl Object<'_> {
             None
         } else if self.is_counter(row, schema) {
             Some("the server counts other objects")
-        } else if is_lifecycle_state(self.table.api, row, schema) && self.is_record() {
+        } else if is_lifecycle_state(self.table.api, row, schema) && self.is_record {
             Some("it has states that only the server can enter")
         } else if self.is_root && matches!(row.name.as_str(), "etag" | "e_tag") {
             Some("the server changes it with each write")
@@ -96,13 +116,9 @@ impl Object<'_> {
         if row.is_required() || !row.is_plain_object(self.table.api) {
             return None;
         }
-        let inner = Object {
-            table: self.table,
-            rows: &row.members(self.table.api),
-            is_root: false,
-        };
-        let mut sent = inner
-            .rows
+        let members = row.members(self.table.api);
+        let inner = Object::new(self.table, &members, false);
+        let mut sent = members
             .iter()
             .filter(|member| member.sent.is_some())
             .peekable();
@@ -111,29 +127,9 @@ impl Object<'_> {
         (is_filled && !is_filter(&row.name)).then_some("the server sets all its properties")
     }
 
-    fn has_id(&self) -> bool {
-        self.rows.iter().any(is_id)
-    }
-
-    /// Whether `required` describes responses: a client does not choose both the id and the time of the creation.
-    fn requires_responses_values(&self) -> bool {
-        let required = || {
-            self.rows
-                .iter()
-                .filter(|row| row.is_required() && row.is_inherited())
-        };
-        self.is_root && required().any(is_id) && required().any(is_audit_value)
-    }
-
-    /// Whether it describes a stored object. In a filter, `created_by` and `state` are conditions.
-    fn is_record(&self) -> bool {
-        let audited = self.rows.iter().filter(|row| is_audit_value(row));
-        self.is_root || self.has_id() || audited.count() >= 3
-    }
-
     fn is_link(&self, row: &Row, schema: &Schema) -> bool {
         // Without an id that can be set, the link is what selects the target of a reference.
-        let is_redundant = self.rows.iter().any(|row| is_id(row) && row.sent.is_some());
+        let is_redundant = self.has_settable_id;
         match row.name.as_str() {
             "links" => row.read_at == ["_links"] || is_navigation(self.table.api, schema),
             "href" | "self" | "self_link" | "self_url" | "self_uri" | "html_url"
@@ -159,7 +155,7 @@ impl Object<'_> {
             || schema.maximum.is_some()
             || schema.description.contains(" to ")
             || server_words::leaves_choice(&schema.description);
-        schema.shape == Shape::Integer && self.has_id() && is_other && !is_setting
+        schema.shape == Shape::Integer && self.has_id && is_other && !is_setting
     }
 }
 

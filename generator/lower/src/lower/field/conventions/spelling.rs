@@ -14,26 +14,46 @@ const SYNONYMS: [[&str; 2]; 3] = [
 
 /// Reads each request-only field back from the one response-only field with an equivalent name, and removes the latter.
 pub fn pair(table: &mut Table<'_>) {
-    let api = table.api;
     // Equal names pair first, so that a looser rule cannot take their partner.
-    for is_same in [is_respelled, is_reworded] {
-        for at in table.select(Row::is_request_only) {
-            let own = &table.rows[at];
-            let partners = table.select(|other| {
-                let is_free = table.is_spare(other) || other.name == own.name;
-                other.is_response_only() && is_free && is_same(own, other) && fits(api, own, other)
-            });
-            if let [partner] = partners[..] {
-                let source = table.rows[partner].clone();
-                table.rows[partner].is_merged = true;
-                let row = &mut table.rows[at];
-                row.read_from(api, &source, &[]);
-                let because = format!("responses name it `{}`", source.source());
-                row.note("field.spelling", because);
-            }
+    pair_by(table, is_respelled, letters);
+    pair_by(table, is_reworded, wording);
+    table.remove_merged();
+}
+
+/// `key` is equal for all names that pass `is_same`.
+fn pair_by(table: &mut Table<'_>, is_same: fn(&Row, &Row) -> bool, key: fn(&str) -> String) {
+    let (api, unread) = (table.api, table.select(Row::is_request_only));
+    if unread.is_empty() {
+        return;
+    }
+    let index = table.index(key);
+    for at in unread {
+        let own = &table.rows[at];
+        let partners = index.get(&key(&own.name)).filter(|other| {
+            let other = &table.rows[*other];
+            let is_free = table.is_spare(other) || other.name == own.name;
+            other.is_response_only() && is_free && is_same(own, other) && fits(api, own, other)
+        });
+        if let [partner] = Vec::from_iter(partners)[..] {
+            let source = table.rows[partner].clone();
+            table.rows[partner].is_merged = true;
+            let row = &mut table.rows[at];
+            row.read_from(api, &source, &[]);
+            let because = format!("responses name it `{}`", source.source());
+            row.note("field.spelling", because);
         }
     }
-    table.remove_merged();
+}
+
+pub fn letters(name: &str) -> String {
+    name.replace('_', "")
+}
+
+/// The name without the words of a flag, and as the first of its synonyms.
+fn wording(name: &str) -> String {
+    let folded = fold(flag_stem(name));
+    let synonyms = SYNONYMS.iter().find(|[_, second]| *second == folded);
+    synonyms.map_or(folded, |[first, _]| (*first).to_owned())
 }
 
 /// Whether the value of `response` can be read into the type of `request`.
@@ -47,10 +67,9 @@ pub fn fits(api: &Api, request: &Row, response: &Row) -> bool {
 }
 
 pub fn is_respelled(request: &Row, response: &Row) -> bool {
-    let letters = |row: &'_ Row| row.name.replace('_', "");
     !request.name.is_empty()
         && request.name.as_bytes().first() == response.name.as_bytes().first()
-        && letters(request) == letters(response)
+        && letters(&request.name) == letters(&response.name)
 }
 
 fn is_reworded(request: &Row, response: &Row) -> bool {

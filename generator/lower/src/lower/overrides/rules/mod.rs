@@ -7,6 +7,7 @@
 mod condition;
 mod corrections;
 mod fit;
+mod index;
 mod mentions;
 mod structure;
 mod unshaped;
@@ -134,6 +135,7 @@ impl<'a> Rules<'a> {
             name: names.first().copied().unwrap_or_default().to_owned(),
             schemas: shapes.all().filter(|_| conditional).cloned().collect(),
             entry,
+            index: index::Index::new(&rules),
             rules,
             is_strict: self.is_strict,
             is_followed: false,
@@ -227,6 +229,7 @@ pub struct Settings<'a> {
     schemas: Vec<Rc<Schema>>,
     entry: Option<&'a ResourceMapping>,
     rules: Vec<&'a Tracked<'a>>,
+    index: index::Index<'a>,
     is_strict: bool,
     /// Whether later passes get [`Settings::completed`], so that keys such as `rename` take effect. True for resources.
     pub is_followed: bool,
@@ -400,11 +403,12 @@ impl Settings<'_> {
         let former = attribute
             .replaced_object()
             .map(|(name, _)| format!("{prefix}{name}"));
-        let matching = self.rules.iter().filter(|one| {
-            let mut names = former.as_deref().into_iter().chain([address]);
+        let names = || former.as_deref().into_iter().chain([address]);
+        let candidates = self.index.candidates(names()).into_iter();
+        let matching = candidates.map(|at| &self.rules[at]).filter(|one| {
             one.passes(
                 Reach::Attribute,
-                names.any(|name| one.rule.matches_attribute(name)),
+                names().any(|name| one.rule.matches_attribute(name)),
             ) && one.passes(
                 Reach::Conditions,
                 condition::holds(self.api, one.rule, places),
