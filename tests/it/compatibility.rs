@@ -7,6 +7,7 @@ mod cellar;
 mod dairy;
 mod harbour;
 mod matrix;
+mod mill;
 mod orchard;
 mod shop;
 
@@ -103,6 +104,8 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
         ("depot", "crate/model.yaml"),
         ("harbour", "crate/model.yaml"),
         ("kiosk", "model.yaml"),
+        ("mill", "crate/model.yaml"),
+        ("mill", "package/model.yaml"),
         ("orchard", "crate/model.yaml"),
         ("orchard", "package/model.yaml"),
     ] {

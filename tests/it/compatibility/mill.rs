@@ -1,0 +1,128 @@
+//! The mapping, the crate, the installed package, the state and the live record in `tests/compatibility/mill`.
+
+use super::{Api, REGENERATE, copy, frozen, gen_in, instances, read, succeed};
+use crate::convergence::api::text_of;
+use serde_json::{Value as Json, json};
+use std::path::Path;
+use tests::build::program;
+use tfsdk_testing::{Action, Core, Failure};
+
+const BINARY: &str = "terraform-provider-mill";
+
+async fn start(binary: &Path, api: &Api) -> Result<Core, Failure> {
+    let mut core = Core::start(binary).await?;
+    core.configure(json!({"endpoint": api.url})).await?;
+    for (address, instance) in instances("mill") {
+        core.set_state(&address, Some(instance));
+    }
+    Ok(core)
+}
+
+fn project() -> tempfile::TempDir {
+    let folder = tempfile::tempdir().expect("a folder");
+    copy(&frozen("mill"), folder.path());
+    folder
+}
+
+#[test]
+fn the_state_has_the_private_data_that_this_release_added() {
+    let all = instances("mill").into_values();
+    let stored =
+        String::from_iter(all.map(|one| String::from_utf8_lossy(&one.private).into_owned()));
+    for key in ["configured", "unconfirmed", "untracked"] {
+        assert!(stored.contains(&format!("\"{key}\":")), "{key}");
+    }
+}
+
+#[tokio::test]
+async fn the_crate_and_the_package_plan_as_the_release_did() -> Result<(), Failure> {
+    let (api, project) = (Api::start("mill").await, project());
+    let installed = project
+        .path()
+        .join(format!("package/{BINARY}_v0.0.2858461"));
+    std::fs::copy(program("gen"), &installed).expect("a copy");
+    for binary in [program(BINARY), installed] {
+        let mut core = start(&binary, &api).await?;
+        for (address, config, action) in [
+            (
+                "mill_stone.granite",
+                json!({"name": "granite", "description": "coarse"}),
+                Action::NoOp,
+            ),
+            (
+                "mill_sack.scoped",
+                json!({"name": "scoped", "team_id": "north"}),
+                Action::NoOp,
+            ),
+            (
+                "mill_settings.imported",
+                json!({"sign": "new"}),
+                Action::NoOp,
+            ),
+            (
+                "mill_sack.unconfirmed",
+                json!({"name": "unconfirmed", "password": "first"}),
+                Action::Update,
+            ),
+            (
+                "mill_sack.untracked",
+                json!({"name": "untracked", "pin": "1234"}),
+                Action::Update,
+            ),
+        ] {
+            let plan = core.plan(address, config).await?;
+            assert_eq!(text_of(&plan.expect(action).warnings), "", "{address}");
+        }
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn an_unconfirmed_value_is_still_reported() -> Result<(), Failure> {
+    let api = Api::start("mill").await;
+    let mut core = start(&program(BINARY), &api).await?;
+    let config = json!({"name": "unconfirmed"});
+    let warnings = text_of(&core.plan("mill_sack.unconfirmed", config).await?.warnings);
+    assert!(
+        warnings.contains("`password` is not configured"),
+        "{warnings}"
+    );
+    Ok(())
+}
+
+#[test]
+fn the_mapping_gives_the_same_provider_and_its_proof_stays_fresh() {
+    let project = project();
+    let folder = project.path();
+    let diff = "diff package/model.yaml --spec openapi.yaml --deny-stale";
+    assert_eq!(succeed(folder, diff), "0 changes, 0 breaking\n");
+    succeed(folder, REGENERATE);
+    succeed(folder, "install --spec openapi.yaml --mirror mirror");
+    for model in ["crate", "example.com_test_mill.lock.yaml"] {
+        let changes = succeed(
+            folder,
+            &format!("diff package/model.yaml {model} --deny-stale"),
+        );
+        assert_eq!(changes, "0 changes, 0 breaking\n");
+    }
+
+    let changed = read("mill/mapping.yaml") + "  stone: {update: {body: full}}\n";
+    std::fs::write(folder.join("mapping.yaml"), changed).expect("written");
+    let output = gen_in(folder, diff).output().expect("gen runs");
+    let text = String::from_utf8_lossy(&output.stdout);
+    assert!(text.contains("stale proof: mill_stone"), "{text}");
+}
+
+#[test]
+fn the_dismissals_still_name_the_findings() {
+    let project = project();
+    let findings = || {
+        let arguments = "coverage --spec openapi.yaml --format json";
+        let report: Json = succeed(project.path(), arguments).parse().expect("JSON");
+        report["findings"].as_array().map_or(0, Vec::len)
+    };
+    assert_eq!(findings(), 0);
+    succeed(project.path(), "coverage --spec openapi.yaml --strict");
+    std::fs::write(project.path().join("mapping.yaml"), "version: 5").expect("written");
+    assert_eq!(findings(), 2);
+}
