@@ -110,7 +110,7 @@ fn the_mapping_gives_the_same_provider_and_its_proof_stays_fresh() {
     std::fs::write(folder.join("mapping.yaml"), changed).expect("written");
     let output = gen_in(folder, diff).output().expect("gen runs");
     let text = String::from_utf8_lossy(&output.stdout);
-    assert!(text.contains("stale proof: mill_stone"), "{text}");
+    assert!(text.contains("stale proof: `mill_stone`"), "{text}");
 }
 
 #[test]

@@ -43,6 +43,9 @@ impl Teams {
                 let own = self.kettles.iter().filter(|((team, _), _)| *team == key.0);
                 (200, own.map(|(_, kettle)| kettle.clone()).collect())
             }
+            ("POST" | "PUT", _) if !sent["name"].is_string() => {
+                (400, json!({"name": ["is required"]}))
+            }
             (_, None) => {
                 self.created += 1;
                 let id = format!("k{}", self.created);

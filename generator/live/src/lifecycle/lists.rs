@@ -200,6 +200,7 @@ impl Lifecycle<'_> {
             let needed = names.filter(|(name, one)| {
                 one.required
                     || self.names_parent(name)
+                    || self.test_plan.is_optional_scope(name)
                     || collection.path_parameters.values().any(|own| own == *name)
             });
             let config = needed

@@ -82,23 +82,27 @@ impl Takes {
             query: operation.query.clone(),
             headers: operation.headers.clone(),
         };
-        takes.retain(|argument| argument.attribute().is_some());
+        for place in [&mut takes.query, &mut takes.headers] {
+            place.retain(|_, argument| argument.attribute().is_some());
+        }
         takes
     }
 
     /// Those of a list, without the filters that would hide other objects.
     pub fn of_list(list: &Operation, resource: &Resource) -> Self {
-        let (id, own_name) = (resource.import.last(), name_attribute(resource));
+        let keys = [own_id(resource).cloned(), name_attribute(resource)];
         let is_scope = |name: &String| {
             let is_only_parameter = (resource.attributes.find(name))
                 .is_some_and(|one| one.sent == Sent::Never && !one.is(Fact::PathParameter));
             let is_shared = resource.from_provider.contains_key(name)
                 || is_parameter(&resource.operations.create, name);
-            let is_key = id == Some(name) || own_name.as_ref() == Some(name);
+            let is_key = keys.iter().flatten().any(|key| key == name);
             (is_only_parameter || is_shared) && !is_key
         };
         let mut takes = Self::of(list);
-        takes.retain(|argument| argument.attribute().is_some_and(is_scope));
+        takes
+            .query
+            .retain(|_, argument| argument.attribute().is_some_and(is_scope));
         takes
     }
 
@@ -164,12 +168,6 @@ impl Takes {
         let (_, argument) = all.find(|(own, _)| own.eq_ignore_ascii_case(name))?;
         Some(argument)
     }
-
-    fn retain(&mut self, keep: impl Fn(&Argument) -> bool) {
-        for place in [&mut self.query, &mut self.headers] {
-            place.retain(|_, argument| keep(argument));
-        }
-    }
 }
 
 impl Server {
@@ -192,6 +190,13 @@ impl Server {
 fn operations(resource: &Resource) -> impl Iterator<Item = &Operation> {
     let steps = resource.operations.steps().into_iter().flatten();
     steps.chain(&resource.operations.list).chain(&resource.find)
+}
+
+/// The last attribute of the import ID, apart from the headers that follow it.
+fn own_id(resource: &Resource) -> Option<&String> {
+    let headers = operations(resource).flat_map(|one| one.headers.values());
+    let headers = Vec::from_iter(headers.filter_map(Argument::attribute));
+    resource.import.iter().rfind(|name| !headers.contains(name))
 }
 
 /// Whether the value of the create serves for the object's whole life.
