@@ -36,7 +36,7 @@ impl Layout {
         let name = |one: &Input| field(family, &one.name);
         let place = place(&all, &|one| fields.contains(&name(one)), &is_key);
         let sent = BTreeSet::from_iter(family.create.body().map(name));
-        let mut values = Vec::<Input>::new();
+        let (mut values, mut placed) = (Vec::<Input>::new(), BTreeSet::new());
         let mut nearest = Vec::from_iter(&all);
         nearest.sort_by_key(|one| distance(one.parent(), &place));
         for one in nearest {
@@ -44,7 +44,7 @@ impl Layout {
             let is_own = is_sent && !family.names_id(&one.name)
                 || (is_key(one) || one.name == NAME && family.own_parameter().is_some())
                     && place.starts_with(one.parent());
-            if is_own && values.iter().all(|other| name(other) != name(one)) {
+            if is_own && placed.insert(name(one)) {
                 values.push(one.clone());
             }
         }
