@@ -136,9 +136,10 @@ impl Trial<'_> {
         mut round: Vec<Attempt>,
     ) -> Vec<Attempt> {
         let names = round.iter().map(|one| &*self.all[one.index].type_name);
-        let names = BTreeSet::from_iter(names);
+        let mut sound = BTreeSet::from_iter(names);
+        sound.retain(|name| model.resources.get(*name).is_some_and(check::is_sound));
         let remaining = of_types(&self.analysis.api, model, warned, &|name| {
-            names.contains(name) && model.resources.get(name).is_some_and(check::is_sound)
+            sound.contains(name)
         });
         let known = BTreeSet::from_iter(self.all.iter().flat_map(keys));
         let untracked = self.all.iter().filter(|one| is_untracked(one));
@@ -149,16 +150,17 @@ impl Trial<'_> {
         });
         let worsened = BTreeSet::from_iter(worsened.map(|one| &one.type_name));
         let remaining = BTreeSet::from_iter(remaining.iter().flat_map(keys));
+        let mut acceptable = sound.clone();
+        acceptable.retain(|name| {
+            let before = self.analysis.model.resources.get(*name);
+            let both = before.zip(model.resources.get(*name));
+            both.is_some_and(|(before, after)| !leaves_more_objects(before, after))
+        });
         round.retain(|attempt| {
             let Question { type_name, id, .. } = &self.all[attempt.index];
-            let before = self.analysis.model.resources.get(type_name);
-            let Some((before, after)) = before.zip(model.resources.get(type_name)) else {
-                return false;
-            };
-            check::is_sound(after)
+            acceptable.contains(type_name.as_str())
                 && !remaining.contains(&(type_name, id))
                 && !worsened.contains(type_name)
-                && !leaves_more_objects(before, after)
         });
         round
     }
