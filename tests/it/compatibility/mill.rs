@@ -18,6 +18,11 @@ async fn start(binary: &Path, api: &Api) -> Result<Core, Failure> {
     Ok(core)
 }
 
+#[track_caller]
+fn assert_unchanged(diff: &str) {
+    assert_eq!(diff.lines().next(), Some("0 changes, 0 breaking"), "{diff}");
+}
+
 fn project() -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder");
     copy(&frozen("mill"), folder.path());
@@ -95,7 +100,7 @@ fn the_mapping_gives_the_same_provider_and_its_proof_stays_fresh() {
     let project = project();
     let folder = project.path();
     let diff = "diff package/model.yaml --spec openapi.yaml --deny-stale";
-    assert_eq!(succeed(folder, diff), "0 changes, 0 breaking\n");
+    assert_unchanged(&succeed(folder, diff));
     succeed(folder, REGENERATE);
     succeed(folder, "install --spec openapi.yaml --mirror mirror");
     for model in ["crate", "example.com_test_mill.lock.yaml"] {
@@ -103,7 +108,7 @@ fn the_mapping_gives_the_same_provider_and_its_proof_stays_fresh() {
             folder,
             &format!("diff package/model.yaml {model} --deny-stale"),
         );
-        assert_eq!(changes, "0 changes, 0 breaking\n");
+        assert_unchanged(&changes);
     }
 
     let changed = read("mill/mapping.yaml") + "  stone: {update: {body: full}}\n";

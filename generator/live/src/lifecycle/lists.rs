@@ -203,12 +203,27 @@ impl Lifecycle<'_> {
                     || self.test_plan.is_optional_scope(name)
                     || collection.path_parameters.values().any(|own| own == *name)
             });
-            let config = needed
+            let config: Json = needed
                 .map(|(name, _)| (name.clone(), state[name].clone()))
                 .collect();
+            if self.lacks_scope(&config) {
+                let reason = "a `list` block takes a scope in a header only from the provider";
+                self.record(Step::List, "", Cell::not_applicable(reason));
+                return;
+            }
             let result = self.expect_listed(None, &config).await;
             self.record_listing("", result).await;
         }
+    }
+
+    /// Whether the subject is configured with a scope that its list takes, and that `config` lacks.
+    fn lacks_scope(&self, config: &Json) -> bool {
+        let lists = self.test_plan.resource.operations.list.iter();
+        let headers = lists.flat_map(|list| list.headers.values());
+        let mut names = headers.filter_map(gen_model::model::Argument::attribute);
+        names.any(|name| {
+            !self.subject.config[name.as_str()].is_null() && config.get(name.as_str()).is_none()
+        })
     }
 
     /// The plural data source, or else the list resource, must have the subject.

@@ -15,7 +15,9 @@ impl Server {
         let is_allowed = std::mem::take(&mut worker.may_reuse);
         let is_providers = worker.traffic.last().is_some_and(|last| !last.is_raw);
         let latest = worker.latest.as_ref()?;
-        let is_usable = matches!(latest.status, 200 | 404) && is_same(&latest.request, request);
+        let is_usable = matches!(latest.status, 200 | 404)
+            && is_same(&latest.request, request)
+            && has_headers(&latest.request, request);
         if !(is_usable && (is_allowed || is_providers)) {
             return None;
         }
@@ -36,4 +38,12 @@ fn is_same(first: &HttpRequest, second: &HttpRequest) -> bool {
         && first.query == second.query
         && first.server == second.server
         && first.body == second.body
+}
+
+/// A header may name a scope. The provider's request may have further ones.
+fn has_headers(sent: &HttpRequest, wanted: &HttpRequest) -> bool {
+    wanted.headers.iter().all(|(name, value)| {
+        let mut headers = sent.headers.iter();
+        headers.any(|(own, text)| own.eq_ignore_ascii_case(name) && text == value)
+    })
 }
