@@ -52,13 +52,18 @@ impl Lifecycle<'_> {
                 operation.path_parameters.get(parameter).unwrap_or(name),
             )
         });
-        let in_query = source.read.query.iter().filter_map(|(parameter, name)| {
-            Some((
-                name.attribute()?,
-                operation.query.get(parameter)?.attribute()?,
-            ))
+        let places = [
+            (&source.read.query, &operation.query),
+            (&source.read.headers, &operation.headers),
+        ];
+        let in_request = places.into_iter().flat_map(|(theirs, own)| {
+            theirs.iter().filter_map(|(parameter, name)| {
+                Some((name.attribute()?, own.get(parameter)?.attribute()?))
+            })
         });
-        let in_query = in_query.filter(|(_, own)| self.test_plan.resource.import.contains(own));
+        let in_request = in_request.filter(|(_, own)| {
+            self.test_plan.resource.import.contains(own) || self.test_plan.is_optional_scope(own)
+        });
         let mut required = source
             .arguments
             .iter()
@@ -67,15 +72,13 @@ impl Lifecycle<'_> {
         for (name, own) in required
             .clone()
             .chain(source.read.among.values())
-            .chain(
-                source
-                    .arguments
-                    .keys()
-                    .filter(|name| source.lookup != Lookup::One && self.names_parent(name)),
-            )
+            .chain(source.arguments.keys().filter(|name| {
+                source.lookup != Lookup::One && self.names_parent(name)
+                    || self.test_plan.is_optional_scope(name)
+            }))
             .map(|name| (name, name))
             .chain(in_path)
-            .chain(in_query)
+            .chain(in_request)
         {
             let value = body::get(&state, own);
             let takes_many = source
@@ -197,14 +200,30 @@ impl Lifecycle<'_> {
             let needed = names.filter(|(name, one)| {
                 one.required
                     || self.names_parent(name)
+                    || self.test_plan.is_optional_scope(name)
                     || collection.path_parameters.values().any(|own| own == *name)
             });
-            let config = needed
+            let config: Json = needed
                 .map(|(name, _)| (name.clone(), state[name].clone()))
                 .collect();
+            if self.lacks_scope(&config) {
+                let reason = "a `list` block takes a scope in a header only from the provider";
+                self.record(Step::List, "", Cell::not_applicable(reason));
+                return;
+            }
             let result = self.expect_listed(None, &config).await;
             self.record_listing("", result).await;
         }
+    }
+
+    /// Whether the subject is configured with a scope that its list takes, and that `config` lacks.
+    fn lacks_scope(&self, config: &Json) -> bool {
+        let lists = self.test_plan.resource.operations.list.iter();
+        let headers = lists.flat_map(|list| list.headers.values());
+        let mut names = headers.filter_map(gen_model::model::Argument::attribute);
+        names.any(|name| {
+            !self.subject.config[name.as_str()].is_null() && config.get(name.as_str()).is_none()
+        })
     }
 
     /// The plural data source, or else the list resource, must have the subject.
