@@ -12,32 +12,32 @@ enum View {
     Read,
 }
 
-fn content(media_type: &str, schema: &Json) -> Json {
+pub fn content(media_type: &str, schema: &Json) -> Json {
     json!({"description": "", "content": {media_type: {"schema": schema}}})
 }
 
-fn body(schema: &Json) -> Json {
+pub fn body(schema: &Json) -> Json {
     content("application/json", schema)
 }
 
-fn object(properties: Json) -> Json {
+pub fn object(properties: Json) -> Json {
     json!({"type": "object", "properties": properties})
 }
 
-fn text() -> Json {
+pub fn text() -> Json {
     json!({"type": "string"})
 }
 
-fn computed(ty: &str) -> Json {
+pub fn computed(ty: &str) -> Json {
     json!({"type": ty, "readOnly": true})
 }
 
-fn path_item(parameters: &[&str]) -> Json {
+pub fn path_item(parameters: &[&str]) -> Json {
     let parameter = |name| json!({"name": name, "in": "path", "required": true, "schema": text()});
     json!({"parameters": Vec::from_iter(parameters.iter().map(parameter))})
 }
 
-fn no_content() -> Json {
+pub fn no_content() -> Json {
     json!({"responses": {"204": {"description": ""}}})
 }
 

@@ -3,6 +3,7 @@
 use super::judge::{Fault, Kind};
 use generator::diagnostic::{Severity, Sink};
 use generator::evolve::Lock;
+use generator::model::{AttributeMap, Presence};
 use generator::source::Sources;
 use generator::{Inputs, declared};
 use serde_json::Value as Json;
@@ -42,7 +43,21 @@ impl Generated {
         })
     }
 
+    /// Whether a resource has an argument of this name, at any depth.
+    pub fn has_argument(&self, name: &str) -> bool {
+        let mut resources = self.model.resources.values();
+        resources.any(|resource| has_argument(&resource.attributes, name))
+    }
+
     pub fn provider(&self) -> RestProvider {
         (self.provider)()
     }
+}
+
+fn has_argument(attributes: &AttributeMap, wanted: &str) -> bool {
+    attributes.iter().any(|(name, attribute)| {
+        let members = attribute.kind.object();
+        attribute.presence != Presence::Computed
+            && (name == wanted || members.is_some_and(|members| has_argument(members, wanted)))
+    })
 }

@@ -23,6 +23,11 @@ pub enum Kind {
     UnmanagedPropertyLost,
     /// An element or member under `own: listed`, `equal: subset` or `element`.
     ForeignValueLost,
+    /// A writable property that is no argument.
+    UnofferedValueChanged,
+    ReadOnlySent,
+    /// A request lacks the scope that its operation takes, or has one that is not set or not taken.
+    WrongScope,
     ForeignValueOverwritten,
     /// An element of others has moved among those that stay.
     ElementsReordered,

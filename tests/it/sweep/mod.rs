@@ -3,7 +3,8 @@
 //! A seed gives a `draw` of `keys` within the rules of `validity`, and its `steps`. The draw has a `document`, a `mapping`, `values` and a `server`,
 //! which shares no code with the runtime. `run` applies each step, and `judge` compares what the server then stores.
 //! Only the steps in `excuses` may warn, and `coverage` lists the mapping keys that are not drawn.
-//! `pinned` has the combinations that are too rare for a short run, and `whole` the draws that others disturb.
+//! `pinned` has the combinations that are too rare for a short run, `whole` the draws that others disturb,
+//! and `inferred` the shapes on which mapping version 5 guesses.
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
 //! diagnostic; `FAILURES=all` prints a line for each draw that fails. `KEYS=4` draws four or five keys in place of two
@@ -15,6 +16,7 @@ mod draw;
 mod excuses;
 mod gate;
 mod generated;
+mod inferred;
 mod judge;
 mod key_lists;
 mod keys;
