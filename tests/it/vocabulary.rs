@@ -13,6 +13,9 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::identifies", "see `convergence::addressing`"),
     ("Attribute::keeps_imported", "it needs mapping version 5"),
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
+    ("Attribute::sent_back", "see `sweep::inferred`"),
+    ("Extensions::read_only", "it needs mapping version 5"),
+    ("Extensions::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     (
         "Extensions::deactivations",
@@ -282,7 +285,7 @@ fn the_kiosk_uses_every_word_of_the_declaration() {
 }
 
 /// The number of words in the SDK of each `api-level`. A released word is never removed, so the number identifies them.
-const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499), (7, 499)];
+const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499), (7, 499), (8, 502)];
 
 #[test]
 fn a_new_word_raises_the_api_level() {

@@ -75,6 +75,9 @@ fn attribute(
     if attribute.is(model::Fact::KeepsImported) {
         built = built.keeps_imported();
     }
+    if attribute.is(model::Fact::SentBack) {
+        built = built.sent_back();
+    }
     built = match attribute.sent {
         model::Sent::Always => built,
         model::Sent::OnCreate => built.sent_on_create(),

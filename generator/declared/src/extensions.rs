@@ -35,8 +35,19 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .iter()
         .filter_map(|(name, one)| one.max_properties().map(|limit| (text(name), limit)));
     let deactivations = model.deactivations().into_iter();
+    let read_only = model.read_only_properties();
+    let read_only = read_only.map(|(name, all)| (text(name), slice(all.into_iter().map(text))));
+    let polls = model.polls();
+    let polls = polls.map(|(address, all)| {
+        (
+            text(&address),
+            slice(all.iter().map(super::operation::poll)),
+        )
+    });
     declared::Extensions::new()
         .controls()
+        .read_only(slice(read_only))
+        .polls(slice(polls))
         .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
         .keeping_omitted(slice(model.resources_with(Fact::KeepsOmitted).map(text)))
         .default_values(slice(defaults))

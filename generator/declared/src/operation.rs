@@ -73,6 +73,12 @@ fn gone(all: &[model::Gone]) -> &'static [declared::Gone] {
     slice(all)
 }
 
+pub(crate) fn poll(poll: &model::Poll) -> declared::Operation {
+    declared::get(text(&poll.path))
+        .query(arguments(&poll.query))
+        .headers(arguments(&poll.headers))
+}
+
 fn arguments(
     all: &BTreeMap<String, model::Argument>,
 ) -> &'static [(&'static str, declared::Argument)] {

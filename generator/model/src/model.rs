@@ -87,7 +87,7 @@ pub use share::Known;
 pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
 pub use update::{Body, Clear, Mask, Then, When, mentioned, set_of_element};
 pub use validator::{Form, Validator};
-pub use waiting::{Consistency, LifeStep, Sign, Wait, Waiting};
+pub use waiting::{Consistency, LifeStep, Poll, Sign, Wait, Waiting};
 pub use wire_form::WireForm;
 
 use serde::{Deserialize, Serialize};

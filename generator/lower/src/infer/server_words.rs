@@ -157,3 +157,16 @@ mod tests {
         }
     }
 }
+
+/// Whether the description says that requests must not have the value, and not only that the server fills it in.
+pub fn is_called_read_only(description: &str) -> bool {
+    let text = description.to_lowercase();
+    let says_so = || has_phrase(&spaced(description), "read only, readonly, output only");
+    text.contains("only") && says_so() && is_set_by_server(description)
+}
+
+/// Whether the attribute `name` may hold the version of an object, for optimistic locking.
+pub fn is_version(name: &str) -> bool {
+    let last = name.rsplit('_').next().unwrap_or_default();
+    name == "e_tag" || is_listed(last, "etag fingerprint generation rev revision version")
+}

@@ -77,6 +77,12 @@ facts! {
     Repeated = "sent.repeated",
     /// An update with a full body sends it back.
     Echoed = "sent.echoed",
+    /// An update sends it, or the other properties of its references, as a read in the same apply has them.
+    SentBack = "sent.back",
+    /// The explanation quotes the JSON pointers of the read-only properties that have no attribute.
+    ReadOnlyProperties = "update.read_only",
+    /// The explanation is a [`Poll`](super::Poll) as JSON.
+    Polled = "wait.poll",
     SentOnCreate = "sent.on_create",
     SentOnUpdate = "sent.on_update",
     Set = "collection.set",

@@ -1,5 +1,6 @@
 //! The model of asynchronous APIs: what a resource polls after a write, its timeouts, eventual consistency and locking.
 
+use super::Argument;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -89,6 +90,19 @@ pub enum Sign {
     Answer(String),
     /// A task at this path, whose parameters are response properties or attributes.
     Path(String),
+}
+
+/// The parameters of an operation that reads a task.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Poll {
+    pub path: String,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub query: BTreeMap<String, Argument>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub headers: BTreeMap<String, Argument>,
 }
 
 /// Settings for an eventually consistent server.

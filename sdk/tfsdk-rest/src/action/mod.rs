@@ -6,13 +6,13 @@ mod tests;
 
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute};
-use crate::exchange::poll::{STANDARD, WaitFailure, operation_urls, track, waiter};
+use crate::exchange::poll::{STANDARD, Task, WaitFailure, operation_urls, track, waiter};
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::schema;
 use crate::schema::timeouts::LIMIT;
 use crate::value::{member, with_defaults};
-use crate::wire::request::Content;
+use crate::wire::request::{Content, Scopes};
 use crate::wire::response;
 use async_trait::async_trait;
 use std::borrow::Cow;
@@ -27,12 +27,21 @@ use tfsdk::timeouts::{self, Operation};
 #[derive(Clone, Copy, Debug)]
 pub struct RestActionType {
     declaration: &'static declaration::Action,
+    polls: &'static [declaration::Operation],
 }
 
 impl RestActionType {
     /// Creates the type that `declaration` describes.
     pub fn new(declaration: &'static declaration::Action) -> Self {
-        Self { declaration }
+        Self::extended(declaration, &declaration::Extensions::new())
+    }
+
+    pub(crate) fn extended(
+        declaration: &'static declaration::Action,
+        extensions: &declaration::Extensions,
+    ) -> Self {
+        let polls = extensions.polls_of(&format!("action.{}", declaration.type_name));
+        Self { declaration, polls }
     }
 }
 
@@ -59,6 +68,7 @@ impl ActionType<Client> for RestActionType {
     fn action(&self, data: Option<Arc<Client>>) -> Box<dyn Action> {
         Box::new(RestAction {
             declaration: self.declaration,
+            polls: self.polls,
             client: data,
         })
     }
@@ -81,6 +91,7 @@ fn remove_computed(attribute: &mut tfsdk::schema::Attribute) {
 #[derive(Clone, Debug)]
 pub struct RestAction {
     declaration: &'static declaration::Action,
+    polls: &'static [declaration::Operation],
     client: Option<Arc<Client>>,
 }
 
@@ -148,13 +159,23 @@ impl RestAction {
                 Some((wait, found.into_iter().next()?))
             }));
         }
+        let scopes = Scopes {
+            from_provider: self.declaration.from_provider,
+            create_and_read: None,
+            polls: self.polls,
+        };
         let mut asked = exchange.asked_pause();
         for (wait, address) in operations {
             let type_name = self.declaration.type_name;
             let what = format!("the operation of {type_name} to complete");
             let waiter = waiter(what, wait, exchange, asked.take());
-            let call = (&self.declaration.call, address.as_str());
-            let tracked = track(exchange, waiter, wait, call, Some(progress)).await;
+            let task = Task {
+                call: &self.declaration.call,
+                address: &address,
+                scopes,
+                arguments,
+            };
+            let tracked = track(exchange, waiter, wait, task, Some(progress)).await;
             tracked.map_err(|error| match error {
                 WaitFailure::Stopped => Failure::new(
                     "Terraform was interrupted, so the provider stopped waiting. The operation \

@@ -236,7 +236,8 @@ impl RestDataSource {
             let known = found.attribute(argument.name).unwrap_or(&Value::Null);
             let is_open = arguments
                 .attribute(argument.name)
-                .is_none_or(Value::is_null);
+                .is_none_or(Value::is_null)
+                && !self.is_scope_of(&search.list, argument.name);
             if let Some(members) = addressed.as_object_mut().filter(|_| is_open) {
                 members.insert(argument.name.to_owned(), known.clone());
             }

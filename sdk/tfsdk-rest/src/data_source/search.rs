@@ -54,10 +54,17 @@ impl RestDataSource {
     /// Whether the provider's default for `name` only narrows a search, and does not apply to a read by id.
     pub(super) fn is_only_for_search(&self, name: &str) -> bool {
         let read = &self.declaration.read;
-        let mut in_query = read.query.iter().filter_map(|(_, one)| one.source());
         self.declaration.search.is_some()
             && !self.is_in_path(read, name)
-            && !in_query.any(|one| one == name)
+            && !self.is_scope_of(read, name)
+    }
+
+    /// Whether `name` has a default in the provider, and fills the query or a header of `operation`.
+    pub(super) fn is_scope_of(&self, operation: &Operation, name: &str) -> bool {
+        let mut defaulted = self.declaration.from_provider.iter();
+        let mut parameters = operation.query.iter().chain(operation.headers);
+        defaulted.any(|(own, _)| *own == name)
+            && parameters.any(|(_, argument)| argument.source() == Some(name))
     }
 
     fn is_in_path(&self, operation: &Operation, name: &str) -> bool {

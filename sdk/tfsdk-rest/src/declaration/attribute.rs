@@ -70,16 +70,6 @@ pub enum Equality {
     MatchedBy(&'static str),
 }
 
-/// The provider must not assume that the value follows an argument that it resembles.
-const SURVIVES_RENAMES: u8 = 1;
-/// Responses may lack the value although the API has stored it.
-const MAYBE_RETURNED: u8 = 2;
-/// The value identifies the object, although no path has it.
-const IDENTIFIES: u8 = 4;
-/// A similar value in the response to a write needs no warning.
-const ACCEPTS_SIMILAR: u8 = 8;
-const KEEPS_IMPORTED: u8 = 16;
-
 /// An attribute of a resource, data source or nested object.
 ///
 /// # Examples
@@ -125,8 +115,8 @@ pub struct Attribute {
     compared: Compared,
     /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
     resets: bool,
-    /// [`SURVIVES_RENAMES`] and the constants after it, in one byte to keep attributes small.
-    flags: u8,
+    /// The bits of [`super::flags`], in one byte to keep attributes small.
+    pub(super) flags: u8,
     /// Validators for the configured value.
     pub validators: &'static [Validator],
     /// The value when the configuration has none.
@@ -247,40 +237,6 @@ impl Attribute {
     /// marked [`changes_on_update`](Self::changes_on_update) can still change.
     pub const fn keeps_prior_value(mut self) -> Self {
         self.plan = Plan::KeepsPriorValue;
-        self
-    }
-
-    /// States that a computed string stays when the object is renamed. Otherwise one that resembles the old name is
-    /// unknown in the plan of a rename.
-    pub const fn survives_renames(mut self) -> Self {
-        self.flags |= SURVIVES_RENAMES;
-        self
-    }
-
-    /// An imported value takes the place of the default of [`Self::resets_to`], so plans do not reset it.
-    pub const fn keeps_imported(mut self) -> Self {
-        self.flags |= KEEPS_IMPORTED;
-        self
-    }
-
-    /// The API's document does not say whether responses include it. Drift shows if they do, and otherwise the
-    /// configured value is kept.
-    pub const fn maybe_returned(mut self) -> Self {
-        self.flags |= MAYBE_RETURNED;
-        self
-    }
-
-    /// States that requests address the object by this value in their query or body. It is then checked like a
-    /// path parameter, and must be a part of the import ID.
-    pub const fn identifies(mut self) -> Self {
-        self.flags |= IDENTIFIES;
-        self
-    }
-
-    /// States that the API stores the value in a form of its own, such as with a suffix or as a slug. A write that
-    /// returns a similar value then does not warn.
-    pub const fn accepts_similar(mut self) -> Self {
-        self.flags |= ACCEPTS_SIMILAR;
         self
     }
 
@@ -433,23 +389,6 @@ impl Attribute {
         self.compared == Compared::Strict
     }
 
-    /// Whether the server may derive the value from a name.
-    pub(crate) fn may_follow_name(&self) -> bool {
-        self.flags & SURVIVES_RENAMES == 0
-    }
-
-    pub(crate) fn may_be_similar(&self) -> bool {
-        self.flags & ACCEPTS_SIMILAR != 0
-    }
-
-    pub(crate) fn is_key(&self) -> bool {
-        self.flags & IDENTIFIES != 0
-    }
-
-    pub(crate) fn may_be_withheld(&self) -> bool {
-        self.flags & MAYBE_RETURNED != 0
-    }
-
     pub(crate) fn is_reset(&self) -> bool {
         self.resets
     }
@@ -457,10 +396,6 @@ impl Attribute {
     /// Whether any value but the default is a diff while it is not configured.
     pub(crate) fn is_enforced(&self) -> bool {
         self.resets && (self.default.is_some() || matches!(self.kind, Kind::Boolean))
-    }
-
-    pub(crate) fn is_kept_after_import(&self) -> bool {
-        self.flags & KEEPS_IMPORTED != 0
     }
 
     /// Whether only the state has its value, which stays while it is not configured.

@@ -1,6 +1,6 @@
 //! Additions to a provider's declaration.
 
-use super::{Layout, Source};
+use super::{Layout, Operation, Source};
 use crate::hooks::BeforeRequest;
 
 /// Optional features of a provider, which [`serve_extended`](crate::serve_extended) adds to its declaration.
@@ -18,6 +18,8 @@ pub struct Extensions {
     oidc: &'static [(&'static str, Source, Source, OidcFlow)],
     deactivations: &'static [(&'static str, &'static str)],
     max_properties: &'static [(&'static str, usize)],
+    read_only: &'static [(&'static str, &'static [&'static str])],
+    polls: &'static [(&'static str, &'static [Operation])],
     pub(crate) before_request: Option<BeforeRequest>,
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
@@ -39,6 +41,8 @@ impl Extensions {
             oidc: &[],
             deactivations: &[],
             max_properties: &[],
+            read_only: &[],
+            polls: &[],
             before_request: None,
             arguments: &[],
             has_controls: false,
@@ -146,6 +150,23 @@ impl Extensions {
         self
     }
 
+    /// Names, by resource type, the JSON pointers of read-only properties that have no attribute. An update does not send
+    /// them back with the other unmanaged properties. The step `*` is each element of an array or value of a map.
+    pub const fn read_only(
+        mut self,
+        properties: &'static [(&'static str, &'static [&'static str])],
+    ) -> Self {
+        self.read_only = properties;
+        self
+    }
+
+    /// Declares the query and the headers of the operations that read a task, by resource type or `action.TYPE`. A poll
+    /// of any other URL has the scopes of the request that has started its task.
+    pub const fn polls(mut self, reads: &'static [(&'static str, &'static [Operation])]) -> Self {
+        self.polls = reads;
+        self
+    }
+
     /// Sets the hook that runs before each attempt of each request.
     pub const fn before_request(mut self, hook: BeforeRequest) -> Self {
         self.before_request = Some(hook);
@@ -179,6 +200,14 @@ impl Extensions {
 
     pub(crate) fn max_properties_of(&self, type_name: &str) -> Option<usize> {
         entry(self.max_properties, type_name)
+    }
+
+    pub(crate) fn read_only_of(&self, type_name: &str) -> &'static [&'static str] {
+        entry(self.read_only, type_name).unwrap_or_default()
+    }
+
+    pub(crate) fn polls_of(&self, address: &str) -> &'static [Operation] {
+        entry(self.polls, address).unwrap_or_default()
     }
 
     /// The arguments for the identity token of `scheme` and for its file.

@@ -17,6 +17,7 @@ mod data_source;
 mod element;
 mod ephemeral;
 mod extensions;
+mod flags;
 mod form;
 mod gone;
 mod grant;

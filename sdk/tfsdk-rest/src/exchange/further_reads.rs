@@ -33,6 +33,7 @@ pub(crate) async fn complete(
 ) -> Result<(), Failure> {
     for read in of(resource) {
         let arguments = arguments(known, &object.value);
+        let arguments = exchange.without_unset_scopes(&arguments).into_owned();
         // Without hooks, which expect the main response.
         let plain = Exchange::new(
             exchange.client,

@@ -17,6 +17,7 @@ pub(crate) mod poll;
 mod rejected;
 mod reply;
 mod retries;
+mod scopes;
 pub(crate) mod shared_list;
 pub(crate) mod siblings;
 mod writes;
@@ -249,7 +250,8 @@ impl<'a> Exchange<'a> {
         decision: Option<&Decision>,
         current: Option<&Json>,
     ) -> Result<Reply, Failure> {
-        let source = self.source(arguments);
+        let sent = self.without_unset_scopes(arguments);
+        let source = self.source(&sent);
         let (kept, blanks_omitted) = self.kept_by(operation);
         let orders = self.writes().orders.clone();
         let others = Others {
@@ -289,7 +291,8 @@ impl<'a> Exchange<'a> {
         arguments: &Value,
         content: Option<Content<'_>>,
     ) -> Result<Request, Failure> {
-        let mut request = Request::build(operation, self.source(arguments), content)?;
+        let sent = self.without_unset_scopes(arguments);
+        let mut request = Request::build(operation, self.source(&sent), content)?;
         self.run_hooks(operation, arguments, content, &mut request)?;
         Ok(request)
     }
@@ -302,21 +305,6 @@ impl<'a> Exchange<'a> {
     /// `GET /pets`, for messages.
     pub(crate) fn describe(&self, request: &Request) -> String {
         request.describe(&self.secrets)
-    }
-
-    /// Polls the asynchronous operation at `address`, which `call` has started.
-    pub(crate) async fn follow(&self, call: &Operation, address: &str) -> Result<Reply, Failure> {
-        let request = self.next(&Request::get(call), address).map_err(|_| {
-            Failure::new(format!(
-                "The API started an asynchronous operation at {}. The provider cannot poll it \
-                 without sending credentials to another host, and neither can later runs. \
-                 Check the provider's `{}`; if it is correct, report this to the provider's \
-                 maintainer.",
-                self.shown_text(address),
-                Request::get(call).address()
-            ))
-        })?;
-        self.send(&request).await
     }
 
     pub(crate) async fn send(&self, request: &Request) -> Result<Reply, Failure> {

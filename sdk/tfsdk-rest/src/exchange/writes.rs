@@ -83,7 +83,8 @@ impl Writes {
         let (named, others): (Vec<_>, _) =
             std::mem::take(&mut self.kept).into_iter().partition(|one| {
                 let value = one.value.as_str().unwrap_or_default();
-                self.is_named(&one.name()) || value.len() > 3 && self.is_named(value)
+                one.names().iter().any(|name| self.is_named(name))
+                    || value.len() > 3 && self.is_named(value)
             });
         self.kept = others;
         self.rejected
@@ -210,7 +211,7 @@ impl Exchange<'_> {
         let all = writes
             .kept
             .iter()
-            .filter(|one| is_main || one.pointer[1..].contains('/'));
+            .filter(|one| is_main || one.is_inside_property());
         (all.cloned().collect(), is_main && writes.blanks_omitted)
     }
 

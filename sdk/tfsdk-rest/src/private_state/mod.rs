@@ -49,6 +49,8 @@ pub(crate) struct Record {
     pub underway: Option<Underway>,
     /// The Unix time of the create in microseconds, until an update or a refresh that finds a change.
     pub unread_since: Option<u64>,
+    /// The optional scopes without which the object was created or imported. The state has what responses say.
+    pub unset_scopes: BTreeSet<String>,
     /// The write-only values that an earlier mapping may have sent without a version, until the next update.
     pub untracked: BTreeSet<String>,
     /// Digests of the write-only values that were last sent, by address.
@@ -69,6 +71,7 @@ impl Record {
             create_only: strings("create_only"),
             left_out: strings("left_out"),
             unconfirmed: strings("unconfirmed"),
+            unset_scopes: strings("unset_scopes"),
             untracked: strings("untracked"),
             created: json("created").is_some(),
             endpoint: string("endpoint"),
@@ -106,6 +109,7 @@ impl Record {
         for (key, all, before) in [
             ("create_only", &self.create_only, &loaded.create_only),
             ("left_out", &self.left_out, &loaded.left_out),
+            ("unset_scopes", &self.unset_scopes, &loaded.unset_scopes),
             ("untracked", &self.untracked, &loaded.untracked),
             ("unconfirmed", &self.unconfirmed, &loaded.unconfirmed),
         ] {

@@ -381,7 +381,7 @@ impl Provider for RestProvider {
     fn action_types(&self) -> Vec<Box<dyn ActionType<Client>>> {
         let actions = self.declaration.actions.iter();
         actions
-            .map(|action| Box::new(RestActionType::new(action)) as _)
+            .map(|action| Box::new(RestActionType::extended(action, &self.extensions)) as _)
             .collect()
     }
 

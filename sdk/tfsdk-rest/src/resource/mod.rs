@@ -107,6 +107,8 @@ pub struct RestResourceType {
     keeps_omitted: bool,
     deactivation: Option<&'static str>,
     max_properties: Option<usize>,
+    read_only: &'static [&'static str],
+    polls: &'static [declaration::Operation],
 }
 
 impl RestResourceType {
@@ -123,6 +125,8 @@ impl RestResourceType {
             declaration,
             deactivation: extensions.deactivation_of(declaration.type_name),
             max_properties: extensions.max_properties_of(declaration.type_name),
+            read_only: extensions.read_only_of(declaration.type_name),
+            polls: extensions.polls_of(declaration.type_name),
             unused_updates: extensions.unused_updates_of(declaration.type_name),
             refreshes_from_list: (extensions.refreshed_from_list).contains(&declaration.type_name),
             keeps_omitted: extensions.keeping_omitted.contains(&declaration.type_name),
@@ -136,6 +140,8 @@ impl RestResourceType {
             keeps_omitted: self.keeps_omitted,
             deactivation: self.deactivation,
             max_properties: self.max_properties,
+            read_only: self.read_only,
+            polls: self.polls,
             ..RestResource::new(self.declaration, client)
         }
     }
@@ -175,6 +181,8 @@ pub struct RestResource {
     keeps_omitted: bool,
     deactivation: Option<&'static str>,
     max_properties: Option<usize>,
+    read_only: &'static [&'static str],
+    polls: &'static [declaration::Operation],
     private: Private,
     writing: Arc<Mutex<Weak<Writing>>>,
 }
@@ -190,6 +198,8 @@ impl RestResource {
             keeps_omitted: false,
             deactivation: None,
             max_properties: None,
+            read_only: &[],
+            polls: &[],
             private: Private::default(),
             writing: Arc::default(),
         }
@@ -256,7 +266,7 @@ impl Resource for RestResource {
         if is_update && let Err(failure) = self.plan_update(&record, &request, response).await {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
-        if let Err(failure) = self.plan_provided(&request, response) {
+        if let Err(failure) = self.plan_provided(&record, &request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
         self.plan_versions(&record, &request, response);
@@ -299,6 +309,7 @@ impl Resource for RestResource {
         let response = &mut *open.response;
         // The plan of a replacement may have the private state of the old object.
         *self.private.get() = Record::default();
+        self.note_unset_scopes(request.plan);
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
         let writing = self.begin_write();
@@ -332,6 +343,9 @@ impl Resource for RestResource {
         let response = &mut *open.response;
         let (import_advice, prior) = (self.import_advice(), request.prior);
         let added = request.context.added_attributes();
+        if self.private.get().is_being_imported() {
+            self.note_unset_scopes(prior);
+        }
         let takes_over = self.has_predecessor && self.private.get().is_foreign();
         match (self.refresh(request, response).await, import_advice) {
             (Err(failure), None) => failure.report(self.cannot("read"), &mut response.diagnostics),
@@ -387,6 +401,7 @@ impl Resource for RestResource {
         let config = &config;
         let request = UpdateRequest { config, ..request };
         self.recall_applied(&mut self.private.get(), config, request.prior);
+        self.note_configured_scopes(config);
         if self.memory().is_imported() {
             self.private.get().imported = true;
         }

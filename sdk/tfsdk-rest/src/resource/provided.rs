@@ -4,17 +4,48 @@ use super::RestResource;
 use super::in_list::in_path;
 use crate::client::parameters::is_optional;
 use crate::failure::Failure;
-use crate::value::changed;
-use crate::value::declared;
-use crate::value::put;
+use crate::private_state::Record;
+use crate::value::{changed, declared, member, put};
+use crate::wire::request::Scopes;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
 impl RestResource {
+    pub(super) fn scopes(&self) -> Scopes {
+        let binding = self.declaration.binding;
+        let both = binding.create.as_ref().zip(binding.read.as_ref());
+        Scopes {
+            from_provider: binding.from_provider,
+            create_and_read: both.map(Into::into),
+            polls: self.polls,
+        }
+    }
+
+    /// Records the optional scopes of the read that `object`, a new or imported one, lacks. Responses may fill them in.
+    pub(super) fn note_unset_scopes(&self, object: &Value) {
+        let binding = self.declaration.binding;
+        for (name, source) in binding.from_provider {
+            let value = member(object, name);
+            let mut reads = binding.read.iter();
+            if is_optional(source)
+                && (value.is_null() || value.is_unknown())
+                && reads.any(|read| self.parameters(read).any(|parameter| parameter == *name))
+            {
+                self.private.get().unset_scopes.insert((*name).to_owned());
+            }
+        }
+    }
+
+    pub(super) fn note_configured_scopes(&self, config: &Value) {
+        let unset = &mut self.private.get().unset_scopes;
+        unset.retain(|name| member(config, name).is_null());
+    }
+
     /// Plans the provider's value for each such attribute that is not configured. Without one, the prior value stays,
     /// and so does the lack of an optional one.
     pub(super) fn plan_provided(
         &self,
+        record: &Record,
         request: &ModifyPlanRequest<'_>,
         response: &mut ModifyPlanResponse,
     ) -> Result<(), Failure> {
@@ -33,7 +64,8 @@ impl RestResource {
             }
             let prior = of(request.prior);
             // The object was created without this scope, and no request shows that it is in the default one.
-            if is_optional(source) && prior.is_null() && !request.prior.is_null() {
+            let is_unset = prior.is_null() || record.unset_scopes.contains(*name);
+            if is_optional(source) && is_unset && !request.prior.is_null() {
                 continue;
             }
             let mut create = self.declaration.binding.create.iter();

@@ -122,7 +122,7 @@ impl RestResource {
         let exchange = confirming.as_deref().unwrap_or(exchange);
         if step == Step::Delete {
             return self
-                .wait_for_operations(exchange, &underway)
+                .wait_for_operations(exchange, &underway, known)
                 .await
                 .map(drop);
         }

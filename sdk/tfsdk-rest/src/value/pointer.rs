@@ -57,6 +57,19 @@ pub(crate) fn remove(object: &mut Json, place: &str) {
     }
 }
 
+/// Like [`remove`], where the step `*` is each element of an array or value of a map.
+pub(crate) fn remove_each(json: &mut Json, place: &str) {
+    let Some((outer, inner)) = place.split_once("/*/") else {
+        return remove(json, place);
+    };
+    let inner = format!("/{inner}");
+    match json.pointer_mut(outer) {
+        Some(Json::Array(all)) => all.iter_mut().for_each(|one| remove_each(one, &inner)),
+        Some(Json::Object(all)) => all.values_mut().for_each(|one| remove_each(one, &inner)),
+        _ => {}
+    }
+}
+
 /// Where a request body has `attribute`, in the shape of [`crate::value::projection::written`].
 pub(crate) fn in_request(attribute: &Attribute) -> String {
     match attribute.wire {

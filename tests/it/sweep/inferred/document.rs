@@ -4,7 +4,7 @@ use super::draw::{Draw, Extra, Place, Task, Update};
 use crate::sweep::document::{body, computed, content, no_content, object, path_item, text};
 use serde_json::{Value as Json, json};
 
-const SET_BY_SERVER: &str = "This value is set by the server.";
+const SET_BY_SERVER: &str = "Calculated by the server.";
 
 fn component(name: &str) -> Json {
     json!({"$ref": format!("#/components/schemas/{name}")})

@@ -54,12 +54,12 @@ fn a_state_that_the_delete_requires_is_not_gone() {
 
 #[test]
 fn an_update_keeps_the_values_of_references() {
-    assert_eq!(check(34, false), None);
+    assert_eq!(check(48, false), None);
     assert_eq!(check(28, false), None);
 }
 
 #[test]
 fn a_task_is_polled_with_its_scope() {
     assert_eq!(check(2, false), None);
-    assert_eq!(check(18, false), None);
+    assert_eq!(check(69, false), None);
 }

@@ -140,6 +140,9 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.is(model::Fact::KeepsImported) {
         chain = chain.method("keeps_imported", []);
     }
+    if attribute.is(model::Fact::SentBack) {
+        chain = chain.method("sent_back", []);
+    }
     if attribute.replaces {
         chain = chain.method("forces_replacement", []);
     }

@@ -76,6 +76,20 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         ]))
     });
     all = with_list(all, "max_properties", limits.collect());
+    let read_only = provider.read_only_properties().map(|(name, pointers)| {
+        tuple([
+            string(name),
+            slice(pointers.into_iter().map(string).collect()),
+        ])
+    });
+    all = with_list(all, "read_only", read_only.collect());
+    let polls = provider.polls().map(|(address, polls)| {
+        tuple([
+            string(&address),
+            slice(polls.iter().map(super::operation::poll).collect()),
+        ])
+    });
+    all = with_list(all, "polls", polls.collect());
     let defaults = model.default_values.iter();
     let defaults = defaults.map(|(name, types)| {
         tuple([

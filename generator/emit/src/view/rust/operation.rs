@@ -14,13 +14,11 @@ pub fn operation(operation: &model::Operation) -> Expression {
         model::Method::Patch => "patch",
         model::Method::Delete => "delete",
     };
-    let mut chain = call(method, [string(&operation.path)]);
-    if !operation.query.is_empty() {
-        chain = chain.method("query", [arguments(&operation.query)]);
-    }
-    if !operation.headers.is_empty() {
-        chain = chain.method("headers", [arguments(&operation.headers)]);
-    }
+    let mut chain = request(
+        method,
+        &operation.path,
+        [&operation.query, &operation.headers],
+    );
     if !operation.cookies.is_empty() {
         chain = chain.method("cookies", [arguments(&operation.cookies)]);
     }
@@ -125,6 +123,25 @@ pub fn operation(operation: &model::Operation) -> Expression {
 
 fn style(style: model::Style) -> Expression {
     atom(format!("Style::{style:?}"))
+}
+
+pub fn poll(poll: &model::Poll) -> Expression {
+    request("get", &poll.path, [&poll.query, &poll.headers])
+}
+
+fn request(
+    method: &'static str,
+    path: &str,
+    [query, headers]: [&BTreeMap<String, model::Argument>; 2],
+) -> Expression {
+    let mut chain = call(method, [string(path)]);
+    if !query.is_empty() {
+        chain = chain.method("query", [arguments(query)]);
+    }
+    if !headers.is_empty() {
+        chain = chain.method("headers", [arguments(headers)]);
+    }
+    chain
 }
 
 fn arguments(arguments: &BTreeMap<String, model::Argument>) -> Expression {

@@ -24,6 +24,7 @@ use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral, sessions};
 use crate::lower::lint::unused_operations;
 use crate::lower::locked::{self, Locked};
+use crate::lower::operation::needed_parameters;
 use crate::lower::overrides::documentation;
 use crate::lower::provider::{authentication, path_defaults};
 use crate::lower::reference::operation_index;
@@ -100,6 +101,7 @@ pub(super) fn add_types(
         provider,
     );
     locked::invocation::keep(context, locked, provider);
+    needed_parameters::add_polls(context, provider);
     locked::record(context, &proposals, provider);
     if !sink.has_errors() {
         ineffective_keys::report(context, locked, &proposals, &empty, sink);

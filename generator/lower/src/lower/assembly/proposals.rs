@@ -11,7 +11,7 @@ use crate::lower::lifecycle::then;
 use crate::lower::lint::confidence;
 use crate::lower::locked::{self, Locked};
 use crate::lower::released::same_schema::{self, Update};
-use crate::lower::resource::{self, list_resource, missing_create};
+use crate::lower::resource::{self, list_resource, missing_create, unoffered};
 use crate::lower::selection::{self, extent};
 use crate::mapping::Extent;
 use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped, Topic};
@@ -113,6 +113,7 @@ fn add_resource(
     sink: &mut Sink,
 ) {
     let (context, type_name) = (subject.context, subject.type_name(provider));
+    unoffered::decide(context, &mut resource);
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.entry, &mut resource);

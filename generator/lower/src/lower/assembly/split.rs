@@ -117,6 +117,7 @@ fn add_variant(
         );
         return;
     }
+    crate::lower::resource::unoffered::decide(context, &mut resource);
     context.share(&mut resource.attributes);
     // Only a constant discriminator can filter the other variants out of the list.
     if resource

@@ -235,7 +235,14 @@ fn list_request(
         sink,
     );
     if let Some(Lookups::By(names)) = entry.map(|entry| &entry.data_sources.many) {
-        filters::keep_named(names, list, &mut call, &mut arguments, sink);
+        filters::keep_named(
+            &context.mapping.provider,
+            names,
+            list,
+            &mut call,
+            &mut arguments,
+            sink,
+        );
     }
     Ok((call, arguments, reasons))
 }

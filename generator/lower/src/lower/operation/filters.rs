@@ -10,7 +10,7 @@ use crate::lower::context::Subject;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
 use crate::mapping::version::Rule;
-use crate::mapping::{Placed, ResourceMapping};
+use crate::mapping::{ParameterPlace, Placed, ProviderMapping, ResourceMapping};
 use crate::model::{self, Argument, AttributeMap, Presence};
 use crate::model::{Attribute, Kind, Literal, Returned, Sent};
 use crate::openapi::{self, Api, Location};
@@ -137,8 +137,9 @@ pub fn add_stated(subject: Subject<'_>, call: &mut model::Operation, arguments: 
     }
 }
 
-/// Keeps only those optional arguments that the mapping names.
+/// Keeps only those optional arguments that the mapping names, and the scopes.
 pub fn keep_named(
+    provider: &ProviderMapping,
     names: &[Placed<String>],
     operation: &openapi::Operation,
     call: &mut model::Operation,
@@ -157,8 +158,21 @@ pub fn keep_named(
         let known = arguments.keys().cloned().collect();
         lookup::unmatched(sink, &name.position, message, &name.value, known);
     }
+    let places = [
+        (&call.query, ParameterPlace::Query),
+        (&call.headers, ParameterPlace::Header),
+    ];
+    let scopes = places.into_iter().flat_map(|(parameters, place)| {
+        let scopes = parameters
+            .iter()
+            .filter(move |(name, _)| provider.default_for(name, place).is_some());
+        scopes.filter_map(|(_, argument)| argument.attribute())
+    });
+    let scopes = Vec::from_iter(scopes);
     arguments.retain(|name, argument| {
-        argument.presence == Presence::Required || names.iter().any(|kept| kept.value == *name)
+        argument.presence == Presence::Required
+            || scopes.contains(&name)
+            || names.iter().any(|kept| kept.value == *name)
     });
     let kept = |argument: &Argument| {
         let name = argument.attribute();

@@ -10,6 +10,7 @@ pub mod import_id;
 pub mod keys;
 mod list_bodies;
 pub mod named_envelopes;
+pub mod needed_parameters;
 pub mod pagination;
 pub mod parameter;
 pub mod parameter_names;

@@ -179,37 +179,6 @@ pub fn make_argument(attribute: &mut Attribute, source: &str) {
     attribute.reasons.push(Fact::OptionalScope.because(because));
 }
 
-/// Makes the search for a new object look where the create has put it.
-pub fn bind_find(resource: &mut Resource) {
-    let Some(find) = &mut resource.find else {
-        return;
-    };
-    let is_scope = |name: &String| {
-        resource
-            .attributes
-            .find(name)
-            .is_some_and(|one| one.is(Fact::OptionalScope) || one.is(Fact::SharedWithParameter))
-    };
-    for call in resource
-        .operations
-        .read
-        .iter()
-        .chain([&resource.operations.create])
-    {
-        for (own, others) in [
-            (&mut find.query, &call.query),
-            (&mut find.headers, &call.headers),
-        ] {
-            for (parameter, argument) in others {
-                if argument.attribute().is_some_and(is_scope) {
-                    own.entry(parameter.clone())
-                        .or_insert_with(|| argument.clone());
-                }
-            }
-        }
-    }
-}
-
 /// Lets an import ID start with the scope, for an object outside the provider's. Only an id that the server assigns
 /// gets this format, because a name may contain a slash. Of several scopes, only one that had it `before` gets it.
 pub fn add_import_formats(provider: &mut Provider, before: Option<&Provider>) {

@@ -226,7 +226,6 @@ pub fn resource(mapping: &ProviderMapping, resource: &mut Resource) {
         }
     }
     replace_by_query_scope(resource);
-    super::optional_scopes::bind_find(resource);
 }
 
 /// Applies the defaults to data sources, actions and ephemeral resources.

@@ -4,7 +4,7 @@ pub use crate::fit::index::{method, path, spelled};
 
 use crate::infer;
 use crate::model::{self, Operation, Provider};
-use crate::openapi::{Api, Method};
+use crate::openapi::{self, Api, Method};
 use std::collections::{BTreeSet, HashMap};
 
 /// The index in [`Api::operations`] of the first operation with each method and path.
@@ -19,6 +19,20 @@ impl Calls {
             found.entry(place).or_insert(index);
         }
         Self(found)
+    }
+
+    /// The documented operation of a request of the model.
+    pub fn of<'a>(&self, api: &'a Api, call: &Operation) -> Option<&'a openapi::Operation> {
+        let method = match call.method {
+            model::Method::Get => Method::Get,
+            model::Method::Post => Method::Post,
+            model::Method::Put => Method::Put,
+            model::Method::Patch => Method::Patch,
+            model::Method::Delete => Method::Delete,
+        };
+        let found = &api.operations[self.at(method, &infer::key(&call.path))?];
+        // Operations that differ only in a fragment cannot be told apart here.
+        (!found.path.contains('#')).then_some(found)
     }
 
     /// The operation at a path that is normalised by [`infer::key`].

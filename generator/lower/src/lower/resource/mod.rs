@@ -28,6 +28,7 @@ mod required_inputs;
 mod root;
 mod secrets;
 mod shown_once;
+pub mod unoffered;
 mod unread;
 mod whole_set;
 

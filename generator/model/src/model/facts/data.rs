@@ -3,7 +3,7 @@
 //! The model's released structs cannot grow, so these sentences are a stored format. Do not reword them.
 
 use super::{Fact, Topic};
-use crate::model::{Attribute, Page, Reason, Resource, WireForm};
+use crate::model::{Attribute, Page, Poll, Provider, Reason, Resource, WireForm};
 use std::collections::BTreeMap;
 
 fn find(fact: Fact, reasons: &[Reason]) -> Option<&Reason> {
@@ -95,6 +95,22 @@ impl Reason {
     /// The mapping entry that the search found, as JSON.
     pub fn paired_entry(&self) -> Option<&str> {
         self.is(Fact::Paired).then_some(&self.because)
+    }
+
+    pub fn of_poll(poll: &Poll) -> Self {
+        Fact::Polled.because(serde_json::to_string(poll).unwrap_or_default())
+    }
+
+    pub fn poll(&self) -> Option<Poll> {
+        self.is(Fact::Polled)
+            .then(|| serde_json::from_str(&self.because).ok())?
+    }
+
+    pub fn of_read_only(pointers: &[String]) -> Self {
+        let pointers = pointers.join("`, `");
+        Fact::ReadOnlyProperties.because(format!(
+            "updates do not send back the read-only `{pointers}`"
+        ))
     }
 
     pub fn of_path_pattern(pattern: &str) -> Self {
@@ -190,6 +206,29 @@ impl Resource {
         let reasons = self.reasons.iter();
         let mut pairs = reasons.filter_map(|one| one.pair(Fact::RefersTo));
         pairs.find_map(|(own, target)| (own == address).then_some(target))
+    }
+}
+
+#[doc(hidden)]
+impl Provider {
+    /// The JSON pointers of the properties that updates do not send back, by resource type.
+    pub fn read_only_properties(&self) -> impl Iterator<Item = (&str, Vec<&str>)> {
+        self.resources.iter().filter_map(|(name, resource)| {
+            let reason = find(Fact::ReadOnlyProperties, &resource.reasons)?;
+            Some((name.as_str(), reason.names().collect()))
+        })
+    }
+
+    /// The documented reads of tasks, by resource type or `action.TYPE`.
+    pub fn polls(&self) -> impl Iterator<Item = (String, Vec<Poll>)> {
+        let resources = self.resources.iter();
+        let resources = resources.map(|(name, resource)| (name.clone(), &resource.reasons));
+        let actions = self.actions.iter();
+        let actions = actions.map(|(name, action)| (format!("action.{name}"), &action.reasons));
+        resources.chain(actions).filter_map(|(address, reasons)| {
+            let polls = Vec::from_iter(reasons.iter().filter_map(Reason::poll));
+            (!polls.is_empty()).then_some((address, polls))
+        })
     }
 }
 

@@ -1,6 +1,6 @@
 //! Pins the texts in which released models store data.
 
-use crate::model::{Attribute, Page, Reason, Resource, WireForm};
+use crate::model::{Argument, Attribute, Page, Poll, Reason, Resource, WireForm};
 use std::collections::BTreeMap;
 
 #[track_caller]
@@ -43,6 +43,21 @@ fn mapped_keys_and_references() {
         ["from", "to", "read", "equal"]
     );
     assert_eq!(one.replaced_object(), Some(("site", "/a/site")));
+}
+
+#[test]
+fn polls_and_read_only_properties() {
+    let poll = Poll {
+        path: "/tasks/{id}".to_owned(),
+        query: BTreeMap::from([("teamId".into(), Argument::Attribute("team_id".into()))]),
+        headers: BTreeMap::new(),
+    };
+    let text = r#"wait.poll: {"path":"/tasks/{id}","query":{"teamId":{"attribute":"team_id"}}}"#;
+    assert_eq!(stored(Reason::of_poll(&poll), text).poll(), Some(poll));
+    stored(
+        Reason::of_read_only(&["/_links".to_owned(), "/rules/*/href".to_owned()]),
+        "update.read_only: updates do not send back the read-only `/_links`, `/rules/*/href`",
+    );
 }
 
 #[test]

@@ -7,7 +7,7 @@ pub(crate) mod undeclared;
 
 pub(crate) use judge::at;
 pub(crate) use operation::{STANDARD, operation_urls};
-pub(crate) use track::track;
+pub(crate) use track::{Task, track};
 
 use crate::declaration::Wait;
 use crate::exchange::Exchange;

@@ -6,16 +6,47 @@ use crate::declaration::{Operation, Sign, Wait};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
 use crate::value::secrets::Shown;
+use crate::wire::request::{Request, Scopes};
 use crate::wire::response;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU32, Ordering};
+use tfsdk::Value;
 use tfsdk::action::Progress;
 use tfsdk::value::json::Json;
 
 /// How many 404s an operation may return before it is presumed finished and forgotten.
 const MAX_NOT_FOUND: u32 = 3;
 
-/// Polls the operation at `address` until it is done, and returns its last response, or null; `None` if it never
+/// An asynchronous operation to poll.
+#[derive(Clone, Copy)]
+pub(crate) struct Task<'a> {
+    /// The operation that has started it.
+    pub call: &'static Operation,
+    pub address: &'a str,
+    pub scopes: Scopes,
+    /// The values of the scopes.
+    pub arguments: &'a Value,
+}
+
+impl Task<'_> {
+    async fn read(&self, exchange: &Exchange<'_>) -> Result<Reply, Failure> {
+        let base = Request::get(self.call);
+        let mut request = exchange.next(&base, self.address).map_err(|_| {
+            Failure::new(format!(
+                "The API started an asynchronous operation at {}. The provider cannot poll it \
+                 without sending credentials to another host, and neither can later runs. \
+                 Check the provider's `{}`; if it is correct, report this to the provider's \
+                 maintainer.",
+                exchange.shown_text(self.address),
+                base.address()
+            ))
+        })?;
+        exchange.add_scopes(&mut request, (self.scopes, self.call), self.arguments)?;
+        exchange.send(&request).await
+    }
+}
+
+/// Polls `task` until it is done, and returns its last response, or null; `None` if it never
 /// reports its result.
 ///
 /// `progress` receives each new status.
@@ -23,7 +54,7 @@ pub(crate) async fn track(
     exchange: &Exchange<'_>,
     waiter: tfsdk::wait::Wait,
     wait: &'static Wait,
-    (call, address): (&'static Operation, &str),
+    task: Task<'_>,
     progress: Option<&Progress>,
 ) -> Result<Option<Json>, WaitFailure> {
     let misses = AtomicU32::new(0);
@@ -32,7 +63,7 @@ pub(crate) async fn track(
     let has_usual_states = is_undeclared
         || matches!(wait.sign, Sign::Path(_)) && wait.field.is_empty() && wait.error.is_empty();
     let ask = || async {
-        let accepted = match exchange.follow(call, address).await {
+        let accepted = match task.read(exchange).await {
             // The credentials may not be allowed to read an undeclared task.
             Err(failure) | Ok(Reply::Refused(failure, _) | Reply::Gone(failure))
                 if is_undeclared && !failure.is_transient() =>

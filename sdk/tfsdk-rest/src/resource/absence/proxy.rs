@@ -84,15 +84,18 @@ impl RestResource {
             create.filter_map(|create| Some(exchange.request(create, known, None).ok()?.path));
         let above = ancestors(operation.path, &item.path);
         for path in above.into_iter().chain(create) {
-            let is_tried = |probe: &Request| probe.path == path && probe.query.is_empty();
-            if (path != item.path || item.method != Method::Get) && !probes.iter().any(is_tried) {
-                let mut headers = item.headers.clone();
-                headers.retain(|(name, _)| name != http::header::IF_MATCH);
-                probes.push(Request {
-                    path,
-                    headers,
-                    ..Request::get(operation)
-                });
+            let mut headers = item.headers.clone();
+            headers.retain(|(name, _)| name != http::header::IF_MATCH);
+            let mut probe = Request {
+                path,
+                headers,
+                ..Request::get(operation)
+            };
+            let scoped = exchange.add_scopes(&mut probe, (self.scopes(), operation), known);
+            let is_item = probe.path == item.path && item.method == Method::Get;
+            let is_tried = |other: &Request| other.path == probe.path && other.query == probe.query;
+            if scoped.is_ok() && !is_item && !probes.iter().any(is_tried) {
+                probes.push(probe);
             }
         }
         probes

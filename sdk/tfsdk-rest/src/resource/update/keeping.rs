@@ -8,7 +8,7 @@ use crate::resource::{RestResource, write::Write};
 use crate::value::{at, decode_quietly, is_zero, pointer, untyped};
 use crate::wire::request::kept::{self, Kept, Reason};
 use crate::wire::request::{
-    Content, Decision, Effect, Masks, Phase, View, address, carries, is_json_object, kind,
+    Content, Decision, Effect, Masks, Phase, View, address, carries, is_form, is_json_object, kind,
 };
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
@@ -28,6 +28,7 @@ impl RestResource {
             let json = || untyped::json(at(content.plan, one.name)).unwrap_or_default();
             let has_array = || json().to_string().contains('[');
             !one.kind.members().is_empty()
+                || self.has_unoffered_parts(one)
                 || kept::is_subset(one) && (View::of(operation) != View::Merge || has_array())
         };
         let replaces_any = match kind(operation) == Body::Full || blanks_omitted {
@@ -48,7 +49,10 @@ impl RestResource {
             changes.retain(|one| is_shared(one) && !self.has_members(one));
             exchange.writes().replaces_part |= changes.into_iter().any(is_part);
         }
-        if !replaces_any || !is_json_object(operation) || is_read {
+        // A form has only what the document describes.
+        let is_form =
+            is_form(operation) && (self.declaration.attributes.iter()).any(Attribute::is_sent_back);
+        if !replaces_any || !(is_json_object(operation) || is_form) || is_read {
             return Ok(None);
         }
         exchange.writes().edits = self.recent_edits(write);
@@ -60,8 +64,23 @@ impl RestResource {
             self.note_changes_of_others(write, &current);
             let json = self.without_secrets_of_elements(write, json);
             self.keep_unmanaged(exchange, content, &json);
+            if is_form {
+                let mut writes = exchange.writes();
+                writes.kept.retain(|one| one.reason == Reason::Computed);
+                writes.withheld.clear();
+            }
             current
         }))
+    }
+
+    /// Whether the property in which requests have `attribute` also holds values that are sent back.
+    fn has_unoffered_parts(&self, attribute: &Attribute) -> bool {
+        let property = |one: &Attribute| {
+            let place = pointer::in_request(one);
+            place.split('/').nth(1).map(str::to_owned)
+        };
+        let mut all = self.declaration.attributes.iter();
+        all.any(|other| other.is_sent_back() && property(other) == property(attribute))
     }
 
     /// Records which unmanaged properties of the object `json` to send back (`kept`), and which cannot be (`withheld`).
@@ -73,7 +92,11 @@ impl RestResource {
     ) {
         let (attributes, mut writes) = (self.declaration.attributes, exchange.writes());
         writes.kept.retain(|one| one.reason == Reason::Demanded);
-        for one in kept::of(attributes, content, json) {
+        let mut writable = json.clone();
+        for place in self.read_only {
+            pointer::remove_each(&mut writable, place);
+        }
+        for one in kept::of(attributes, content, &writable) {
             if !writes.withheld.contains(&one) {
                 match one.can_be_sent(attributes, content) {
                     true => writes.kept.push(one),
@@ -174,6 +197,10 @@ impl RestResource {
             let now = kept::of(attributes, content, &current);
             let rejected = std::mem::take(&mut exchange.writes().rejected);
             erased.retain(|before| {
+                if let Reason::Reference(key) = before.reason {
+                    let after = current.pointer(&before.pointer).unwrap_or(&Json::Null);
+                    return key.has_lost([&before.value, after], |pair| is_erased(pair, false));
+                }
                 let after = now.iter().find(|one| one.pointer == before.pointer);
                 // The server computes a property that it rejects in requests.
                 let is_derived = rejected.contains(&before.pointer) && after.is_some();
@@ -181,7 +208,11 @@ impl RestResource {
                     .pointer(&before.pointer)
                     .filter(|one| **one == before.value);
                 let after = after.map_or(shown.unwrap_or(&Json::Null), |one| &one.value);
-                !is_derived && is_erased(before, after, before.is_outdated(attributes, content))
+                !is_derived
+                    && is_erased(
+                        [&before.value, after],
+                        before.is_outdated(attributes, content),
+                    )
             });
         }
         if !secrets.is_empty() {
@@ -247,9 +278,10 @@ pub(in crate::resource) fn unread(failure: Failure) -> Failure {
 }
 
 /// Whether the write has reset a property. Counters, times, ETags and derived values change with every write.
-fn is_erased(before: &Kept, after: &Json, is_derived: bool) -> bool {
+fn is_erased([before, after]: [&Json; 2], is_derived: bool) -> bool {
     let is_unset = |json| is_zero(&decode_quietly(&Kind::Dynamic, json));
-    match (&before.value, after) {
+    match (before, after) {
+        (Json::Null, _) => false,
         (before, after) if before == after => false,
         (before, after) if is_unset(after) => !is_unset(before),
         (Json::Number(before), Json::Number(after)) => after < before,

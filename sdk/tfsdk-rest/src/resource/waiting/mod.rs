@@ -12,7 +12,8 @@ use super::RestResource;
 use crate::declaration::{Sign, Step, Wait};
 use crate::exchange::poll::judge::{self, Verdict};
 use crate::exchange::poll::{
-    FAILED, Polled, STANDARD, WaitFailure, at, operation_urls, track, undeclared, until, waiter,
+    FAILED, Polled, STANDARD, Task, WaitFailure, at, operation_urls, track, undeclared, until,
+    waiter,
 };
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
@@ -153,7 +154,7 @@ impl RestResource {
         before: &Value,
     ) -> Result<Done, WaitFailure> {
         let mut known = known.clone();
-        let mut done = self.wait_for_operations(exchange, underway).await?;
+        let mut done = self.wait_for_operations(exchange, underway, &known).await?;
         self.take_ids_from_results(&mut known, &done.results);
         // Without an id the object cannot be polled. The caller searches for it, or reports an error.
         if underway.has_operations() && !self.missing_identity(&known).is_empty() {
@@ -181,6 +182,7 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         underway: &Underway,
+        known: &Value,
     ) -> Result<Done, WaitFailure> {
         let mut done = Done::default();
         let mut retry_after = underway.retry_after;
@@ -193,7 +195,13 @@ impl RestResource {
             };
             let what = format!("the operation on {} to finish", self.declaration.type_name);
             let waiter = waiter(what, wait, exchange, retry_after.take());
-            let last = track(exchange, waiter, wait, (call, address), None).await?;
+            let task = Task {
+                call,
+                address,
+                scopes: self.scopes(),
+                arguments: known,
+            };
+            let last = track(exchange, waiter, wait, task, None).await?;
             done.presumed |= last.is_none();
             let result = last.iter().flat_map(|last| at(last, wait.result)).next();
             let result = result.filter(|result| !result.is_null());

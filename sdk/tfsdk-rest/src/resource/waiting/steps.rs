@@ -38,7 +38,7 @@ impl RestResource {
         response: &mut CreateResponse,
     ) -> Result<Vec<Json>, Failure> {
         let confirming = exchange.confirming();
-        match self.wait_for_operations(&confirming, underway).await {
+        match self.wait_for_operations(&confirming, underway, first).await {
             Ok(done) => {
                 self.take_ids_from_results(first, &done.results);
                 underway.operations.clear();
@@ -285,7 +285,7 @@ impl RestResource {
         let Some(underway) = self.saved_wait() else {
             return Ok(Some(known));
         };
-        match self.wait_for_operations(exchange, &underway).await {
+        match self.wait_for_operations(exchange, &underway, &known).await {
             Ok(done) => {
                 self.take_ids_from_results(&mut known, &done.results);
                 self.take_from_finished(exchange, &done, &mut known).await;

@@ -2,7 +2,7 @@
 
 use super::styled::{self, Pairs};
 use super::{Phase, Source, argument, encode, part};
-use crate::declaration::{Argument, Attribute, Operation, Style};
+use crate::declaration::{Argument, Attribute, Style};
 use crate::failure::Failure;
 use crate::value::look_up;
 use crate::value::{at, declared, wire_form};
@@ -44,9 +44,9 @@ pub(super) fn path_value(parameter: &str, source: Source<'_>) -> Result<String, 
         })
 }
 
-pub(super) fn query(operation: &Operation, source: Source<'_>) -> Result<Pairs, Failure> {
+pub(super) fn query(parameters: &[(&str, Argument)], source: Source<'_>) -> Result<Pairs, Failure> {
     let mut query = Vec::new();
-    for (parameter, given) in operation.query {
+    for (parameter, given) in parameters {
         if let Some((json, style)) = value(given, source)? {
             query.extend(styled::query(parameter, &json, style));
         }
@@ -55,11 +55,12 @@ pub(super) fn query(operation: &Operation, source: Source<'_>) -> Result<Pairs, 
 }
 
 pub(super) fn headers(
-    operation: &Operation,
+    parameters: &[(&str, Argument)],
+    cookie_parameters: &[(&str, Argument)],
     source: Source<'_>,
 ) -> Result<Vec<(HeaderName, HeaderValue)>, Failure> {
     let mut headers = Vec::new();
-    for (header, given) in operation.headers {
+    for (header, given) in parameters {
         let Some((json, style)) = value(given, source)? else {
             continue;
         };
@@ -84,7 +85,7 @@ pub(super) fn headers(
         headers.push((name, value));
     }
     let mut cookies = Vec::new();
-    for (cookie, given) in operation.cookies {
+    for (cookie, given) in cookie_parameters {
         if let Some((json, style)) = value(given, source)? {
             cookies.extend(styled::cookies(cookie, &json, style));
         }

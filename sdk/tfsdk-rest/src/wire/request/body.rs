@@ -32,13 +32,16 @@ pub(crate) fn is_json_patch(operation: &Operation) -> bool {
         || (kind(operation), Encoding::of(operation)) == (Body::Changed, Encoding::JsonPatch)
 }
 
-/// Whether the body is JSON that may replace objects, and is no form, echo or single value.
-pub(crate) fn is_json_object(operation: &Operation) -> bool {
-    let is_form = matches!(
+pub(crate) fn is_form(operation: &Operation) -> bool {
+    matches!(
         Encoding::of(operation),
         Encoding::UrlEncoded | Encoding::Multipart
-    );
-    kind(operation) != Body::Echo && !is_form && operation.content.is_none()
+    )
+}
+
+/// Whether the body is JSON that may replace objects, and is no form, echo or single value.
+pub(crate) fn is_json_object(operation: &Operation) -> bool {
+    kind(operation) != Body::Echo && !is_form(operation) && operation.content.is_none()
 }
 
 /// The encoding of a body.

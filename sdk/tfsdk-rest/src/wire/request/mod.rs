@@ -21,6 +21,7 @@ mod order;
 mod part;
 pub(crate) mod path;
 mod removed;
+mod scopes;
 mod sent_secrets;
 mod stated;
 mod styled;
@@ -30,7 +31,7 @@ pub(crate) mod whole;
 
 pub(crate) use arguments::parameter_attribute;
 pub(crate) use body::{
-    element_body, is_further_read, is_json_object, is_json_patch, is_merge_patch,
+    element_body, is_form, is_further_read, is_json_object, is_json_patch, is_merge_patch,
 };
 pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
 pub(crate) use masked_secrets::{Masks, unseen_secrets};
@@ -38,6 +39,7 @@ pub(crate) use order::Order;
 pub(crate) use part::misses_change;
 pub(crate) use path::argument;
 pub(crate) use removed::with_nulls;
+pub(crate) use scopes::Scopes;
 pub(crate) use sent_secrets::{SecretValues, is_secret};
 pub(crate) use view::{View, address, carries, carries_nested, kind, may_be_merged};
 
@@ -161,9 +163,9 @@ impl Request {
                 operation.media_type
             ))
         })?;
-        let mut query = arguments::query(operation, source)?;
+        let mut query = arguments::query(operation.query, source)?;
         query.extend(mask::query(operation, decision));
-        let mut headers = arguments::headers(operation, source)?;
+        let mut headers = arguments::headers(operation.headers, operation.cookies, source)?;
         let key = key::header(operation)?;
         let repeatable = operation.method != Method::Post || key.is_some();
         headers.extend(key);

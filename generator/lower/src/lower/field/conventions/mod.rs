@@ -27,7 +27,7 @@ use crate::openapi::{Api, Schema};
 use std::collections::BTreeSet;
 
 pub use self::parents::PathParameters;
-pub use self::references::{describes_target, id_name};
+pub use self::references::{describes_target, id_name, only_describes};
 pub use self::sections::is_section_name;
 
 /// Where an object is, and what the mapping specifies for its attributes.

@@ -203,7 +203,7 @@ fn of_request(api: &Api, request: &Occurrence, style: Style) -> Option<Reference
 }
 
 /// Whether the property is a link, or a name beside a required id. Beside an optional id, a name may select the target.
-fn only_describes(property: &str, object: &Schema, key: &str) -> bool {
+pub fn only_describes(property: &str, object: &Schema, key: &str) -> bool {
     let name = naming::attribute(property).unwrap_or_default();
     let is_link = id::is_self_link(&naming::fold(&name)) || name.ends_with("_url");
     let is_name = id::DISPLAYED.contains(&name.as_str()) || id::is_name(&name) || name == "summary";

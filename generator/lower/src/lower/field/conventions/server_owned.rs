@@ -89,8 +89,12 @@ pub(super) fn withhold(table: &mut Table<'_>) {
             }
             _ => continue,
         };
+        let is_updated = row.field.bodies.update.is_some();
         row.change_requests(api, |_| None);
         row.note(fact.rule(), because);
+        if fact == Fact::Echoed && is_updated && table.site.withholds_server_values {
+            row.note(Fact::SentBack.rule(), super::server_values::SENT_BACK);
+        }
     }
     if is_kubernetes && table.site.is_root {
         make_kind_constant(table);

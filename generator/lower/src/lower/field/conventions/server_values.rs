@@ -12,6 +12,8 @@ use std::mem::discriminant;
 use tfsdk_conventions::status::{self, State};
 use tfsdk_conventions::{id, is_listed};
 
+pub const SENT_BACK: &str = "an update that replaces its object sends it as the server has it";
+
 /// The fields of one object, which are the context of each.
 struct Object<'a> {
     table: &'a Table<'a>,
@@ -43,12 +45,28 @@ pub fn withhold(table: &mut Table<'_>) {
         }
         let undo = format!("`{}: {{default: server}}` makes it an argument", row.name);
         row.note(Fact::ServerOwned.rule(), format!("{because}; {undo}"));
-        let is_stored = row.read.as_deref().is_some_and(is_scalar)
-            && server_words::counted(&row.name).is_none();
-        if table.site.is_root && row.field.bodies.update.is_some() && is_stored {
-            row.note(Fact::Echoed.rule(), "a full update may erase what it omits");
+        if row.field.bodies.update.is_some() {
+            keep_in_updates(row, table.site.is_root);
         }
         row.change_requests(table.api, |_| None);
+    }
+}
+
+/// The document lets clients set the value, so an update must leave it as the server has it.
+fn keep_in_updates(row: &mut Row, is_root: bool) {
+    let is_read_only = |schema: &Schema| server_words::is_called_read_only(&schema.description);
+    // A newer version than that of the plan would let the update overwrite the changes of others.
+    let is_version = server_words::is_version(&row.name);
+    if row.read.as_deref().is_some_and(is_read_only) && !is_version && !is_id(row) {
+        return;
+    }
+    let is_stored =
+        row.read.as_deref().is_some_and(is_scalar) && server_words::counted(&row.name).is_none();
+    if is_root && is_stored {
+        row.note(Fact::Echoed.rule(), "a full update may erase what it omits");
+    }
+    if !(is_root && is_version) {
+        row.note(Fact::SentBack.rule(), SENT_BACK);
     }
 }
 

@@ -14,6 +14,7 @@ use crate::check;
 use crate::compare::equivalence;
 use crate::diagnostic::Sink;
 use crate::lower::context::Subject;
+use crate::lower::operation::needed_parameters;
 use crate::lower::overrides::{self, renaming};
 use crate::lower::provider::path_defaults;
 use crate::lower::resource;
@@ -64,7 +65,8 @@ pub fn lower(
                 .find_map(attempt)
         });
     let (resource, messages) = match kept {
-        Some(Lowered { resource, sink }) => {
+        Some(Lowered { mut resource, sink }) => {
+            needed_parameters::complete(subject.context, &mut resource);
             let all = &mut locked.inferred.borrow_mut().resources;
             all.extend(inferred.ok().map(|one| (name.clone(), one)));
             (Ok(resource), sink)
@@ -98,6 +100,7 @@ fn with_defaults(
 ) -> Result<Resource, String> {
     let mut resource = resource::lower(subject, variant, sink)?;
     path_defaults::resource(&subject.context.mapping.provider, &mut resource);
+    needed_parameters::complete(subject.context, &mut resource);
     Ok(resource)
 }
 

@@ -1,7 +1,11 @@
 //! Finds the properties of an object that a write would erase although Terraform never set them, and adds them to the
-//! body: undocumented ones, those that the provider cannot read, and arguments that only the server has a value for.
+//! body: undocumented ones, those that the provider cannot read or does not offer, and arguments that only the server
+//! has a value for.
 
 mod declared;
+mod references;
+
+pub(crate) use references::Key;
 
 use super::decision::is_sendable;
 use super::{Content, Phase, encode};
@@ -39,6 +43,10 @@ pub(crate) enum Reason {
     FollowUp,
     /// The server has rejected a partial body without it.
     Demanded,
+    /// It is computed, and a body has it at best from the state. Null if the server no longer has it.
+    Computed,
+    /// The body has only the keys of these references.
+    Reference(Key),
 }
 
 impl Kept {
@@ -74,6 +82,19 @@ impl Kept {
         pointer::unescape(self.pointer.rsplit('/').next().unwrap_or_default())
     }
 
+    /// The names by which a rejection may refer to it.
+    pub(crate) fn names(&self) -> Vec<String> {
+        match self.reason {
+            Reason::Reference(key) => key.others(&self.value).cloned().collect(),
+            _ => vec![self.name()],
+        }
+    }
+
+    /// Whether it is a part of a top-level property.
+    pub(crate) fn is_inside_property(&self) -> bool {
+        self.pointer.rfind('/') > Some(0) || matches!(self.reason, Reason::Reference(_))
+    }
+
     pub(crate) fn is_masked(&self) -> bool {
         has_mask(&self.name(), &self.value)
     }
@@ -89,15 +110,23 @@ impl Kept {
     /// Adds it to `json`, the part of a body at the pointer `base`. A partial body only replaces the objects that it has.
     pub(super) fn add_to(&self, json: &mut Json, base: &str, is_partial: bool) {
         let inside = self.pointer.strip_prefix(base);
-        let Some(pointer) = inside.filter(|rest| rest.starts_with('/')) else {
+        let Some(pointer) = inside.filter(|rest| rest.is_empty() || rest.starts_with('/')) else {
             return;
         };
         let parent = pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
         let has = |pointer| json.pointer(pointer).is_some_and(|one| !one.is_null());
         let is_replaced = !is_partial || has(parent) && (base, parent) != ("", "");
         let is_sent = match self.reason {
+            Reason::Reference(key) => {
+                if let Some(sent) = json.pointer_mut(pointer) {
+                    key.complete(sent, &self.value);
+                }
+                return;
+            }
+            _ if pointer.is_empty() => false,
+            Reason::Computed if self.value.is_null() => return pointer::remove(json, pointer),
             Reason::Unset => is_replaced && !has(pointer),
-            Reason::Unreadable => is_replaced || has(pointer),
+            Reason::Unreadable | Reason::Computed => is_replaced || has(pointer),
             Reason::FollowUp => has(parent) && !has(pointer),
             Reason::Demanded => json.pointer(pointer).is_none(),
         };
@@ -129,7 +158,10 @@ impl Kept {
         attributes: &'static [Attribute],
         content: Content<'_>,
     ) -> bool {
-        if matches!(self.reason, Reason::Unreadable | Reason::Demanded) {
+        if matches!(
+            self.reason,
+            Reason::Unreadable | Reason::Demanded | Reason::Reference(_)
+        ) {
             return false;
         }
         let tie =
@@ -181,9 +213,12 @@ pub(crate) fn of(
         if !attribute.inline && !is_sendable(attribute, content.phase) {
             let place = pointer::in_request(attribute) + "/";
             let inside = (finder.found.iter_mut()).filter(|one| one.pointer.starts_with(&place));
+            let inside = inside.filter(|one| !matches!(one.reason, Reason::Reference(_)));
             inside.for_each(|one| one.reason = Reason::FollowUp);
         }
     }
+    // The references themselves may be among the other properties.
+    (finder.found).sort_by_key(|one| matches!(one.reason, Reason::Reference(_)));
     finder.found
 }
 
@@ -216,7 +251,9 @@ impl Finder {
         values: [&Value; 2],
     ) {
         let has_unknown_variant = path.is_empty() && has_unknown_variant(attributes, json, values);
-
+        if path.is_empty() && self.phase == Phase::Update {
+            self.unoffered(attributes, json, at, values);
+        }
         for (name, json) in json.as_object().into_iter().flatten() {
             let path = [path, &[name]].concat();
             let at = format!("{at}/{}", pointer::escape(name));
@@ -244,6 +281,27 @@ impl Finder {
                     self.inside(&own.kind, json, &at, values);
                 }
                 _ => {}
+            }
+        }
+    }
+
+    /// Finds what the attributes of the object `json` ask to send back.
+    fn unoffered(&mut self, attributes: &[Attribute], json: &Json, at: &str, values: [&Value; 2]) {
+        for attribute in attributes {
+            let own @ [plan, prior] = values.map(|object| member(object, attribute.name));
+            if attribute.inline {
+                if !plan.is_null() && !prior.is_null() {
+                    self.unoffered(attribute.kind.members(), json, at, own);
+                }
+            } else if attribute.is_argument() {
+                self.references(attribute, json, at);
+            } else if attribute.is_sent_back() {
+                let place = pointer::of_attribute(attribute);
+                let stored = json.pointer(&place).cloned().unwrap_or_default();
+                if !stored.is_null() || at.is_empty() && !prior.is_null() {
+                    let kept = Kept::new(format!("{at}{place}"), stored, Reason::Computed);
+                    self.found.push(kept);
+                }
             }
         }
     }

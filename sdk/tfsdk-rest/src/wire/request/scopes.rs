@@ -1,0 +1,62 @@
+//! Adds parameters to a request that no declared operation describes in full: a poll of a task, or a probe.
+
+use super::{Request, Source, arguments, path};
+use crate::declaration::{Argument, Operation};
+use crate::failure::Failure;
+
+type Parameter = (&'static str, Argument);
+
+/// The parameters of one type that say where its objects are.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Scopes {
+    /// The attributes that have a default in the provider.
+    pub from_provider: &'static [(&'static str, &'static str)],
+    /// The create and the read. A parameter that both have does not depend on the kind of request.
+    pub create_and_read: Option<[&'static Operation; 2]>,
+    /// The documented reads of tasks.
+    pub polls: &'static [Operation],
+}
+
+impl Scopes {
+    /// Gives `request`, which follows from `origin`, the parameters of its documented operation, or else the scopes of
+    /// `origin`. A parameter that its URL has stays as it is.
+    pub(crate) fn add_to(
+        &self,
+        request: &mut Request,
+        origin: &Operation,
+        source: Source<'_>,
+    ) -> Result<(), Failure> {
+        let documented = self.polls.iter().find(|poll| is_at(poll, &request.path));
+        let wanted = |of: fn(&Operation) -> &'static [Parameter]| match documented {
+            Some(poll) => of(poll).to_vec(),
+            None => {
+                let all = of(origin).iter().copied();
+                Vec::from_iter(all.filter(|parameter| self.is_scope(parameter, of)))
+            }
+        };
+        let mut query = arguments::query(&wanted(|operation| operation.query), source)?;
+        query.retain(|(name, _)| request.query.iter().all(|(own, _)| own != name));
+        request.query.extend(query);
+        let mut headers = arguments::headers(&wanted(|operation| operation.headers), &[], source)?;
+        headers.retain(|(name, _)| request.headers.iter().all(|(own, _)| own != name));
+        request.headers.extend(headers);
+        Ok(())
+    }
+
+    fn is_scope(&self, parameter: &Parameter, of: fn(&Operation) -> &'static [Parameter]) -> bool {
+        let (name, argument) = parameter;
+        let mut defaulted = self.from_provider.iter();
+        let is_shared = |both: [&Operation; 2]| both.iter().all(|one| of(one).contains(parameter));
+        defaulted.any(|(attribute, _)| argument.source() == Some(attribute))
+            || self.create_and_read.is_some_and(is_shared) && !name.eq_ignore_ascii_case("accept")
+    }
+}
+
+/// Whether `url_path`, which may start with the endpoint's base path, is that of `operation`.
+fn is_at(operation: &Operation, url_path: &str) -> bool {
+    let template = Vec::from_iter(path::segments(operation.path));
+    let segments = Vec::from_iter(path::segments(url_path));
+    let mut pairs = template.iter().rev().zip(segments.iter().rev());
+    template.len() <= segments.len()
+        && pairs.all(|(wanted, segment)| wanted == segment || wanted.contains('{'))
+}

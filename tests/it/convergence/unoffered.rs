@@ -1,0 +1,161 @@
+//! An update leaves the values that the resource does not offer as the server has them. `sweep::inferred` draws the
+//! common shapes.
+
+use super::api::{Api, Response, Store, api, content, document};
+use serde_json::{Value as Json, json};
+
+const FORM: &str = "application/x-www-form-urlencoded";
+
+/// Stores each `PUT` in place of the widget.
+fn replacing(store: &mut Store, line: &str, body: &Json) -> Response {
+    if line.starts_with("PUT") {
+        store.widgets.insert("w1".to_owned(), json!({"id": "w1"}));
+    }
+    store.respond(line, body)
+}
+
+fn with_sailors() -> Json {
+    let text = json!({"type": "string"});
+    let sailor = json!({"$ref": "#/components/schemas/Sailor"});
+    let mut document = document(
+        "put",
+        json!({"sailors": {"type": "array", "items": sailor}}),
+    );
+    document["components"]["schemas"]["Sailor"] =
+        json!({"type": "object", "properties": {"id": text, "rank": text, "pin": text}});
+    document["paths"]["/sailors/{id}"] = json!({"get": {"responses": {"200": content(&sailor)}},
+        "parameters": [{"name": "id", "in": "path", "required": true, "schema": text}]});
+    document
+}
+
+/// Creates a widget with two sailors, of whom another client promotes the second.
+async fn promote(api: &mut Api) {
+    api.converges(&json!({"name": "a", "sailor_ids": ["s1", "s2"]}))
+        .await;
+    api.set(
+        "sailors",
+        json!([{"id": "s1"}, {"id": "s2", "rank": "captain"}]),
+    );
+}
+
+#[tokio::test]
+async fn a_reference_keeps_its_values_in_an_echo() {
+    let mapping = "{version: 5, resources: {widget: {update: {body: echo}}}}";
+    let mut api = api(&with_sailors(), mapping, replacing).await;
+    promote(&mut api).await;
+    api.converges(&json!({"name": "b", "sailor_ids": ["s2", "s3"]}))
+        .await;
+    assert_eq!(
+        api.first()["sailors"],
+        json!([{"id": "s2", "rank": "captain"}, {"id": "s3"}])
+    );
+}
+
+#[tokio::test]
+async fn a_reference_of_the_mapping_keeps_its_values_in_an_earlier_version() {
+    let mapping = "{version: 4, resources: {widget: {attributes:
+        {sailor_ids: {from: sailors.*.id, to: sailors.*.id}}}}}";
+    let mut api = api(&with_sailors(), mapping, replacing).await;
+    promote(&mut api).await;
+    api.converges(&json!({"name": "b", "sailor_ids": ["s1", "s2"]}))
+        .await;
+    assert_eq!(api.first()["sailors"][1]["rank"], "captain");
+}
+
+#[tokio::test]
+async fn a_refused_value_of_a_reference_is_dropped_with_a_warning() {
+    let refusing = |store: &mut Store, line: &str, body: &Json| {
+        if body.to_string().contains("rank") {
+            return (400, json!({"message": "rank is not allowed"}));
+        }
+        replacing(store, line, body)
+    };
+    let mut api = api(&with_sailors(), "version: 5", refusing).await;
+    promote(&mut api).await;
+    let warning = api
+        .apply(&json!({"name": "b", "sailor_ids": ["s1", "s2"]}))
+        .await;
+    assert!(
+        warning.contains("could not send back `sailors`"),
+        "{warning}"
+    );
+    assert_eq!(api.first()["name"], "b");
+}
+
+#[tokio::test]
+async fn a_mask_in_a_reference_is_not_sent_back() {
+    let mut api = api(&with_sailors(), "version: 5", replacing).await;
+    promote(&mut api).await;
+    api.set(
+        "sailors",
+        json!([{"id": "s1", "rank": "cook", "pin": "********"}]),
+    );
+    let warning = api.apply(&json!({"name": "b", "sailor_ids": ["s1"]})).await;
+    assert!(
+        warning.contains("could not send back `sailors`"),
+        "{warning}"
+    );
+    assert_eq!(
+        api.first()["sailors"],
+        json!([{"id": "s1", "rank": "cook"}])
+    );
+}
+
+fn described(description: &str) -> Json {
+    let berth = json!({"type": "string", "description": description});
+    let mut document = document("put", json!({"berth": berth}));
+    let write = document["paths"]["/widgets"]["post"]["requestBody"].take();
+    document["components"]["schemas"]["Widget"] =
+        write["content"]["application/json"]["schema"].clone();
+    let widget = content(&json!({"$ref": "#/components/schemas/Widget"}));
+    let read = json!({"responses": {"200": widget}});
+    let write = json!({"requestBody": widget, "responses": {"200": widget}});
+    document["paths"]["/widgets"] = json!({"post": write});
+    let item = &mut document["paths"]["/widgets/{id}"];
+    (item["get"], item["put"]) = (read, write);
+    document
+}
+
+/// The update of a widget whose `berth` changes from `north` to `berth` between the plan and the apply.
+async fn update_after_change(document: &Json, berth: Json) -> fake_api::Request {
+    let mut api = api(document, "version: 5", |store, line, body| match line {
+        "PUT /widgets/w1" => store.respond(line, &json!({"name": "b"})),
+        _ => store.respond(line, body),
+    })
+    .await;
+    api.converges(&json!({"name": "a"})).await;
+    api.set("berth", json!("north"));
+    let config = json!({"name": "b"});
+    let plan = api.plan(&config).await;
+    api.set("berth", berth);
+    api.core.apply_plan(&plan, config).await.unwrap();
+    let mut requests = api.server.requests().into_iter();
+    requests.find(|request| request.method() == "PUT").unwrap()
+}
+
+#[tokio::test]
+async fn a_withheld_value_that_someone_has_removed_stays_removed() {
+    let document = described("Calculated by the server.");
+    let update = update_after_change(&document, Json::Null).await;
+    assert_eq!(update.json(), json!({"name": "b"}));
+}
+
+#[tokio::test]
+async fn a_form_has_a_withheld_value_as_the_server_has_it() {
+    let mut document = described("Calculated by the server.");
+    let content = &mut document["paths"]["/widgets/{id}"]["put"]["requestBody"]["content"];
+    *content = json!({FORM: content["application/json"]});
+    let update = update_after_change(&document, json!("south")).await;
+    assert!(
+        update.form().contains(&("berth".into(), "south".into())),
+        "{}",
+        update.summary()
+    );
+}
+
+#[tokio::test]
+async fn a_value_that_is_described_as_read_only_is_not_sent_back() {
+    let document = described("The place in the harbour (output only).");
+    let update = update_after_change(&document, json!("south")).await;
+    assert_eq!(update.json(), json!({"name": "b"}));
+}
