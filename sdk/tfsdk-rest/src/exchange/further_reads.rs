@@ -32,7 +32,7 @@ pub(crate) async fn complete(
     object: &mut Decoded,
 ) -> Result<(), Failure> {
     for read in of(resource) {
-        let arguments = arguments(known, &object.value);
+        let arguments = arguments(resource, known, &object.value);
         let arguments = exchange.without_unset_scopes(&arguments).into_owned();
         // Without hooks, which expect the main response.
         let plain = Exchange::new(
@@ -50,9 +50,16 @@ pub(crate) async fn complete(
     Ok(())
 }
 
-/// A further read may need an attribute that only the main response has.
-fn arguments(known: &Value, returned: &Value) -> Value {
+/// A further read may need an attribute that only the main response has. A scope is that of the main read.
+fn arguments(resource: &Resource, known: &Value, returned: &Value) -> Value {
     let mut arguments = returned.clone();
+    let read = resource.binding.read.iter();
+    for (_, argument) in read.flat_map(|read| read.query.iter().chain(read.headers)) {
+        let mut scopes = resource.binding.from_provider.iter();
+        if let Some((name, _)) = scopes.find(|(name, _)| argument.source() == Some(name)) {
+            put(&mut arguments, name, Value::Null);
+        }
+    }
     for (name, value) in known.as_object().into_iter().flatten() {
         if !value.is_null() && !value.is_unknown() {
             put(&mut arguments, name, value.clone());
