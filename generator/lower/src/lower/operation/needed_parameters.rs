@@ -205,10 +205,19 @@ impl Sources<'_> {
             .iter()
             .any(|wait| matches!(wait.sign, Sign::Header(_) | Sign::Answer(_)))
             || documented.any(|operation| infer::wording::has_status(operation, "202"));
-        let scopes = Vec::from_iter(self.scopes().filter(|scope| scope.attribute().is_some()));
+        // A link has the version of the API.
+        let is_owner = |name: &String| !infer::server_words::is_version(name);
+        let scopes = Vec::from_iter(
+            self.scopes()
+                .filter(|scope| scope.attribute().is_some_and(is_owner)),
+        );
         if gets_links && !scopes.is_empty() {
-            let linked = tasks.iter().map(|task| self.poll(task));
-            polls.extend(linked.filter(|poll| !scopes.iter().all(|scope| has(poll, scope))));
+            let differs = |poll: &Poll| {
+                scopes
+                    .iter()
+                    .any(|scope| has(poll, scope) != self.is_repeated(scope))
+            };
+            polls.extend(tasks.iter().map(|task| self.poll(task)).filter(differs));
         }
         polls.sort_by(|left, right| left.path.cmp(&right.path));
         polls.dedup();
@@ -236,7 +245,14 @@ impl Sources<'_> {
         (given(self.read?, parameter) == Some(argument)).then(|| argument.clone())
     }
 
-    /// The values of the write that the runtime repeats in a poll of an undeclared operation.
+    /// Whether the runtime repeats this one of the scopes in a poll of an undeclared operation.
+    fn is_repeated(&self, scope: &Argument) -> bool {
+        let name = scope.attribute();
+        name.is_some_and(|name| self.from_provider.contains_key(name))
+            || self.first.headers.values().any(|header| header == scope)
+    }
+
+    /// The values of the write that have a default in the provider, or that the read has too.
     fn scopes(&self) -> impl Iterator<Item = &Argument> {
         self.first.arguments().filter(|argument| {
             let mut of_read = self.read.into_iter().flat_map(Operation::arguments);

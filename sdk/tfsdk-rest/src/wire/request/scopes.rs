@@ -11,7 +11,7 @@ type Parameter = (&'static str, Argument);
 pub(crate) struct Scopes {
     /// The attributes that have a default in the provider.
     pub from_provider: &'static [(&'static str, &'static str)],
-    /// The create and the read. A parameter that both have does not depend on the kind of request.
+    /// The create and the read. A header that both have belongs in every request, and no URL can supply it.
     pub create_and_read: Option<[&'static Operation; 2]>,
     /// The documented reads of tasks.
     pub polls: &'static [Operation],
@@ -27,28 +27,32 @@ impl Scopes {
         source: Source<'_>,
     ) -> Result<(), Failure> {
         let documented = self.polls.iter().find(|poll| is_at(poll, &request.path));
-        let wanted = |of: fn(&Operation) -> &'static [Parameter]| match documented {
-            Some(poll) => of(poll).to_vec(),
-            None => {
-                let all = of(origin).iter().copied();
-                Vec::from_iter(all.filter(|parameter| self.is_scope(parameter, of)))
-            }
+        let (mut wanted_query, mut wanted_headers) = {
+            let operation = documented.unwrap_or(origin);
+            (operation.query.to_vec(), operation.headers.to_vec())
         };
-        let mut query = arguments::query(&wanted(|operation| operation.query), source)?;
+        if documented.is_none() {
+            wanted_query.retain(|parameter| self.has_default(parameter));
+            wanted_headers.retain(|header| self.has_default(header) || self.is_shared(header));
+        }
+        let mut query = arguments::query(&wanted_query, source)?;
         query.retain(|(name, _)| request.query.iter().all(|(own, _)| own != name));
         request.query.extend(query);
-        let mut headers = arguments::headers(&wanted(|operation| operation.headers), &[], source)?;
+        let mut headers = arguments::headers(&wanted_headers, &[], source)?;
         headers.retain(|(name, _)| request.headers.iter().all(|(own, _)| own != name));
         request.headers.extend(headers);
         Ok(())
     }
 
-    fn is_scope(&self, parameter: &Parameter, of: fn(&Operation) -> &'static [Parameter]) -> bool {
-        let (name, argument) = parameter;
+    fn has_default(&self, (_, argument): &Parameter) -> bool {
         let mut defaulted = self.from_provider.iter();
-        let is_shared = |both: [&Operation; 2]| both.iter().all(|one| of(one).contains(parameter));
         defaulted.any(|(attribute, _)| argument.source() == Some(attribute))
-            || self.create_and_read.is_some_and(is_shared) && !name.eq_ignore_ascii_case("accept")
+    }
+
+    fn is_shared(&self, header: &Parameter) -> bool {
+        let is_in_both =
+            |both: [&Operation; 2]| both.iter().all(|one| one.headers.contains(header));
+        self.create_and_read.is_some_and(is_in_both) && !header.0.eq_ignore_ascii_case("accept")
     }
 }
 
