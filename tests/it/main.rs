@@ -33,6 +33,7 @@ mod publishing;
 mod random;
 mod real_documents;
 mod real_servers;
+mod round_trip;
 mod sweep;
 mod takeover;
 mod vocabulary;

@@ -19,7 +19,7 @@ mod judge;
 mod key_lists;
 mod keys;
 mod mapping;
-mod patch;
+pub mod patch;
 mod pinned;
 mod report;
 mod run;
@@ -30,6 +30,7 @@ mod validity;
 mod values;
 mod whole;
 
+pub use draw::Dice;
 use draw::Draw;
 use judge::{Fault, Kind};
 use report::Row;
