@@ -46,6 +46,7 @@ pub fn document(draw: &Draw) -> Json {
     let bodies = suffixes.map(|suffix| {
         let mut body = Body {
             suffix,
+            has_sets: draw.has_sets,
             schemas: &mut schemas,
         };
         body.root(&draw.root)
@@ -56,6 +57,7 @@ pub fn document(draw: &Draw) -> Json {
 /// Writes the schemas of one body.
 struct Body<'a> {
     suffix: &'static str,
+    has_sets: bool,
     schemas: &'a mut Map<String, Json>,
 }
 
@@ -77,7 +79,9 @@ impl Body<'_> {
             Type::Text => json!({"type": "string"}),
             Type::Integer => json!({"type": "integer"}),
             Type::Boolean => json!({"type": "boolean"}),
-            Type::List(element) => json!({"type": "array", "items": self.schema(element)}),
+            Type::List(element) => {
+                json!({"type": "array", "items": self.schema(element), "uniqueItems": self.has_sets})
+            }
             Type::Map(element) => {
                 json!({"type": "object", "additionalProperties": self.schema(element)})
             }

@@ -87,6 +87,8 @@ pub struct Draw {
     pub update: Update,
     /// Whether each body has its own schemas, with other names and another order of variants.
     pub has_separate_bodies: bool,
+    /// Whether arrays have `uniqueItems`.
+    pub has_sets: bool,
 }
 
 impl Draw {
@@ -98,6 +100,7 @@ impl Draw {
             (Update::JsonPatch, 1),
         ];
         let (update, has_separate_bodies) = (dice.weighted(&updates), dice.chance(40));
+        let has_sets = dice.chance(25);
         let mut types = Types {
             dice,
             words: 0,
@@ -107,6 +110,7 @@ impl Draw {
             root: Rc::new(types.root()),
             update,
             has_separate_bodies,
+            has_sets,
         }
     }
 }

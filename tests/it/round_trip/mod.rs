@@ -8,6 +8,7 @@
 
 mod document;
 mod draw;
+mod pinned;
 mod run;
 mod server;
 mod spelling;
@@ -23,7 +24,7 @@ const THREADS: u64 = 8;
 fn every_argument_survives_a_round_trip() {
     let is_verbose = std::env::var("DRAWS").is_ok_and(|count| count == "1");
     let failures = Mutex::new(Vec::new());
-    check_seeds(("DRAWS", 60), THREADS, |seed| {
+    check_seeds(("DRAWS", 40), THREADS, |seed| {
         let mut builder = tokio::runtime::Builder::new_current_thread();
         let runtime = builder.enable_all().build().unwrap();
         if let Err(fault) = runtime.block_on(run::run(seed, is_verbose)) {

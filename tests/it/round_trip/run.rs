@@ -21,8 +21,10 @@ const WIDGET: &str = "acme_widget.w";
 pub struct Run {
     core: Core,
     api: FakeApi<Json>,
-    pub attributes: AttributeMap,
+    attributes: AttributeMap,
     is_verbose: bool,
+    /// The body of the last write.
+    pub last_write: Json,
 }
 
 fn text(failure: Failure) -> String {
@@ -56,6 +58,7 @@ impl Run {
             api,
             attributes: AttributeMap::clone(&resource.attributes),
             is_verbose,
+            last_write: Json::Null,
         })
     }
 
@@ -93,6 +96,10 @@ impl Run {
         }
         no_warnings(&plan.warnings)?;
         let result = self.core.apply_plan(&plan, config.clone()).await;
+        let requests = self.api.requests();
+        if let Some(write) = requests.iter().rfind(|one| one.method() != "GET") {
+            self.last_write = write.json();
+        }
         let stored = self.api.state().clone();
         self.trace(|| format!("  server: {stored}"));
         no_warnings(&result.map_err(text)?)?;
@@ -110,15 +117,22 @@ impl Run {
         self.expect_empty_plan(config).await
     }
 
-    async fn step(&mut self, step: Step, value: &Members) -> Result<(), String> {
-        let config = spelling::object(&self.attributes, value)?;
-        let [full, lean] =
-            [OptionalTags::Present, OptionalTags::Absent].map(|tags| value.json(tags).into());
+    /// Another client replaces the object.
+    pub fn overwrite(&self, stored: Json) {
+        self.trace(|| format!("\noverwrite {stored}"));
+        *self.api.state() = stored;
+    }
+
+    async fn step(&mut self, draw: &Draw, step: Step, value: &Members) -> Result<(), String> {
         if let Step::Import(tags) = step {
+            let config = spelling::object(&self.attributes, value, tags)?;
             return self.import(value.json(tags).into(), &config).await;
         }
+        let config = spelling::object(&self.attributes, value, OptionalTags::Present)?;
         let stored = self.apply(&config).await?;
-        match is_between(&lean, &stored, &full) {
+        let [full, lean] =
+            [OptionalTags::Present, OptionalTags::Absent].map(|tags| value.json(tags).into());
+        match is_between(draw, [&lean, &stored, &full]) {
             true => Ok(()),
             false => Err(format!("the server has {stored}, not {full}")),
         }
@@ -126,12 +140,19 @@ impl Run {
 }
 
 /// Whether `stored` has all of `least`, and only what `most` has. A removal may leave an empty value.
-fn is_between(least: &Json, stored: &Json, most: &Json) -> bool {
+fn is_between(draw: &Draw, [least, stored, most]: [&Json; 3]) -> bool {
     match (stored, most) {
         (Json::Object(all), Json::Object(wanted)) => (all.keys().chain(wanted.keys()))
-            .all(|name| is_between(&least[name], &stored[name], &most[name])),
+            .all(|name| is_between(draw, [&least[name], &stored[name], &most[name]])),
         (Json::Array(all), Json::Array(wanted)) if all.len() == wanted.len() => {
-            (0..all.len()).all(|index| is_between(&least[index], &all[index], &wanted[index]))
+            (0..all.len()).all(|index| {
+                let places = if draw.has_sets {
+                    &all[..]
+                } else {
+                    &all[index..=index]
+                };
+                (places.iter()).any(|one| is_between(draw, [&least[index], one, &most[index]]))
+            })
         }
         (_, Json::Null) => {
             [Json::Null, json!(""), json!(false), json!([]), json!({})].contains(stored)
@@ -146,6 +167,8 @@ enum Step {
     Change,
     /// Drops the optional properties.
     Remove,
+    /// Applies the same configuration after another client has replaced the object.
+    Restore,
     /// Imports an object that another client has made.
     Import(OptionalTags),
     /// Changes only the name.
@@ -167,6 +190,7 @@ pub async fn run(seed: u64, is_verbose: bool) -> Result<(), String> {
         Step::Create,
         Step::Change,
         Step::Change,
+        Step::Restore,
         Step::Remove,
         Step::Import(tags),
         Step::Rename,
@@ -178,10 +202,17 @@ pub async fn run(seed: u64, is_verbose: bool) -> Result<(), String> {
         let mut name = "yard";
         match step {
             Step::Rename => name = "porch",
+            Step::Restore => {
+                let mut other = Values { dice, percent: 0 }
+                    .members(&draw.root, None)
+                    .json(OptionalTags::Present);
+                other.insert("name".to_owned(), json!(name));
+                run.overwrite(other.into());
+            }
             _ => value = Values { dice, percent }.members(&draw.root, Some(&value)),
         }
         (value.properties).insert("name".to_owned(), Value::Scalar(json!(name)));
-        let result = run.step(step, &value).await;
+        let result = run.step(&draw, step, &value).await;
         result.map_err(|fault| failed(&format!("{step:?}"), fault))?;
     }
     Ok(())

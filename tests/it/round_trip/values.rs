@@ -41,6 +41,12 @@ pub enum OptionalTags {
     Absent,
 }
 
+impl Tag {
+    pub fn is_in(self, tags: OptionalTags) -> bool {
+        !self.is_optional || tags == OptionalTags::Present
+    }
+}
+
 impl Value {
     pub fn json(&self, tags: OptionalTags) -> Json {
         match self {
@@ -59,7 +65,7 @@ impl Members {
         if let Some(variant) = &self.variant {
             json.extend(variant.members.json(tags));
             if let Some(tag) = variant.tag
-                && (!tag.is_optional || tags == OptionalTags::Present)
+                && tag.is_in(tags)
             {
                 json.insert(tag.property.to_owned(), json!(variant.word));
             }
@@ -129,9 +135,9 @@ impl Values<'_> {
                     _ => None,
                 };
                 let indexes = 0..=self.dice.below(2) as usize;
-                Value::List(Vec::from_iter(
-                    indexes.map(|index| self.value(element, old(index))),
-                ))
+                let mut all = Vec::from_iter(indexes.map(|index| self.value(element, old(index))));
+                all.dedup_by_key(|value| value.json(OptionalTags::Present));
+                Value::List(all)
             }
             (Type::Map(element), _) => {
                 let old = |key: &str| match old {

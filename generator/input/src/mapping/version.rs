@@ -137,6 +137,8 @@ pub enum Rule {
     ImportedSettings,
     /// A child's name keeps its parent's qualifier, and no name is generic or numbered.
     StandaloneNames,
+    /// Variants share a property only if its unions are the same in each, and all bodies follow the first one's layout.
+    AlignedVariants,
 }
 
 impl Rule {
@@ -192,6 +194,7 @@ impl Rule {
             | Self::SingleAttributes
             | Self::RequiredInputs
             | Self::TaggedVariants
+            | Self::AlignedVariants
             | Self::NamedEnvelopes
             | Self::OptionalScopes
             | Self::ServerValues

@@ -3,7 +3,7 @@
 
 use super::visit::{Peers, visit};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
-use crate::value::is_empty;
+use crate::value::is_empty_for;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
@@ -40,8 +40,8 @@ pub(crate) fn removed(
     if !keys.is_empty() || attributes.iter().any(|one| one.kind.has(|it| it.replaces)) {
         let copy = &mut config.clone();
         visit(attributes, copy, &root, &mut |one, value, peers| {
-            let is_default =
-                (one.server_default()).map_or(is_empty(peers.prior), |own| own == *peers.prior);
+            let is_default = (one.server_default())
+                .map_or(is_empty_for(one, peers.prior), |own| own == *peers.prior);
             // The engine takes an edited element without a key for a new one, from which nothing is removed.
             let is_edited =
                 one.replaces && !one.may_be_computed() && peers.listed && !peers.renamed;

@@ -11,7 +11,8 @@ use crate::schema::is_valid;
 use crate::value::equality::json_text;
 use crate::value::followers::is_link_of_reference;
 use crate::value::{
-    View, changed, elements, enum_members, equal, holds_secrets, is_zero, look_up, member,
+    View, changed, elements, enum_members, equal, holds_secrets, is_zero, is_zero_for, look_up,
+    member,
 };
 use crate::wire::{identity, request::is_of_another_variant};
 use std::collections::BTreeSet;
@@ -232,7 +233,8 @@ pub(crate) fn unconfigured_changes(
     visit(attributes, copy, &root, &mut |attribute, value, peers| {
         // Null and a zero value are the same to most servers.
         let is_reset = changed(attribute, value, peers.prior)
-            && !(is_zero(value) && (is_zero(peers.prior) || peers.prior.as_str() == Some("{}")))
+            && !(is_zero_for(attribute, value)
+                && (is_zero_for(attribute, peers.prior) || peers.prior.as_str() == Some("{}")))
             && !(value.is_null() && attribute.server_default().as_ref() == Some(peers.prior));
         if peers.other.is_null() && is_reset && !peers.prior.is_null() && !attribute.is_form() {
             found.insert(peers.address());
@@ -288,7 +290,7 @@ fn lacks_required(attribute: &Attribute, value: &Value) -> bool {
         .iter()
         .filter(|one| one.presence == Presence::Required && one.returned);
     !attribute.inline
-        && is_zero(value)
+        && is_zero_for(attribute, value)
         && required.any(|one| {
             let member_value = member(value, one.name);
             member_value.is_null() || !is_valid(one, member_value)

@@ -6,7 +6,7 @@ use super::memory::{Fact, Memory};
 use super::visit::{Peers, attribute_key, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
 use crate::value::followers::{Changes, Tie};
-use crate::value::{at, changed, declared, is_zero, look_up, member, put};
+use crate::value::{at, changed, declared, is_zero_for, look_up, member, put};
 use crate::wire::identity;
 use crate::wire::request::{parameter_attribute, path};
 use tfsdk::Value;
@@ -87,7 +87,7 @@ pub(crate) fn is_default(attribute: &Attribute, memory: &Memory, value: &Value) 
     let key = attribute_key("", attribute);
     let observed = memory.value(&key, Fact::Default, &attribute.kind);
     let mut defaults = observed.into_iter().chain(attribute.server_default());
-    is_zero(value) || defaults.any(|one| is_respelled(&one, value))
+    is_zero_for(attribute, value) || defaults.any(|one| is_respelled(&one, value))
 }
 
 /// The top-level create-only arguments that were removed and are not at their default. Only a replacement resets them.
@@ -100,9 +100,10 @@ pub(crate) fn removed_create_only<'a>(
     let removed = fixed.filter(move |attribute| {
         let root = Peers::root(prior, config);
         let peers = root.attribute(attribute);
-        let is_default = attribute
-            .server_default()
-            .map_or_else(|| is_zero(peers.prior), |default| default == *peers.prior);
+        let is_default = attribute.server_default().map_or_else(
+            || is_zero_for(attribute, peers.prior),
+            |default| default == *peers.prior,
+        );
         peers.other.is_null() && memory.has(&peers.key, Fact::Configured) && !is_default
     });
     removed.map(|attribute| attribute.name)
@@ -281,7 +282,7 @@ pub(crate) fn follow_server(
                 peers.other.is_null()
                     && attribute.default.is_none()
                     && !attribute.is_enforced()
-                    && !is_zero(peers.prior)
+                    && !is_zero_for(attribute, peers.prior)
                     && !(value.is_null() && attribute.is_reset())
             }
             _ => false,

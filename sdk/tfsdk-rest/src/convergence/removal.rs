@@ -10,7 +10,7 @@ use super::memory::{Fact, Memory};
 use super::visit::{Peers, attribute_key, visit};
 use crate::declaration::{Attribute, Body, Clear, Equality, Kind, Operation, Presence, Sent};
 use crate::schema::is_valid;
-use crate::value::{is_zero, member, put};
+use crate::value::{is_zero_for, member, put};
 use crate::wire::request::{Content, Phase, View, carries, explicit_null, kind, may_be_merged};
 use std::borrow::Cow;
 use tfsdk::Value;
@@ -59,7 +59,7 @@ pub(crate) fn null_members(
         let is_emptied =
             peers.other.is_null() && !peers.prior.is_null() && value.as_object().is_some();
         for one in attribute.kind.members().iter().filter(|_| is_emptied) {
-            let was_set = one.write_only || !is_zero(member(peers.prior, one.name));
+            let was_set = one.write_only || !is_zero_for(one, member(peers.prior, one.name));
             let empty = member(value, one.name);
             let merges_to_nothing =
                 empty.as_str() == Some("{}") || !one.returned && empty.as_map().is_some();
@@ -78,7 +78,7 @@ pub(crate) fn echoed_zeros(attributes: &[Attribute], content: Content<'_>) -> Ve
         one.presence == Presence::OptionalComputed
             && member(content.config, one.name).is_null()
             && planned == member(content.prior, one.name)
-            && is_zero(planned)
+            && is_zero_for(one, planned)
             && one.default.is_none()
     });
     echoed.map(|one| one.name).collect()
@@ -116,7 +116,7 @@ impl Removal<'_> {
             if first == Some(explicit_null()) {
                 return None;
             }
-            let unchanged = || is_zero(peers.prior).then(|| peers.prior.clone());
+            let unchanged = || is_zero_for(attribute, peers.prior).then(|| peers.prior.clone());
             first
                 .or_else(|| self.second_value(attribute, peers, is_top))
                 .or_else(unchanged)
@@ -147,7 +147,7 @@ impl Removal<'_> {
         let first = self.first_value(attribute, peers, is_top);
         let is_new_default = attribute.presence == Presence::OptionalComputed
             && !stays(attribute, peers.prior, peers.other);
-        if is_zero(peers.other) || is_new_default || !attribute.returned {
+        if is_zero_for(attribute, peers.other) || is_new_default || !attribute.returned {
             return first;
         }
         let was_null =
@@ -233,7 +233,7 @@ impl Removal<'_> {
             if !value.is_null() || peers.prior.is_null() {
                 return one.is_argument() && value != peers.prior;
             }
-            let is_top = std::ptr::eq(peers.prior, member(self.prior, one.name));
+            let is_top = is_top_level(attributes, self.prior, peers.prior);
             let is_sent = one.sent != Sent::Never
                 || carries(self.update, one, Phase::Update)
                 || !is_top && matches!(self.update.body, Body::Fixed(_));
@@ -244,6 +244,14 @@ impl Removal<'_> {
         });
         plan
     }
+}
+
+/// Whether `value` is a property of `object` itself, as the members of its variant are.
+fn is_top_level(attributes: &[Attribute], object: &Value, value: &Value) -> bool {
+    attributes.iter().any(|one| {
+        let own = member(object, one.name);
+        std::ptr::eq(own, value) || one.is_form() && is_top_level(one.kind.members(), own, value)
+    })
 }
 
 /// The default of an object, and empty values for the other members of `prior`, which a server that merges would keep.
@@ -297,8 +305,8 @@ fn zero(attribute: &Attribute, stored: &Value) -> Option<Value> {
         {
             Value::object(members.iter().filter(|one| one.is_shown()).map(|one| {
                 let old = member(stored, one.name);
-                let clears =
-                    !is_zero(old) && (one.presence == Presence::Optional || one.is_enforced());
+                let clears = !is_zero_for(one, old)
+                    && (one.presence == Presence::Optional || one.is_enforced());
                 let cleared = clears.then(|| one.server_default().or_else(|| zero(one, old)));
                 (one.name, cleared.flatten().unwrap_or_default())
             }))

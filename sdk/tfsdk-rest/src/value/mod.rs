@@ -34,7 +34,8 @@ pub(crate) use decode::{
 };
 pub(crate) use defaults::{configured, literal_value, with_defaults};
 pub(crate) use equality::{
-    View, canonical, enum_members, equal, identifying, is_empty, is_zero, of_elements,
+    View, canonical, enum_members, equal, identifying, is_empty, is_empty_for, is_zero,
+    is_zero_for, of_elements,
 };
 pub(crate) use pairing::pair;
 pub(crate) use parse::{of_kind, typed};

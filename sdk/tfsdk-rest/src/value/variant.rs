@@ -1,6 +1,8 @@
 //! Decides which variant of a union (`oneOf`) a response has.
 
-use super::{decode_exactly, decode_quietly, member, pointer, put};
+use super::{
+    decode_exactly, decode_quietly, enum_members, member, pointer, projection, put, wire_form,
+};
 use crate::declaration::{Attribute, Kind, Presence};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -8,19 +10,77 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::id;
 
-/// The variants whose discriminator constants `json` has, or for variants without any, all required members.
+/// The variants whose discriminator constants `json` has, or for variants without any, all required members. If there
+/// is none, those that lack only their constants, which may be optional. Of several, the types of the members decide.
 pub(crate) fn matching(attributes: &[Attribute], json: &Json) -> Vec<&'static str> {
     let variants = attributes.iter().filter(|attribute| attribute.is_form());
-    let fitting = variants.filter_map(|variant| {
-        let has = match variant.kind {
-            Kind::Object(members) if !variant.whole => {
-                json.as_object().is_some() && fits(members, json)
-            }
-            kind => takes(&kind, json),
-        };
-        has.then_some(variant.name)
+    let mut fitting = Vec::from_iter(variants.clone().filter(|variant| match variant.kind {
+        Kind::Object(members) if !variant.whole => {
+            json.as_object().is_some() && fits(variant, members, json)
+        }
+        kind => takes(&kind, json),
+    }));
+    if fitting.is_empty() {
+        fitting
+            .extend(variants.filter(|one| !one.whole && fits_untagged(one.kind.members(), json)));
+    }
+    if fitting.len() > 1 {
+        drop_mistyped(&mut fitting, json);
+    }
+    Vec::from_iter(fitting.iter().map(|variant| variant.name))
+}
+
+/// Drops each variant that refuses a property which another declares, if that other refuses none.
+fn drop_mistyped(variants: &mut Vec<&Attribute>, json: &Json) {
+    let exact = variants.iter().map(|variant| variant.kind.members());
+    let exact = exact.filter(|members| refused(members, json).is_empty());
+    let taken = BTreeSet::from_iter(exact.flatten().flat_map(names));
+    variants.retain(|variant| {
+        let refused = refused(variant.kind.members(), json);
+        !refused.iter().any(|name| taken.contains(name))
     });
-    fitting.collect()
+}
+
+/// The properties of the object `json` that have another type than `members` declare, or a value outside their enum.
+fn refused(members: &[Attribute], json: &Json) -> Vec<String> {
+    let is_refused = |one: &&Attribute| {
+        let Some(found) = wire_form::decode(one, projection::read(one, json)) else {
+            return false;
+        };
+        let allowed = enum_members(one);
+        let is_unlisted = |text| !allowed.is_empty() && !allowed.contains(&text);
+        !has_type(&one.kind, &found) || found.as_str().is_some_and(is_unlisted)
+    };
+    let read = members.iter().filter(|one| one.returned && !one.inline);
+    let inner = matching(members, json);
+    let inner = members.iter().filter(|one| inner.contains(&one.name));
+    let inner = inner.map(|one| refused(one.kind.members(), json));
+    let mut all = inner.min_by_key(Vec::len).unwrap_or_default();
+    all.extend(read.filter(is_refused).flat_map(names));
+    all
+}
+
+/// Like [`takes`], at every depth.
+fn has_type(kind: &Kind, json: &Json) -> bool {
+    match (kind, json) {
+        (_, Json::Null) => true,
+        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
+            all.iter().all(|one| has_type(element, one))
+        }
+        (Kind::Map(element), Json::Object(all)) => all.values().all(|one| has_type(element, one)),
+        (Kind::Object(members), _) => takes(kind, json) && refused(members, json).is_empty(),
+        _ => takes(kind, json),
+    }
+}
+
+/// Whether `value` has a variant with a discriminator. It is then not empty, although no member may be set.
+pub(crate) fn has_tag(attribute: &Attribute, value: &Value) -> bool {
+    let (Kind::Object(members), Value::Object(_)) = (attribute.kind, value) else {
+        return false;
+    };
+    members
+        .iter()
+        .any(|one| attribute.is_form() && !one.is_shown() || has_tag(one, member(value, one.name)))
 }
 
 /// Whether the variant is a string or an integer that a configuration may give in place of an object.
@@ -78,15 +138,39 @@ fn takes(kind: &Kind, json: &Json) -> bool {
     typed && decode_exactly(kind, json).is_some()
 }
 
-fn fits(members: &[Attribute], json: &Json) -> bool {
-    let mut constants = members.iter().filter(|one| !one.is_shown()).peekable();
+fn fits(variant: &Attribute, members: &[Attribute], json: &Json) -> bool {
+    // The responses of a variant may be documented without the constants of its requests.
+    let is_expected = |one: &&Attribute| {
+        one.returned || !variant.returned || projection::read(one, json).is_some()
+    };
+    let constants = members.iter().filter(|one| !one.is_shown());
+    let mut constants = constants.filter(is_expected).peekable();
     if constants.peek().is_some() {
         return constants.all(|constant| has_value(constant, json));
     }
-    members
-        .iter()
-        .filter(|member| member.presence == Presence::Required && member.returned)
-        .all(|member| crate::value::projection::read(member, json).is_some())
+    let is_only_a_union =
+        members.iter().any(Attribute::is_form) && required(members).next().is_none();
+    match is_only_a_union {
+        true => !matching(members, json).is_empty(),
+        false => has_required(members, json),
+    }
+}
+
+/// Whether `json` has none of the constants among `members`, but all required members and at least one.
+fn fits_untagged(members: &[Attribute], json: &Json) -> bool {
+    let is_present = |one: &&Attribute| {
+        !one.inline && projection::read(one, json).is_some_and(|found| !found.is_null())
+    };
+    let mut present = members.iter().filter(is_present).peekable();
+    present.peek().is_some() && present.all(Attribute::is_shown) && has_required(members, json)
+}
+
+fn required(members: &[Attribute]) -> impl Iterator<Item = &Attribute> {
+    (members.iter()).filter(|one| one.presence == Presence::Required && one.returned)
+}
+
+fn has_required(members: &[Attribute], json: &Json) -> bool {
+    required(members).all(|one| projection::read(one, json).is_some())
 }
 
 pub(crate) fn has_value(constant: &Attribute, json: &Json) -> bool {
@@ -123,7 +207,7 @@ fn names(attribute: &Attribute) -> Vec<String> {
     }
 }
 
-/// Reduces `response` to one variant if several match. Prefers the one that `expected` has, then a scalar variant, then
+/// Reduces `response` to one variant if several match. Prefers the one that `expected` has, then a scalar variant that was expanded, then
 /// the one with the most values.
 pub(crate) fn chosen<'a>(
     attributes: &[Attribute],
@@ -139,15 +223,19 @@ pub(crate) fn chosen<'a>(
     if possible.len() < 2 {
         return Cow::Borrowed(response);
     }
-    let value_count = |variant: &Attribute| match response.attribute(variant.name) {
-        Some(Value::Object(members)) => members.values().filter(|value| !value.is_null()).count(),
-        _ if is_key(variant) => usize::MAX,
-        _ => 0,
-    };
     let wanted = possible.iter().find(|variant| is_set(expected, variant));
+    let key = || {
+        let key = possible.iter().find(|variant| is_key(variant))?;
+        let mut objects = possible.iter().filter(|variant| !variant.whole);
+        let value = member(response, key.name);
+        (objects.all(|one| is_expansion(one, member(response, one.name), value))).then_some(key)
+    };
     // In a tie, the first.
-    let fullest = || possible.iter().rev().max_by_key(|one| value_count(one));
-    let best = wanted.or_else(fullest);
+    let fullest = || {
+        let variants = possible.iter().rev();
+        variants.max_by_key(|one| fullness(one, member(response, one.name)))
+    };
+    let best = wanted.or_else(key).or_else(fullest);
     let mut response = response.clone();
     if let (Some(best), Some(members)) = (best, response.as_object_mut()) {
         for variant in possible.iter().filter(|variant| variant.name != best.name) {
@@ -155,4 +243,37 @@ pub(crate) fn chosen<'a>(
         }
     }
     Cow::Owned(response)
+}
+
+/// Ranks a variant by its properties that have a value, then by the values inside those, then by having all it requires.
+fn fullness(variant: &Attribute, value: &Value) -> (usize, usize, bool) {
+    let mut required = required(variant.kind.members());
+    let is_complete = required.all(|one| !member(value, one.name).is_null());
+    (property_count(variant, value), size(value), is_complete)
+}
+
+/// Whether the object `value` of `variant` may stand for `key`: that is its id, or its only argument.
+fn is_expansion(variant: &Attribute, value: &Value, key: &Value) -> bool {
+    let given = (variant.kind.members().iter())
+        .filter(|one| !one.is_shown() || one.is_argument() && !member(value, one.name).is_null());
+    id::KEYS.iter().any(|name| member(value, name) == key) || given.count() <= 1
+}
+
+fn property_count(variant: &Attribute, value: &Value) -> usize {
+    let set = (variant.kind.members().iter()).filter(|one| !member(value, one.name).is_null());
+    let (inner, own): (Vec<_>, Vec<_>) = set.partition(|one| one.is_form());
+    let inner = inner
+        .iter()
+        .map(|one| property_count(one, member(value, one.name)));
+    own.len() + inner.max().unwrap_or_default()
+}
+
+/// How many values `value` consists of.
+fn size(value: &Value) -> usize {
+    match value {
+        Value::Null => 0,
+        Value::Object(all) | Value::Map(all) => 1 + all.values().map(size).sum::<usize>(),
+        Value::List(all) | Value::Set(all) => 1 + all.iter().map(size).sum::<usize>(),
+        _ => 1,
+    }
 }

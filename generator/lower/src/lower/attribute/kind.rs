@@ -8,7 +8,7 @@ use super::{examples, extensions};
 use crate::infer::keywords;
 use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
-use crate::lower::union::{layout, speakeasy};
+use crate::lower::union::{layout, narrowing, speakeasy};
 use crate::mapping::version::Rule;
 use crate::model::{Fact, Kind, Scalar};
 use crate::openapi::{Additional, Api, Contradiction, Object, Scalars, Schema, Shape};
@@ -55,6 +55,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
     if let Some(objects) = union_as_objects(api, scalars.as_ref().unwrap_or(shapes), scope, name) {
         return (object(api, &objects, scope, name, schema).0, None);
     }
+    let shapes = &narrowed(api, shapes, scope);
     match &schema.shape {
         Shape::Object(_)
             if undocumented::is_inside(scope, name) && !is_map_of_objects(api, schema) =>
@@ -110,6 +111,14 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
             }
         }
         Shape::Object(_) => object(api, shapes, scope, name, schema),
+    }
+}
+
+/// The shapes of a value that is no union in the first body.
+fn narrowed(api: &Api, shapes: &Shapes, scope: &Scope) -> Shapes {
+    match scope.follows(Rule::AlignedVariants) {
+        true => narrowing::of(api, &compatibility::with_sent_variant(api, shapes), true),
+        false => narrowing::of(api, shapes, false),
     }
 }
 
@@ -181,6 +190,14 @@ fn union_as_objects(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> Op
     if has_union && is_choice(&schema) && scope.union_depth < layout::DEEPEST {
         let configured = shapes.request().is_some();
         let mut objects = shapes.map(|side| layout::as_object(side, configured));
+        if let (Some(create), None, Some(update)) =
+            (&objects.create, &objects.update, &shapes.update)
+        {
+            objects.update = match update.shape {
+                Shape::Any | Shape::Union(_) => Some(Rc::clone(create)),
+                _ => layout::as_only_variant(api, schema, update),
+            };
+        }
         // An attribute can keep its configured value unread, but a collection's element (no `name`) must be read back.
         if let ("", None, Some(read)) = (name, &objects.read, &shapes.read) {
             objects.read = layout::as_only_variant(api, schema, read);

@@ -3,9 +3,11 @@
 
 use super::flattened::Flat;
 use super::naming::Naming;
-use super::variant::{Tag, Variant, pair, variants, without};
+use super::variant::{Tag, Variant, variants, with, without};
+use super::{alignment, pairing, sharing};
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
+use crate::mapping::version::Rule;
 use crate::openapi::{Api, Choice, Object, Schema, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -59,15 +61,15 @@ pub fn as_object(schema: &Rc<Schema>, configured: bool) -> Option<Rc<Schema>> {
     }
 }
 
-/// The union of a request, reduced to the variant whose type the response has.
-pub fn as_only_variant(api: &Api, request: &Schema, response: &Schema) -> Option<Rc<Schema>> {
+/// The union of a request, reduced to the variant whose type another body has.
+pub fn as_only_variant(api: &Api, request: &Schema, other: &Schema) -> Option<Rc<Schema>> {
     let Shape::Union(choice) = &request.shape else {
         return None;
     };
     let only = choice
         .wholes
         .iter()
-        .find(|whole| api.schema(&whole.position).shape == response.shape)?;
+        .find(|whole| api.schema(&whole.position).shape == other.shape)?;
     let choice = Choice {
         wholes: vec![only.clone()],
         can_be_told: true,
@@ -76,7 +78,7 @@ pub fn as_only_variant(api: &Api, request: &Schema, response: &Schema) -> Option
     as_object(
         &Rc::new(Schema {
             shape: Shape::Union(Box::new(choice)),
-            ..response.clone()
+            ..other.clone()
         }),
         true,
     )
@@ -85,6 +87,14 @@ pub fn as_only_variant(api: &Api, request: &Schema, response: &Schema) -> Option
 /// The variants and the shared properties, without the discriminator. If some body has no variants, the others become
 /// plain objects with the properties of all variants.
 pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>) -> Parts {
+    let is_aligned = (naming.version).is_some_and(|version| version.follows(Rule::AlignedVariants));
+    let shapes = &match is_aligned {
+        true => Shapes {
+            created: shapes.created.clone(),
+            ..shapes.map(|side| Some(sharing::corrected(api, side)))
+        },
+        false => shapes.clone(),
+    };
     let present: Vec<&Rc<Schema>> = [&shapes.create, &shapes.update, &shapes.read]
         .into_iter()
         .flatten()
@@ -105,7 +115,7 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
         read: of(&shapes.read),
         ..PairedVariants::default()
     };
-    all.pair();
+    all.pair(api, is_aligned);
     all.rename(api, naming);
     if let Layout::Only(only) = layout {
         return all.only_variant(shapes, only);
@@ -119,33 +129,21 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
         let tags = first.iter().filter_map(|variant| variant.tag.as_ref());
         let properties: BTreeSet<String> = tags.map(|tag| tag.property.clone()).collect();
         let is_discriminator = |name: &str| properties.contains(name);
+        let mut shapes = shapes.clone();
+        if is_aligned {
+            alignment::apply(api, &mut shapes, &mut all);
+        }
         return Parts {
             shapes: shapes.map(|side| Some(without(side, is_discriminator))),
             variants: Some(all),
             ..Parts::default()
         };
     }
-    let plain = shapes.map(|side| {
-        let (Shape::Object(object), Some(choice)) = (&side.shape, choice(side)) else {
-            return Some(Rc::clone(side));
-        };
-        let mut object = object.clone();
-        let known: BTreeSet<String> = object
-            .properties
-            .iter()
-            .map(|property| property.name.clone())
-            .collect();
-        let new = choice.properties.iter();
-        object
-            .properties
-            .extend(new.filter(|new| !known.contains(&new.name)).cloned());
-        object.properties.sort_by(|a, b| a.name.cmp(&b.name));
-        object.choice = None;
-        Some(Rc::new(Schema {
-            shape: Shape::Object(object),
-            ..Schema::clone(side)
-        }))
-    });
+    let first = match shapes.first() {
+        Some(side) if is_aligned => Some(merged(api, side, None)),
+        _ => None,
+    };
+    let plain = shapes.map(|side| Some(merged(api, side, first.as_deref())));
     Parts {
         shapes: plain,
         flat: all
@@ -154,6 +152,22 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
             .and_then(|variants| Flat::of(variants)),
         ..Parts::default()
     }
+}
+
+/// The object with the properties of all its variants. Those whose types disagree get the type that `first` has.
+fn merged(api: &Api, side: &Rc<Schema>, first: Option<&Schema>) -> Rc<Schema> {
+    let Some(choice) = choice(side) else {
+        return Rc::clone(side);
+    };
+    let properties = choice.properties.iter().map(|property| match first {
+        Some(first) => alignment::typed(api, property, first),
+        None => property.clone(),
+    });
+    let mut plain = with(side, properties);
+    if let Shape::Object(object) = &mut Rc::make_mut(&mut plain).shape {
+        object.choice = None;
+    }
+    plain
 }
 
 /// The result of splitting a union.
@@ -181,12 +195,15 @@ pub struct PairedVariants {
 
 impl PairedVariants {
     /// Gives the variants of all bodies the names that they have in the first.
-    fn pair(&mut self) {
+    fn pair(&mut self, api: &Api, is_aligned: bool) {
         let mut each = [&mut self.create, &mut self.update, &mut self.read]
             .into_iter()
             .flatten();
         if let Some(first) = each.next() {
-            each.for_each(|other| pair(first, other));
+            each.for_each(|other| match is_aligned {
+                true => pairing::by_all_evidence(api, first, other),
+                false => pairing::by_properties(first, other),
+            });
         }
     }
 
@@ -215,7 +232,7 @@ impl PairedVariants {
         };
         let all = [&self.create, &self.update, &self.read].map(found);
         let tag = all.iter().flatten().find_map(|variant| variant.tag.clone());
-        let with = |side: &Option<Rc<Schema>>, variant: &Option<Variant>| {
+        let joined = |side: &Option<Rc<Schema>>, variant: &Option<Variant>| {
             let side = side.as_ref()?;
             let plain = without(side, |name| {
                 tag.as_ref().is_some_and(|tag| tag.property == name)
@@ -238,9 +255,9 @@ impl PairedVariants {
         };
         Parts {
             shapes: Shapes {
-                create: with(&shapes.create, &all[0]),
-                update: with(&shapes.update, &all[1]),
-                read: with(&shapes.read, &all[2]),
+                create: joined(&shapes.create, &all[0]),
+                update: joined(&shapes.update, &all[1]),
+                read: joined(&shapes.read, &all[2]),
                 created: shapes.created.as_ref().map(|side| {
                     let is_discriminator =
                         |name: &str| tag.as_ref().is_some_and(|tag| tag.property == name);

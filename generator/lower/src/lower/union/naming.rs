@@ -65,7 +65,7 @@ fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeM
 
 /// The words of `name` without the `MESSAGES` words. A leading verb goes too if there is one, as in
 /// `create_disk_request`.
-fn without_message(name: &str) -> Vec<&str> {
+pub(super) fn without_message(name: &str) -> Vec<&str> {
     let all = Vec::from_iter(name.split('_'));
     let is_message = |word: &str| is_listed(word, MESSAGES);
     let is_write = |word: &str| {

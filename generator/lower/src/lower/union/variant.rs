@@ -1,5 +1,4 @@
-//! Lists the variants of a `oneOf` or `anyOf` in one body (*side*), with their names and discriminator values, and
-//! matches variants across bodies.
+//! Lists the variants of a `oneOf` or `anyOf` in one body (*side*), with their names and discriminator values.
 
 use crate::lower::schema::values;
 use crate::model::Literal;
@@ -26,6 +25,21 @@ pub fn without(side: &Rc<Schema>, unwanted: impl Fn(&str) -> bool) -> Rc<Schema>
         shape: Shape::Object(object),
         ..Schema::clone(side)
     })
+}
+
+/// The schema with those of the `more` properties that it lacks.
+pub fn with(side: &Rc<Schema>, more: impl IntoIterator<Item = Property>) -> Rc<Schema> {
+    let mut extended = Rc::clone(side);
+    let mut new = (more.into_iter())
+        .filter(|one| side.property(&one.name).is_none())
+        .peekable();
+    if new.peek().is_some()
+        && let Shape::Object(object) = &mut Rc::make_mut(&mut extended).shape
+    {
+        object.properties.extend(new);
+        object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+    }
+    extended
 }
 
 /// A variant's discriminator property and value.
@@ -154,47 +168,6 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
         });
     }
     variants
-}
-
-/// Gives the variants of another body the names of the same variants in `first`, where their schema names differ
-/// (`Disk`, `DiskUpdate`). Two are the same if each is clearly the most similar to the other.
-pub fn pair(first: &[Variant], others: &mut [Variant]) {
-    const MAX_COMPARED: usize = 200;
-    let unpaired = |variants: &[Variant], with: &[Variant]| -> Vec<Variant> {
-        let names: BTreeSet<&String> = with.iter().map(|variant| &variant.name).collect();
-        let left = variants
-            .iter()
-            .filter(|variant| !variant.whole && !names.contains(&variant.name));
-        left.take(MAX_COMPARED).cloned().collect()
-    };
-    let (in_first, in_other) = (unpaired(first, others), unpaired(others, first));
-    for variant in &in_first {
-        if let Some(same) = most_similar(variant, &in_other)
-            && most_similar(same, &in_first).is_some_and(|back| back.name == variant.name)
-            && let Some(other) = others.iter_mut().find(|other| other.name == same.name)
-        {
-            other.name.clone_from(&variant.name);
-        }
-    }
-}
-
-fn most_similar<'a>(variant: &Variant, among: &'a [Variant]) -> Option<&'a Variant> {
-    let may_be =
-        |other: &&Variant| variant.tag.is_none() || other.tag.is_none() || variant.tag == other.tag;
-    let scored = among.iter().filter(may_be).map(|other| {
-        let all = other.schema.properties();
-        let shared = all
-            .iter()
-            .filter(|one| variant.schema.property(&one.name).is_some());
-        ((shared.count(), std::cmp::Reverse(all.len())), other)
-    });
-    let mut scored: Vec<_> = scored.filter(|((shared, _), _)| *shared > 0).collect();
-    scored.sort_by_key(|(score, _)| *score);
-    let (score, best) = scored.pop()?;
-    scored
-        .last()
-        .is_none_or(|(next, _)| *next < score)
-        .then_some(best)
 }
 
 /// An undeclared discriminator: a property with a different single value in each variant.

@@ -6,7 +6,7 @@ use super::node::{Keys, Node, Role};
 use super::rules::is_derived_link;
 use crate::convergence::memory::Fact;
 use crate::declaration::{Equality, Kind, Presence};
-use crate::value::{Resemblance, elements, is_empty, is_zero};
+use crate::value::{Resemblance, elements, is_zero};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 
@@ -62,7 +62,7 @@ impl Comparison<'_> {
         }
         let attribute = node.attribute;
         // Where the server chooses a string, no other evidence shows that it may be empty.
-        let is_value = !is_empty(node.stored)
+        let is_value = !node.is_empty(node.stored)
             || attribute.presence == Presence::OptionalComputed && node.stored.as_str().is_some();
         let was_sent_back = !node.prior.is_null() && node.expected == node.prior;
         let was_left_open = !node.within.omitted

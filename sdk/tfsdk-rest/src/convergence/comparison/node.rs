@@ -3,7 +3,7 @@
 
 use crate::convergence::visit::{NEW, attribute_key, entry_key};
 use crate::declaration::{Attribute, Equality, Kind, Presence, string};
-use crate::value::{holds_secrets, member, of_elements};
+use crate::value::{holds_secrets, is_empty, is_zero, member, of_elements, variant};
 use std::sync::LazyLock;
 use tfsdk::{AttributePath, Value};
 use tfsdk_conventions::secret;
@@ -171,6 +171,22 @@ impl<'a> Node<'a> {
     /// Whether the value must be remembered as a digest.
     pub(super) fn holds_secret(&self) -> bool {
         self.within.secret || holds_secrets(self.kind)
+    }
+
+    /// Whether `value`, in the place of this node, means the same as none.
+    pub(super) fn is_empty(&self, value: &Value) -> bool {
+        is_empty(value) && !self.has_tag(value)
+    }
+
+    pub(super) fn is_zero(&self, value: &Value) -> bool {
+        is_zero(value) && !self.has_tag(value)
+    }
+
+    /// An element has the `attribute` of its collection, so only its members can show a variant.
+    fn has_tag(&self, value: &Value) -> bool {
+        let mut members = self.kind.members().iter();
+        variant::has_tag(self.attribute, value)
+            || members.any(|one| variant::has_tag(one, member(value, one.name)))
     }
 
     /// Whether the declaration gives the order of the elements a meaning.

@@ -239,7 +239,7 @@ impl Comparison<'_> {
         };
         write
             .verdict(node.attribute, node.kind)
-            .min(Resemblance::Different.only_if(keeps_removed(node)))
+            .min(Resemblance::Different.only_if(keeps_removed(node) || ignores_tag(node)))
             .max(self.judge_survivor(node, keys))
     }
 
@@ -268,7 +268,7 @@ impl Comparison<'_> {
         if within.omitted {
             // A state from another provider has null for the server's 0.
             return Some(
-                sent.is_null() && node.prior.is_null() && is_zero(stored)
+                sent.is_null() && node.prior.is_null() && node.is_zero(stored)
                     || self.is_known_rewrite(node, keys)
                     || self.is_back_at_default(node, keys)
                     || self.was_in_filled_map(node),
@@ -409,17 +409,24 @@ impl Comparison<'_> {
 /// Whether the server still has a removed attribute, though perhaps masked or with the members of others.
 fn keeps_removed(node: &Node<'_>) -> bool {
     let is_removed =
-        node.config.is_null() && !is_zero(node.prior) && node.prior.as_str() != Some("{}");
+        node.config.is_null() && !node.is_zero(node.prior) && node.prior.as_str() != Some("{}");
     is_removed
-        && !is_zero(node.stored)
+        && !node.is_zero(node.stored)
         && node.prior != node.stored
         && matches!(node.parent, Some((_, Step::Attribute)))
         && stays(node.attribute, node.prior, node.stored)
 }
 
+/// Whether the server has dropped a variant without values, or kept a removed one. Its values alone would pass for none.
+fn ignores_tag(node: &Node<'_>) -> bool {
+    let is_dropped = !node.is_zero(node.config) && node.is_zero(node.stored);
+    let is_kept = node.config.is_null() && !node.is_zero(node.stored) && node.prior == node.stored;
+    is_zero(node.config) && is_zero(node.stored) && (is_dropped || is_kept)
+}
+
 /// Whether `value` equals the stored one by the declared equality. Servers often omit `false`, 0 and empty values.
 fn is_equal(node: &Node<'_>, value: &Value) -> bool {
-    is_zero(value) && is_empty(node.stored)
+    node.is_zero(value) && node.is_empty(node.stored)
         || equal(node.kind, node.equality, value, node.stored, View::Whole)
 }
 

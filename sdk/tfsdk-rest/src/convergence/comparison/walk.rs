@@ -8,7 +8,8 @@ use crate::convergence::findings::{Difference, Mismatch};
 use crate::convergence::memory::Fact;
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::{
-    Resemblance, chosen, collection, configured, elements, holds_secrets, is_empty, is_zero, member,
+    Resemblance, chosen, collection, configured, elements, holds_secrets, is_empty, is_empty_for,
+    is_zero, member,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
@@ -68,8 +69,10 @@ impl Comparison<'_> {
     /// A read takes the stored value. A write reports it, and keeps the planned one as Terraform requires.
     fn drift(&mut self, node: &Node<'_>) -> Value {
         let found = self.parts(&node.expecting_anything());
-        let has_only_filled_parts = is_empty(&found) && !is_empty(node.stored);
-        if (has_only_filled_parts || is_unreadable(node.kind, &found)) && is_zero(node.expected) {
+        let has_only_filled_parts = node.is_empty(&found) && !is_empty(node.stored);
+        if (has_only_filled_parts || is_unreadable(node.kind, &found))
+            && node.is_zero(node.expected)
+        {
             return node.expected.clone();
         }
         if self.against == Against::State {
@@ -87,7 +90,7 @@ impl Comparison<'_> {
             path: node.path(),
             mismatch: match node.expected {
                 Value::Null => Mismatch::Kept,
-                _ if is_zero(&found) => Mismatch::Missing,
+                _ if node.is_zero(&found) => Mismatch::Missing,
                 _ => Mismatch::Changed,
             },
             resemblance: Resemblance::Different,
@@ -268,7 +271,7 @@ fn first_read(attribute: &Attribute, found: Value) -> Value {
         (Presence::Optional, _)
             if attribute.provider_default().is_none()
                 && !is_variant
-                && (is_empty(&found) || is_unreadable(&attribute.kind, &found)) =>
+                && (is_empty_for(attribute, &found) || is_unreadable(&attribute.kind, &found)) =>
         {
             Value::Null
         }

@@ -6,7 +6,7 @@ use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
-use crate::value::{changed, is_empty, member};
+use crate::value::{changed, is_empty_for, member};
 use crate::wire::request::Decision;
 use tfsdk::Value;
 
@@ -73,7 +73,7 @@ impl RestResource {
         let current = self.refreshed(prior, current);
         let contested = attributes.into_iter().filter(|one| {
             let [current, prior] = [&current, prior].map(|object| member(object, one.name));
-            !is_empty(current) && changed(one, current, prior)
+            !is_empty_for(one, current) && changed(one, current, prior)
         });
         let mut writes = exchange.writes();
         writes.contested.extend(contested.map(|one| one.name));

@@ -3,7 +3,7 @@
 //! Each value has one canonical form per view, and values are equal when these are. Canonical forms can be sorted,
 //! which makes sets and unordered lists cheap to compare.
 
-use super::{format, untyped};
+use super::{format, untyped, variant};
 use crate::declaration::{Attribute, Equality, Form, Kind, Presence, Validator};
 use std::collections::BTreeMap;
 use tfsdk::Value;
@@ -91,8 +91,11 @@ fn of_members(attributes: &[Attribute], members: &BTreeMap<String, Value>, view:
         .filter(|attribute| attribute.is_shown() && view.counts(attribute));
     Value::object(counted.map(|attribute| {
         let member = members.get(attribute.name).unwrap_or(&Value::Null);
-        let member = canonical(&attribute.kind, attribute.sameness(), member, view);
-        (attribute.name, member)
+        match canonical(&attribute.kind, attribute.sameness(), member, view) {
+            // The variant is a value by itself.
+            Value::Null if variant::has_tag(attribute, member) => (attribute.name, true.into()),
+            member => (attribute.name, member),
+        }
     }))
 }
 
@@ -184,6 +187,16 @@ pub(crate) fn is_zero(value: &Value) -> bool {
         Value::Object(members) => members.values().all(is_zero),
         value => is_empty(value),
     }
+}
+
+/// Like [`is_empty`], but a variant counts as a value by its discriminator alone.
+pub(crate) fn is_empty_for(attribute: &Attribute, value: &Value) -> bool {
+    is_empty(value) && !variant::has_tag(attribute, value)
+}
+
+/// The same for [`is_zero`].
+pub(crate) fn is_zero_for(attribute: &Attribute, value: &Value) -> bool {
+    is_zero(value) && !variant::has_tag(attribute, value)
 }
 
 #[cfg(test)]

@@ -19,13 +19,16 @@ pub(super) fn object<'a>(
     let mut json = Json::object();
     // Clear the former variant first: the new one may have the same properties.
     for property in removed::of_former_variants(attributes.clone(), step) {
-        if view != View::Whole && !property.is_form() {
-            let cleared = removed::value(property, View::Top).unwrap_or_default();
+        if view != View::Whole {
+            let cleared = removed::value(property, View::Merge).unwrap_or_default();
             put(&mut json, property, cleared);
         }
     }
-    for attribute in attributes {
+    for attribute in attributes.clone() {
         let (part, is_repeated) = (step.of(attribute.name), repeated.contains(&attribute.name));
+        if attribute.is_form() && part.wanted.is_null() {
+            continue;
+        }
         let is_sent = is_sendable(attribute, step.phase);
         let found = if view != View::Whole && is_sent && part.effect(attribute).is_change() {
             member(attribute, part, view)?.or_else(|| removed::value(attribute, view))
@@ -41,7 +44,54 @@ pub(super) fn object<'a>(
             put(&mut json, attribute, found);
         }
     }
+    if view != View::Whole {
+        for former in removed::former_json(attributes.clone(), step) {
+            removed::clear_former(&mut json, &former, view);
+        }
+        if json.as_object().is_some_and(|all| !all.is_empty()) {
+            complete_variant(&mut json, attributes, step, view)?;
+        }
+    }
     Ok(json)
+}
+
+/// Adds to a partial body the constants of its variant, by which the server picks the schema. The members of a variant
+/// are properties of the object itself, so the removed ones are cleared like those.
+fn complete_variant<'a>(
+    json: &mut Json,
+    attributes: impl IntoIterator<Item = &'a Attribute>,
+    step: Transition<'_>,
+    view: View,
+) -> Result<(), Failure> {
+    for variant in attributes {
+        let (members, step) = (variant.kind.members(), step.of(variant.name));
+        let is_chosen = variant.is_form() && !variant.whole && step.wanted.as_object().is_some();
+        if !is_chosen || !is_sendable(variant, step.phase) {
+            continue;
+        }
+        for one in members
+            .iter()
+            .filter(|one| !one.inline && is_sendable(one, step.phase))
+        {
+            let part = step.of(one.name);
+            let found = if !one.is_shown() {
+                defaulted(one, part, View::Whole)?
+            } else if view == View::Top && part.is_removal(one) {
+                removed::value(one, view)
+            } else {
+                None
+            };
+            if let Some(found) = found
+                && json
+                    .pointer(&pointer::in_request(one))
+                    .is_none_or(Json::is_null)
+            {
+                put(json, one, found);
+            }
+        }
+        complete_variant(json, members, step, view)?;
+    }
+    Ok(())
 }
 
 /// Inserts `member`, the JSON of `attribute`, into that of its parent object.

@@ -2,7 +2,7 @@
 
 use super::decision::{Decision, Transition, is_sendable};
 use super::view::View;
-use super::{Others, encode};
+use super::{Others, encode, removed};
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
 use crate::value::{pointer, projection};
@@ -58,6 +58,9 @@ pub(super) fn commands(
             }
         }
     }
+    for former in removed::former_json(decision.attributes, step) {
+        remove_constants(&former, around, &mut commands);
+    }
     // Each of these moves the elements behind it.
     new_elements.sort_by_key(|(index, ..)| *index);
     removed_elements.sort_by_key(|(index, _)| std::cmp::Reverse(*index));
@@ -100,6 +103,19 @@ fn remove_inlined(inlined: &Attribute, step: Transition<'_>, around: &str, all: 
     }
     let places = places.into_iter().filter(|_| !step.wanted.is_unknown());
     all.extend(places.map(|place| command("remove", format!("{around}{place}"), None)));
+}
+
+/// Removes the properties of a `former` variant that no command has, which are its constants. The server may lack an
+/// optional one, so it is added first.
+fn remove_constants(former: &Json, around: &str, all: &mut Vec<Json>) {
+    for (name, value) in former.as_object().into_iter().flatten() {
+        let path = format!("{around}{}", pointer::of(name));
+        let mut paths = all.iter().filter_map(|one| one.get("path")?.as_str());
+        if !paths.any(|one| one == path || one.starts_with(&format!("{path}/"))) {
+            all.push(command("add", path.clone(), Some(value.clone())));
+            all.push(command("remove", path, None));
+        }
+    }
 }
 
 /// The index at the end of a pointer to an element.

@@ -25,18 +25,62 @@ pub(super) fn value(attribute: &Attribute, view: View) -> Option<Json> {
     }
 }
 
+/// The variants among `attributes` that the write drops, also inside a variant that stays, with their prior values.
+fn former_variants<'a, 'v>(
+    attributes: impl IntoIterator<Item = &'a Attribute>,
+    step: Transition<'v>,
+) -> Vec<(&'a Attribute, &'v Value)> {
+    let mut former = Vec::new();
+    for variant in attributes.into_iter().filter(|one| one.is_form()) {
+        let part = step.of(variant.name);
+        if part.is_removal(variant) {
+            former.push((variant, part.prior));
+        } else if !variant.whole && part.wanted.as_object().is_some() {
+            former.extend(former_variants(variant.kind.members(), part));
+        }
+    }
+    former
+}
+
 /// The sendable members of the variants among `attributes` that the write drops.
 pub(super) fn of_former_variants<'a>(
     attributes: impl IntoIterator<Item = &'a Attribute>,
     step: Transition<'_>,
 ) -> Vec<&'a Attribute> {
-    let former = attributes.into_iter().filter(|one| {
-        let is_object = one.is_form() && matches!(one.kind, Kind::Object(_));
-        is_object && step.of(one.name).is_removal(one)
-    });
-    let members = former.flat_map(|variant| variant.kind.members());
-    let sent = members.filter(|one| one.is_shown() && is_sendable(one, step.phase));
-    sent.collect()
+    let mut sent = Vec::new();
+    for (variant, prior) in former_variants(attributes, step) {
+        if matches!(variant.kind, Kind::Object(_)) {
+            let members = variant.kind.members();
+            let own = members.iter().filter(|one| !one.is_form());
+            sent.extend(own.filter(|one| one.is_shown() && is_sendable(one, step.phase)));
+            sent.extend(of_former_variants(
+                members,
+                step.between(&Value::Null, prior),
+            ));
+        }
+    }
+    sent
+}
+
+/// The JSON of each variant among `attributes` that the write drops, with its discriminator.
+pub(super) fn former_json<'a>(
+    attributes: impl IntoIterator<Item = &'a Attribute>,
+    step: Transition<'_>,
+) -> impl Iterator<Item = Json> {
+    let former = former_variants(attributes, step).into_iter();
+    former.filter_map(move |(variant, prior)| encode::json(&variant.kind, prior, step.phase).ok())
+}
+
+/// Adds null to the partial body `json` for what is left of a `former` variant: its discriminator and, where the server
+/// merges, the members of a property that the new variant has too.
+pub(super) fn clear_former(json: &mut Json, former: &Json, view: View) {
+    if view == View::Merge {
+        add_nulls(json, former, former);
+    } else if let (Json::Object(members), Json::Object(former)) = (json, former) {
+        for name in former.keys() {
+            members.entry(name.clone()).or_default();
+        }
+    }
 }
 
 /// For a server that merges updates: the planned value, with null for each key of a map or a JSON document that it

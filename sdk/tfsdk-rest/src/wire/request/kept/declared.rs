@@ -4,7 +4,7 @@ use super::super::decision::is_sendable;
 use super::super::{Phase, encode};
 use super::{Finder, Kept, is_another, is_follow_up, is_subset};
 use crate::declaration::{Attribute, Kind, Presence, Validator};
-use crate::value::{elements, is_empty, is_zero, member, pair, pointer, put};
+use crate::value::{elements, is_empty_for, is_zero_for, member, pair, pointer, put};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::id;
@@ -31,7 +31,8 @@ impl Finder {
             let at = format!("{at}{}", pointer::in_request(attribute));
             let mut planned = member(plan, attribute.name).clone();
             // An update gets the server's nested values from the private state, and omits zeros on purpose.
-            let has_value = !is_empty(stored) && is_create || !is_zero(stored);
+            let has_value =
+                !is_empty_for(attribute, stored) && is_create || !is_zero_for(attribute, stored);
             // Other resources may change a collection that the plan leaves open, even during this apply.
             let is_open =
                 planned.is_unknown() && (prior.is_null() || attribute.kind.element().is_some());

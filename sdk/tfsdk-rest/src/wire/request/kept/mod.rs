@@ -2,21 +2,23 @@
 //! body: undocumented ones, those that the provider cannot read, and arguments that only the server has a value for.
 
 mod declared;
+mod variants;
 
 use super::decision::is_sendable;
 use super::{Content, Phase, encode};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::followers::{Changes, Tie};
 use crate::value::secrets::mask;
-use crate::value::undocumented::{Claim, claim};
+use crate::value::undocumented::Claim;
 use crate::value::{
     Weight, changed, decode_exactly, decode_quietly, decode_value, elements, enum_members,
-    is_empty, member, pair, pointer, projection, variant, wire_form,
+    is_empty, is_empty_for, member, pair, pointer, projection, wire_form,
 };
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
 use tfsdk_conventions::id;
+use variants::Stored;
 
 /// A property to send back, with its pointer and value in the request.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +56,8 @@ impl Kept {
     /// The top-level `attribute` of the object `json`, unless it is empty.
     pub(crate) fn as_read(attribute: &'static Attribute, json: &Json) -> Option<Self> {
         let object = decode_quietly(&Kind::Object(std::slice::from_ref(attribute)), json);
-        let stored = Some(member(&object, attribute.name)).filter(|one| !is_empty(one))?;
+        let stored =
+            Some(member(&object, attribute.name)).filter(|one| !is_empty_for(attribute, one))?;
         let place = pointer::in_request(attribute);
         Self::encoded(attribute, place, stored, Phase::Update)
     }
@@ -215,23 +218,23 @@ impl Finder {
         at: &str,
         values: [&Value; 2],
     ) {
-        let has_unknown_variant = path.is_empty() && has_unknown_variant(attributes, json, values);
-
+        let stored = match path.is_empty() {
+            true => Stored::of(attributes, json, values[0]),
+            false => Stored::Planned,
+        };
+        let is_replaced = stored == Stored::Other || variants::changes(attributes, values);
         for (name, json) in json.as_object().into_iter().flatten() {
             let path = [path, &[name]].concat();
             let at = format!("{at}/{}", pointer::escape(name));
-            // A member of an unknown variant may be named like one of a known variant.
-            let others = attributes
-                .iter()
-                .filter(|one| !has_unknown_variant || !one.is_form());
-            match claim(others, &path) {
-                Claim::Undocumented if has_unknown_variant => self.add_unreadable(at, json),
-                Claim::Undocumented if !json.is_null() && !changes_variant(attributes, values) => {
+            let (claim, owners) = stored.claim(attributes, &path, values);
+            match claim {
+                Claim::Undocumented if stored == Stored::Unknown => self.add_unreadable(at, json),
+                Claim::Undocumented if !json.is_null() && !is_replaced => {
                     self.add(at, json.clone())
                 }
                 Claim::Around => self.object(attributes, json, &path, &at, values),
                 Claim::Attribute(own) if own.is_argument() && is_sendable(own, self.phase) => {
-                    let values = values.map(|object| member(object, own.name));
+                    let values = owners.map(|object| member(object, own.name));
 
                     match is_unreadable(own, json, values) {
                         true => self.add_unreadable(at, json),
@@ -240,7 +243,7 @@ impl Finder {
                     }
                 }
                 Claim::Attribute(own) if is_follow_up(own, self.phase) => {
-                    let values = values.map(|one| member(one, own.name));
+                    let values = owners.map(|one| member(one, own.name));
                     self.inside(&own.kind, json, &at, values);
                 }
                 _ => {}
@@ -312,19 +315,6 @@ fn is_unreadable(attribute: &Attribute, json: &Json, [plan, prior]: [&Value; 2])
         decode_value(&attribute.kind, &json, &root, "", &mut misfits);
     }
     (misfits.iter()).any(|one| one.weight == Weight::OtherVariant || prior.is_null())
-}
-
-/// Whether `json` is none of the variants among `attributes`, and the plan chooses none either.
-fn has_unknown_variant(attributes: &[Attribute], json: &Json, [plan, _]: [&Value; 2]) -> bool {
-    let mut variants = attributes.iter().filter(|one| one.is_form()).peekable();
-    variants.peek().is_some()
-        && variants.all(|one| member(plan, one.name).as_object().is_none())
-        && variant::matching(attributes, json).is_empty()
-}
-
-fn changes_variant(attributes: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
-    let mut variants = attributes.iter().filter(|one| one.is_form());
-    variants.any(|one| member(plan, one.name).is_null() != member(prior, one.name).is_null())
 }
 
 /// Whether the plan removes a nested object, or changes its key or type.
