@@ -132,28 +132,40 @@ impl Run {
         let stored = self.apply(&config).await?;
         let [full, lean] =
             [OptionalTags::Present, OptionalTags::Absent].map(|tags| value.json(tags).into());
-        match is_between(draw, [&lean, &stored, &full]) {
+        let leeway = Leeway {
+            any_order: draw.has_sets,
+            further_numbers: step == Step::Restore,
+        };
+        match is_between(leeway, [&lean, &stored, &full]) {
             true => Ok(()),
             false => Err(format!("the server has {stored}, not {full}")),
         }
     }
 }
 
+#[derive(Clone, Copy)]
+struct Leeway {
+    any_order: bool,
+    /// An unconfigured number that another client has set is no drift.
+    further_numbers: bool,
+}
+
 /// Whether `stored` has all of `least`, and only what `most` has. A removal may leave an empty value.
-fn is_between(draw: &Draw, [least, stored, most]: [&Json; 3]) -> bool {
+fn is_between(leeway: Leeway, [least, stored, most]: [&Json; 3]) -> bool {
     match (stored, most) {
         (Json::Object(all), Json::Object(wanted)) => (all.keys().chain(wanted.keys()))
-            .all(|name| is_between(draw, [&least[name], &stored[name], &most[name]])),
+            .all(|name| is_between(leeway, [&least[name], &stored[name], &most[name]])),
         (Json::Array(all), Json::Array(wanted)) if all.len() == wanted.len() => {
             (0..all.len()).all(|index| {
-                let places = if draw.has_sets {
+                let places = if leeway.any_order {
                     &all[..]
                 } else {
                     &all[index..=index]
                 };
-                (places.iter()).any(|one| is_between(draw, [&least[index], one, &most[index]]))
+                (places.iter()).any(|one| is_between(leeway, [&least[index], one, &most[index]]))
             })
         }
+        (Json::Number(_), Json::Null) => leeway.further_numbers,
         (_, Json::Null) => {
             [Json::Null, json!(""), json!(false), json!([]), json!({})].contains(stored)
         }
@@ -190,11 +202,11 @@ pub async fn run(seed: u64, is_verbose: bool) -> Result<(), String> {
         Step::Create,
         Step::Change,
         Step::Change,
-        Step::Restore,
         Step::Remove,
         Step::Import(tags),
         Step::Rename,
         Step::Change,
+        Step::Restore,
     ];
     let mut value = Members::default();
     for step in steps {

@@ -1,7 +1,8 @@
 //! Decides which variant of a union (`oneOf`) a response has.
 
 use super::{
-    decode_exactly, decode_quietly, enum_members, member, pointer, projection, put, wire_form,
+    decode_exactly, decode_quietly, enum_members, is_zero, member, pointer, projection, put,
+    wire_form,
 };
 use crate::declaration::{Attribute, Kind, Presence};
 use std::borrow::Cow;
@@ -223,7 +224,9 @@ pub(crate) fn chosen<'a>(
     if possible.len() < 2 {
         return Cow::Borrowed(response);
     }
-    let wanted = possible.iter().find(|variant| is_set(expected, variant));
+    let wanted = possible.iter().find(|variant| {
+        is_set(expected, variant) && !is_superseded(variant, &possible, [expected, response])
+    });
     let key = || {
         let key = possible.iter().find(|variant| is_key(variant))?;
         let mut objects = possible.iter().filter(|variant| !variant.whole);
@@ -243,6 +246,26 @@ pub(crate) fn chosen<'a>(
         }
     }
     Cow::Owned(response)
+}
+
+/// Whether the response lacks a value of the expected `variant`, and has a property that only a rival declares. A variant
+/// that requires nothing still matches then.
+fn is_superseded(variant: &Attribute, rivals: &[&Attribute], objects: [&Value; 2]) -> bool {
+    let [expected, found] = objects.map(|object| member(object, variant.name));
+    let members = variant.kind.members();
+    let has_lost = members.iter().any(|one| {
+        let value = member(expected, one.name);
+        let is_read = one.is_argument() && one.returned && !one.sensitive && !one.may_be_withheld();
+        is_read && !value.is_unknown() && !is_zero(value) && member(found, one.name).is_null()
+    });
+    let has_more = |rival: &&Attribute| {
+        rival.kind.members().iter().any(|one| {
+            one.is_argument()
+                && !member(member(objects[1], rival.name), one.name).is_null()
+                && members.iter().all(|own| own.name != one.name)
+        })
+    };
+    has_lost && rivals.iter().any(has_more)
 }
 
 /// Ranks a variant by its properties that have a value, then by the values inside those, then by having all it requires.
