@@ -21,7 +21,7 @@ mod judge;
 mod key_lists;
 mod keys;
 mod mapping;
-mod patch;
+pub mod patch;
 mod pinned;
 mod report;
 mod run;
@@ -32,6 +32,7 @@ mod validity;
 mod values;
 mod whole;
 
+pub use draw::Dice;
 use draw::Draw;
 use judge::{Fault, Kind};
 use report::Row;
