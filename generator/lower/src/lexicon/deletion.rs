@@ -91,6 +91,7 @@ pub struct Actions(Vec<String>);
 impl Actions {
     /// Takes `POST /engines/{id}/start`, `POST /StartEngine`, and `POST /engines/{id}/actions` with `{type: start}`.
     pub fn beside(api: &Api, delete: &Operation) -> Self {
+        const MOST_WORDS: usize = 2;
         let parameters = |operation: &Operation| operation.path.matches('{').count();
         let mut nouns = path_words(&delete.path).into_iter().rev();
         let noun = nouns.find(|word| !is_listed(word, "delete destroy remove terminate"));
@@ -107,12 +108,18 @@ impl Actions {
                 continue;
             };
             // The verb follows the noun, or is the word before it.
-            let rest = &words[at + 1..];
+            let mut rest = words[at + 1..].to_vec();
             if rest.is_empty() {
                 all.extend(words[..at].last().cloned());
                 continue;
             }
-            all.extend(rest.iter().cloned().chain([rest.concat()]));
+            rest.retain(|word| word != "action");
+            // A longer path is about a part of the object, as `/storage/start-failover` is.
+            if rest.len() > MOST_WORDS {
+                continue;
+            }
+            all.push(rest.concat());
+            all.extend(rest);
             all.extend(title_verb(write, &words[at]));
             all.extend(commands(api, write));
         }
@@ -126,8 +133,9 @@ impl Actions {
     /// Whether one of them puts the object back into service.
     pub fn revive(&self) -> bool {
         const REVIVING: &str = "activate attach boot poweron provision reactivate recover reinstate reprovision \
-            restart restore resume revive start unarchive undelete";
-        self.0.iter().any(|word| is_listed(word, REVIVING))
+            restart restore revive start unarchive undelete";
+        let resumes = self.has("resume") && !self.has("suspend") && !self.has("pause");
+        resumes || self.0.iter().any(|word| is_listed(word, REVIVING))
     }
 }
 

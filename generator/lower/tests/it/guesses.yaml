@@ -71,6 +71,10 @@ rows:
     properties: *terminated
     patch: {paths: {"/kilns/{id}/fans": {post: {summary: Start a fan, responses: {"204": {description: Done}}}}}}
     wanted: *goes
+  - name: actions on a part, or that end another state
+    properties: *terminated
+    patch: {paths: {"/kilns/{id}/fan/startTest": {post: *bare}, "/kilns/{id}/suspend": {post: *bare}, "/kilns/{id}/resume": {post: *bare}}}
+    wanted: *goes
   - name: deleted, in spite of a restore
     properties: {status: {type: string, readOnly: true, enum: [active, deleted]}}
     patch: &restore {paths: {"/kilns/{id}/restore": {post: *bare}}}
