@@ -49,7 +49,7 @@ fn reasons_are_only_printed() {
 }
 
 /// The files that copy an explanation into a message or into another explanation.
-const PRINTERS: [&str; 14] = [
+const PRINTERS: [&str; 15] = [
     "emit/src/view/docs/page.rs",
     "live/src/derive/update.rs",
     "live/src/experiment/dialect.rs",
