@@ -90,7 +90,7 @@ const findings = [
   })),
   ...Object.entries(coverage.candidates).map(([name, one]) => ({
     name, kind: "not_generated",
-    body: () => [one.doubts.map(doubt), element("p", prose(`To have it, add to \`resources\`: \`${name}: ${one.at}\``))],
+    body: () => [one.doubts.map(doubt), element("p", prose(`\`gen review ${name}\` shows what it would do, and the line that generates it.`))],
   })),
   ...coverage.types.filter(one => one.doubts.length).map(one => ({ name: one.address, kind: "doubtful", body: () => one.doubts.map(doubt) })),
 ];

@@ -24,4 +24,4 @@ pub use record::Record;
 pub use review::{Review, Subject};
 pub use row::Detail;
 pub use sheet::{Sheet, State};
-pub use tally::Tally;
+pub use tally::{Tally, with_other_evidence};

@@ -2,7 +2,7 @@
 
 use crate::decisions::{self, Managed, Shapes};
 use crate::evidence::Document;
-use crate::record::{Accepted, Change, Comparison, Record};
+use crate::record::{Accepted, Change, Record};
 use crate::row::{Detail, Label, Row};
 use crate::sheet::{Sheet, SheetKind, State};
 use crate::spelling::{count, first_words, word};
@@ -360,7 +360,7 @@ fn compare(accepted: Option<&[Accepted]>, rows: impl FnOnce() -> Vec<Row>) -> (S
     let Some(accepted) = accepted else {
         return (State::Unreviewed, Vec::new());
     };
-    let changes = Change::between(accepted, &rows(), Comparison::Whole);
+    let changes = Change::between(accepted, &rows());
     (
         if changes.is_empty() {
             State::Reviewed

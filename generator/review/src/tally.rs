@@ -2,14 +2,14 @@
 
 use crate::decisions::{self, Managed, Shapes};
 use crate::evidence::Document;
-use crate::record::{Change, Comparison, Record};
+use crate::record::{Change, Record};
 use crate::row::Detail;
 use crate::sheet::State;
 use crate::spelling::count;
 use gen_input::openapi::Api;
 use gen_model::model::Provider;
 use serde::Serialize;
-use std::cell::OnceCell;
+use std::collections::BTreeSet;
 use std::fmt;
 
 #[derive(Clone, Copy, Debug, Default, Serialize)]
@@ -21,10 +21,27 @@ pub struct Tally {
     pub proven: usize,
 }
 
+/// The type names of the accepted resources of which the document now says something else. A command that generates
+/// frees the document before its model is complete, so it asks this first.
+pub fn with_other_evidence(api: &Api, model: &Provider, record: &Record) -> BTreeSet<String> {
+    let (shapes, document) = (Shapes::default(), Document::new(api, model));
+    let differs = |managed: &Managed<'_>| {
+        record.of_resource(managed.name()).is_some_and(|accepted| {
+            let decided = decisions::resource(*managed, &shapes, Detail::Brief);
+            let changes = Change::between(accepted, &document.resource_rows(*managed, decided));
+            changes.iter().any(Change::is_of_evidence)
+        })
+    };
+    let changed = Managed::all(model).filter(differs);
+    changed
+        .map(|managed| managed.type_name.to_owned())
+        .collect()
+}
+
 impl Tally {
-    /// Without `api`, only the model's decisions are compared. `proven` is left at 0.
-    pub fn of(api: Option<&Api>, model: &Provider, record: &Record) -> Self {
-        let (shapes, document) = (Shapes::default(), OnceCell::new());
+    /// Compares the model's decisions with the record. `proven` is left at 0.
+    pub fn of(model: &Provider, record: &Record, with_other_evidence: &BTreeSet<String>) -> Self {
+        let shapes = Shapes::default();
         let mut tally = Self::default();
         for managed in Managed::all(model) {
             let Some(accepted) = record.of_resource(managed.name()) else {
@@ -32,24 +49,15 @@ impl Tally {
                 continue;
             };
             let decided = decisions::resource(managed, &shapes, Detail::Brief);
-            let changes = match api {
-                Some(api) => {
-                    let document = document.get_or_init(|| Document::new(api, model));
-                    Change::between(
-                        accepted,
-                        &document.resource_rows(managed, decided),
-                        Comparison::Whole,
-                    )
-                }
-                None => {
-                    let rows = Vec::from_iter(decided.into_iter().map(|decided| decided.row));
-                    Change::between(accepted, &rows, Comparison::Decisions)
-                }
-            };
-            tally.add(if changes.is_empty() {
-                State::Reviewed
-            } else {
+            let rows = Vec::from_iter(decided.into_iter().map(|decided| decided.row));
+            let has_changed = with_other_evidence.contains(managed.type_name)
+                || Change::between(accepted, &rows)
+                    .iter()
+                    .any(|change| change.decision);
+            tally.add(if has_changed {
                 State::Changed
+            } else {
+                State::Reviewed
             });
         }
         tally

@@ -394,7 +394,14 @@ fn print_result(
         path.display(),
         report::count(model.resources.len(), "resource"),
         report::count(model.candidates.len(), "candidate"),
-        report::count(findings.entries().len(), "question"),
+        report::count(
+            findings
+                .entries()
+                .iter()
+                .filter(|entry| !entry.is_candidate)
+                .count(),
+            "question"
+        ),
         input.spelled().join(" "),
     ));
 }

@@ -28,6 +28,8 @@ pub struct Entry {
     /// Whether it is about a request or a response, which the mock follows, and not about the server's behaviour.
     #[serde(skip)]
     pub may_fail_on_mock: bool,
+    #[serde(skip)]
+    pub is_candidate: bool,
 }
 
 impl Entry {
@@ -42,6 +44,7 @@ impl Entry {
             repair: Repairs::of(group).lines(),
             unrepaired: unrepaired.map(|one| one.type_name.clone()).collect(),
             dismissal: lines::dismissal(group),
+            is_candidate: first.topic == Topic::Candidate,
             may_fail_on_mock: matches!(
                 first.topic,
                 Topic::Fault(

@@ -98,8 +98,16 @@ fn posts(api: &Api, edit: usize, read: &Operation) -> Vec<usize> {
     let is_related = |post: &Operation| {
         let path = key(&post.path);
         let creates = || writes::may_create(post) || has_status(post, "201");
+        // Its path may say nothing, as `/setup/new` does.
+        let is_same_object = || {
+            request(post).as_ref() == Some(&object)
+                && schema(post.success()).as_ref() == Some(&object)
+                && writes::is_titled_as_edit(&api.operations[edit])
+        };
         let is_near = path.trim_end_matches('/') == collection
-            || noun(&path) == noun(collection) && !path.ends_with('}') && creates();
+            || !path.ends_with('}')
+                && (noun(&path) == noun(collection) || is_same_object())
+                && creates();
         is_near
             && parameters(&post.path).len() + 1 >= parameters(&read.path).len()
             && !crosses_parents(&post.path, &read.path)

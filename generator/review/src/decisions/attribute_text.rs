@@ -3,8 +3,8 @@
 use super::Managed;
 use crate::spelling::{self, first_words, name_of, word, words};
 use gen_model::model::{
-    Attribute, Change, Clear, Equality, Fact, Kind, Literal, PlanRule, Presence, Reset, Returned,
-    Sent, Validator,
+    Attribute, Change, Clear, Equality, Fact, Kind, Literal, Part, PlanRule, Presence, Reset,
+    Returned, Sent, Validator, Whole,
 };
 use tfsdk_conventions::{fold, secret};
 
@@ -62,6 +62,9 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         details.extend(reading(managed, address, attribute));
     }
     details.extend(places(address, attribute));
+    if is_file(managed, address, attribute) {
+        details.push("a file, in Base64".to_owned());
+    }
     if attribute.sensitive {
         details.push("sensitive".to_owned());
     }
@@ -69,6 +72,13 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         details.push("write-only".to_owned());
     }
     details
+}
+
+fn is_file(managed: Managed<'_>, address: &str, attribute: &Attribute) -> bool {
+    managed.requests().any(|call| {
+        matches!(call.parts.get(&attribute.wire), Some(Part::File(_)))
+            || matches!(&call.content, Some(Whole::Bytes(name)) if name == address)
+    })
 }
 
 /// What happens while it is not configured.
@@ -232,8 +242,14 @@ fn validator(validator: &Validator) -> Option<String> {
 }
 
 /// The decisions that [`details`] leaves unsaid, so that a change of one can be shown.
-pub fn fine_print(attribute: &Attribute) -> Vec<String> {
+pub fn fine_print(chain: &[&Attribute]) -> Vec<String> {
+    let Some((attribute, outer)) = chain.split_last() else {
+        return Vec::new();
+    };
     let mut details = Vec::new();
+    if outer.iter().any(|object| object.replaces) {
+        details.extend(replacement(attribute));
+    }
     if attribute.plan == PlanRule::ChangesOnUpdate {
         details.push("may change with each update".to_owned());
     }

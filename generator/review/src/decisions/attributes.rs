@@ -90,7 +90,7 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
         if attribute.presence == Presence::Computed && row.details.is_empty() {
             row.weight = Weight::Name;
         }
-        row.add_fine_print(attribute_text::fine_print(attribute));
+        row.add_fine_print(attribute_text::fine_print(&chain));
         let mut members_digest = String::new();
         if let Some(members) = attribute
             .kind

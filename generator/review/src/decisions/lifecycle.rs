@@ -265,6 +265,8 @@ fn gone(resource: &Resource) -> Option<Row> {
     let read = steps[1]?;
     let mut signs = vec!["404".to_owned(), "410".to_owned()];
     let responses = steps.iter().flatten().flat_map(|call| &call.gone);
+    let responses =
+        responses.filter(|gone| !gone.body.is_empty() || !matches!(gone.status, 404 | 410));
     let responses = BTreeSet::from_iter(responses.map(|gone| (gone.status, &gone.body)));
     for (status, body) in &responses {
         signs.push(match body.as_str() {

@@ -9,7 +9,7 @@ use tfsdk_conventions::{fold, secret};
 
 /// `extra` has further decisions that the row states.
 pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) -> Decided<'a> {
-    let row = Row::new(
+    let mut row = Row::new(
         label,
         subject,
         &spelling::call(call.method.as_str(), &call.path),
@@ -19,6 +19,10 @@ pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) ->
     .with_details(body(call))
     .with_details(response(call))
     .with_details(transport(call));
+    let filled = filled_path(call);
+    if filled != call.path {
+        row.add_fine_print([format!("by the attributes, at {}", word(&filled))]);
+    }
     let about = About::Request(call);
     Decided { row, about }
 }

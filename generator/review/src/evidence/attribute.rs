@@ -8,7 +8,7 @@ use crate::spelling::{first_words, word};
 use crate::{digest, prose};
 use gen_input::openapi::{Api, Location, Parameter, Schema};
 use gen_lower::documented::Body;
-use gen_model::model::{Attribute, Kind, Presence, Returned, Sent, Validator};
+use gen_model::model::{Attribute, Fact, Kind, Presence, Returned, Sent, Validator};
 use gen_model::source::Tree;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -209,6 +209,7 @@ fn disagreements(
             {
                 details.push(format!("the {step} requires it"));
             }
+            Role::Create | Role::Update if is_sent_anyway(message, address, attribute) => {}
             Role::Create | Role::Update if !is_sent && is_outer_sent && is_writable => {
                 let verb = if body.is_required {
                     "requires"
@@ -266,6 +267,18 @@ fn is_sent_by(role: Role, attribute: &Attribute) -> bool {
         Sent::OnUpdate => role == Role::Update,
         Sent::Never => false,
     }
+}
+
+/// Whether the request has the server's value, or names the attribute in its template.
+fn is_sent_anyway(message: &Message<'_>, address: &str, attribute: &Attribute) -> bool {
+    let is_sent_back = [Fact::Repeated, Fact::Echoed, Fact::SentBack]
+        .into_iter()
+        .any(|fact| attribute.is(fact));
+    let mut named = message
+        .call
+        .inputs()
+        .chain(message.call.always.iter().map(String::as_str));
+    message.role == Role::Update && is_sent_back || named.any(|name| name == address)
 }
 
 fn is_read_elsewhere(sightings: &[Sighting<'_>]) -> bool {
@@ -384,7 +397,7 @@ impl Quotes<'_> {
 /// Most extensions only guide a code generator, by a position, a class or a name.
 fn speaks_of_value(name: &str, value: &Tree) -> bool {
     const FOR_TOOLS: &str = "class codegen enum example go java json name nullable omitempty order position ref struct \
-        resource tag type variant varname";
+        resource summary tag title type variant varname";
     let is_for_tools = prose::words(name)
         .iter()
         .any(|word| tfsdk_conventions::is_listed(word, FOR_TOOLS));

@@ -31,7 +31,7 @@ struct Neighbour {
     nouns: Vec<Vec<String>>,
     /// The words of its whole path.
     words: Vec<String>,
-    /// For an unused write: its query parameters and top-level properties, and the schemas of its bodies.
+    /// For a write: its query parameters and top-level properties, and the schemas of its bodies.
     inputs: Vec<String>,
     schemas: Vec<Position>,
 }
@@ -39,28 +39,24 @@ struct Neighbour {
 impl Surroundings {
     fn new(document: &Document<'_>) -> Self {
         let api = document.api;
-        let all = api
-            .operations
-            .iter()
-            .zip(&document.uses)
-            .map(|(operation, usage)| {
-                let mut neighbour = Neighbour {
-                    key: infer::key(&operation.path),
-                    nouns: nouns(&operation.path),
-                    words: prose::words(&operation.path),
-                    inputs: Vec::new(),
-                    schemas: Vec::new(),
-                };
-                if usage.status != Status::Used && operation.method != Method::Get {
-                    let (request, response) = (
-                        Body::request(api, Some(operation), ""),
-                        Body::response(api, Some(operation), ""),
-                    );
-                    neighbour.inputs = inputs(document, operation, &request);
-                    neighbour.schemas = named_schemas([&request, &response]);
-                }
-                neighbour
-            });
+        let all = api.operations.iter().map(|operation| {
+            let mut neighbour = Neighbour {
+                key: infer::key(&operation.path),
+                nouns: nouns(&operation.path),
+                words: prose::words(&operation.path),
+                inputs: Vec::new(),
+                schemas: Vec::new(),
+            };
+            if operation.method != Method::Get {
+                let (request, response) = (
+                    Body::request(api, Some(operation), ""),
+                    Body::response(api, Some(operation), ""),
+                );
+                neighbour.inputs = inputs(document, operation, &request);
+                neighbour.schemas = named_schemas([&request, &response]);
+            }
+            neighbour
+        });
         Self(all.collect())
     }
 }
@@ -125,6 +121,8 @@ struct Home {
     schemas: Vec<Position>,
     /// The folded names of its arguments.
     arguments: BTreeSet<String>,
+    /// Those of them whose change replaces the object.
+    replacing: BTreeSet<String>,
     argument_words: BTreeSet<String>,
     /// The words of its own paths.
     own_words: BTreeSet<String>,
@@ -168,6 +166,11 @@ impl Home {
             arguments: arguments
                 .iter()
                 .flat_map(|(name, attribute)| [fold(name), fold(&attribute.wire)])
+                .collect(),
+            replacing: arguments
+                .iter()
+                .filter(|(_, attribute)| attribute.replaces)
+                .map(|(_, attribute)| fold(&attribute.wire))
                 .collect(),
             argument_words: arguments
                 .iter()
@@ -235,22 +238,26 @@ impl Home {
         others.any(|word| self.argument_words.contains(word))
     }
 
-    /// Whether its inputs, or the step that ends its path, have the name of an argument.
-    fn concerns_argument(&self, neighbour: &Neighbour) -> bool {
-        let last = neighbour
-            .nouns
-            .first()
-            .map(|noun| noun.concat())
-            .unwrap_or_default();
-        let is_last = |argument: &String| {
-            !last.is_empty()
-                && [last.clone(), format!("{last}s"), format!("{last}ids")].contains(argument)
+    /// Whether the step that ends its path has the name of an argument.
+    fn ends_with_argument(&self, neighbour: &Neighbour) -> bool {
+        let Some(last) = neighbour.nouns.first().map(|noun| noun.concat()) else {
+            return false;
         };
-        self.arguments.iter().any(is_last)
-            || neighbour
-                .inputs
-                .iter()
-                .any(|input| self.arguments.contains(&fold(input)))
+        ["", "s", "ids"]
+            .iter()
+            .any(|ending| self.arguments.contains(&format!("{last}{ending}")))
+    }
+
+    fn concerns_argument(&self, neighbour: &Neighbour) -> bool {
+        self.ends_with_argument(neighbour) || neighbour.takes_any(&self.arguments)
+    }
+}
+
+impl Neighbour {
+    fn takes_any(&self, folded_names: &BTreeSet<String>) -> bool {
+        self.inputs
+            .iter()
+            .any(|input| folded_names.contains(&fold(input)))
     }
 }
 
@@ -404,13 +411,18 @@ fn shared(
         if operation.method == Method::Get || others.is_empty() {
             continue;
         }
+        // A child's create has a `name` too, but an edit of the object's own part may spare a replacement.
+        let edits_part = operation.method != Method::Post && !neighbour.key.ends_with("{}");
         let is_shared = match home.nearness(neighbour) {
             _ if users.contains(&managed.type_name) => true,
+            Some(Nearness::Beside) if edits_part && neighbour.takes_any(&home.replacing) => true,
             // `/pet_shops` is near a pet, but its objects are no pets.
             Some(Nearness::Named) if !neighbour.nouns.contains(&home.noun) => false,
-            Some(Nearness::Named) => home.concerns_argument(neighbour) || home.is_linked(neighbour),
-            Some(_) => home.concerns_argument(neighbour),
-            None => false,
+            Some(Nearness::Named) => {
+                home.ends_with_argument(neighbour) || home.is_linked(neighbour)
+            }
+            Some(Nearness::Beside | Nearness::Below) => home.ends_with_argument(neighbour),
+            Some(Nearness::Schema | Nearness::Linked) | None => false,
         };
         if is_shared {
             let call = spelling::call(operation.method.as_str(), &operation.path);

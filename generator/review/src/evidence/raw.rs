@@ -64,7 +64,7 @@ impl Document<'_> {
                         format!("sent by {}", words(&usage.resources))
                     }
                     Status::Used => "no resource sends it".to_owned(),
-                    Status::Ignored => "ignored".to_owned(),
+                    Status::Ignored => "left out on purpose".to_owned(),
                     Status::Unused => "unused".to_owned(),
                 }]);
             if by_depth.contains(number) {

@@ -6,13 +6,6 @@ use gen_lower::report::one_line;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Comparison {
-    Whole,
-    /// The rows have no evidence, because the command has read no document.
-    Decisions,
-}
-
 /// One row that differs.
 #[derive(Clone, Debug, Serialize)]
 pub struct Change {
@@ -29,19 +22,13 @@ pub struct Change {
 }
 
 impl Change {
-    pub fn between(accepted: &[Accepted], rows: &[Row], comparison: Comparison) -> Vec<Self> {
+    pub fn between(accepted: &[Accepted], rows: &[Row]) -> Vec<Self> {
         let mut earlier =
             BTreeMap::from_iter(accepted.iter().map(|accepted| (&accepted.row, accepted)));
         let mut changes = Vec::new();
         for now in Accepted::all(rows) {
             let change = Self::of(earlier.remove(&now.row), Some(&now));
-            let has_other_evidence = change.schema
-                || !change.added_sentences.is_empty()
-                || !change.removed_sentences.is_empty();
-            if change.before.is_none()
-                || change.decision
-                || has_other_evidence && comparison == Comparison::Whole
-            {
+            if change.decision || change.is_of_evidence() {
                 changes.push(change);
             }
         }
@@ -50,6 +37,13 @@ impl Change {
             .filter(|before| !before.decision.is_empty());
         changes.extend(gone.map(|before| Self::of(Some(before), None)));
         without_removed_members(changes)
+    }
+
+    /// Whether the document says something else, or has something new that the provider does not use.
+    pub(crate) fn is_of_evidence(&self) -> bool {
+        let has_other_sentences =
+            !self.added_sentences.is_empty() || !self.removed_sentences.is_empty();
+        self.schema || has_other_sentences || self.before.is_none() && !self.decision
     }
 
     /// The record is a file that anyone may have edited, so its text is made harmless again.
@@ -63,6 +57,8 @@ impl Change {
                     .map(|sentence| one_line(sentence)),
             )
         };
+        let decision =
+            |side: Option<&Accepted>| side.map(|side| side.decision.clone()).unwrap_or_default();
         let both = before.zip(now);
         Self {
             row: now
@@ -71,7 +67,7 @@ impl Change {
                 .unwrap_or_default(),
             before: before.map(|before| one_line(&before.text)),
             now: now.map(|now| now.text.clone()),
-            decision: both.is_some_and(|(before, now)| before.decision != now.decision),
+            decision: decision(before) != decision(now),
             schema: both.is_some_and(|(before, now)| before.schema != now.schema),
             removed_sentences: if now.is_some() {
                 only_in(before, now)

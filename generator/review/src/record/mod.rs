@@ -5,7 +5,7 @@
 
 mod changes;
 
-pub use changes::{Change, Comparison};
+pub use changes::Change;
 
 use crate::row::{Detail, Row, Tracking};
 use serde::{Deserialize, Serialize};
@@ -185,7 +185,7 @@ mod tests {
             record.list(["null", "other"].into_iter());
             let read = Record::parse(&record.to_yaml()).map_err(TestCaseError::fail)?;
             prop_assert_eq!(&read, &record);
-            let changes = Change::between(read.of_resource("null").unwrap(), &rows, Comparison::Whole);
+            let changes = Change::between(read.of_resource("null").unwrap(), &rows);
             prop_assert!(changes.is_empty());
         }
     }

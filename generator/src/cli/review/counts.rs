@@ -7,12 +7,13 @@ use crate::model::Provider;
 use crate::openapi::Api;
 use gen_review::{Record, Tally};
 use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
 use std::path::Path;
 
 /// The record of a run, which is compared with the model while the document is still in memory.
 pub struct Reviews {
     record: Option<Record>,
-    tally: Option<Tally>,
+    with_other_evidence: BTreeSet<String>,
 }
 
 #[derive(Clone, Copy)]
@@ -32,15 +33,14 @@ impl Reviews {
             });
         Self {
             record,
-            tally: None,
+            with_other_evidence: BTreeSet::new(),
         }
     }
 
     pub fn compare(&mut self, api: &Api, model: &Provider) {
-        self.tally = self
-            .record
-            .as_ref()
-            .map(|record| Tally::of(Some(api), model, record));
+        if let Some(record) = &self.record {
+            self.with_other_evidence = gen_review::with_other_evidence(api, model, record);
+        }
     }
 
     /// `folder` is the model's crate.
@@ -48,9 +48,7 @@ impl Reviews {
         let proven = proofs::proven(input, model, folder);
         let has_record = self.record.is_some() || proven.is_some();
         let record = self.record.unwrap_or_default();
-        let mut tally = self
-            .tally
-            .unwrap_or_else(|| Tally::of(None, model, &record));
+        let mut tally = Tally::of(model, &record, &self.with_other_evidence);
         tally.proven = proven.map_or(0, |names| names.len());
         Counts { tally, has_record }
     }

@@ -57,9 +57,13 @@ pub fn read(path: &Path) -> Result<Option<Record>, Problem> {
             index + 1
         )));
     }
-    let file = yaml_file::read(path, RESTORE)?;
+    let restored = |problem: Problem| Problem {
+        help: RESTORE.to_owned(),
+        ..problem
+    };
+    let file = yaml_file::read(path, RESTORE).map_err(restored)?;
     match file.duplicates.into_iter().next() {
-        Some(duplicate) => Err(duplicate),
+        Some(duplicate) => Err(restored(duplicate)),
         None if file.text.trim().is_empty() => Err(unusable("it is empty")),
         None => Record::parse(&file.text)
             .map(Some)

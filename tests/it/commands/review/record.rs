@@ -165,7 +165,7 @@ fn a_harmless_edit_changes_nothing() {
     }
     project.write("openapi.yaml", DEPOTS);
     let mappings = [
-        "# A comment.\nversion: 5\nresources: {depot: {at: /depots, delete: \"DELETE /depots/{id}\"}}\n",
+        "# A comment.\nversion: 5\nresources: {depot: {at: /depots, gone: [404, 410], delete: \"DELETE /depots/{id}\"}}\n",
         "version: 5\nresources: {van: {on_destroy: forget}, depot: {description: Ours.}}\n",
         "version: 5\nprovider: {name: other}\nignore: [van, \"POST /depots/{id}/resize\"]\n",
     ];
@@ -250,6 +250,11 @@ fn branches_that_accept_neighbouring_resources_merge() {
 #[test]
 fn other_commands_count_the_reviews_and_keep_their_exit_codes() {
     let project = depots();
+    // The formats of an import ID enter the model last.
+    project.write(
+        "mapping.yaml",
+        "version: 5\nresources: {van: {import: \"vans/{id}\"}}\n",
+    );
     let generate = "provider --out crate --sdk 1.0.0";
     assert_has(
         &project.text(generate),
