@@ -134,7 +134,7 @@ impl Run {
             [OptionalTags::Present, OptionalTags::Absent].map(|tags| value.json(tags).into());
         let leeway = Leeway {
             any_order: draw.has_sets,
-            further_numbers: step == Step::Restore,
+            after_others: step == Step::Restore,
         };
         match is_between(leeway, [&lean, &stored, &full]) {
             true => Ok(()),
@@ -146,8 +146,8 @@ impl Run {
 #[derive(Clone, Copy)]
 struct Leeway {
     any_order: bool,
-    /// An unconfigured number that another client has set is no drift.
-    further_numbers: bool,
+    /// It is no drift if another client sets an unconfigured number, or drops a zero, which many servers omit.
+    after_others: bool,
 }
 
 /// Whether `stored` has all of `least`, and only what `most` has. A removal may leave an empty value.
@@ -165,7 +165,8 @@ fn is_between(leeway: Leeway, [least, stored, most]: [&Json; 3]) -> bool {
                 (places.iter()).any(|one| is_between(leeway, [&least[index], one, &most[index]]))
             })
         }
-        (Json::Number(_), Json::Null) => leeway.further_numbers,
+        (Json::Null, _) if *most == json!(0) || *most == json!(false) => leeway.after_others,
+        (Json::Number(_), Json::Null) => leeway.after_others,
         (_, Json::Null) => {
             [Json::Null, json!(""), json!(false), json!([]), json!({})].contains(stored)
         }
