@@ -20,19 +20,31 @@ pub fn by_properties(first: &[Variant], others: &mut [Variant]) {
     );
 }
 
-/// Pairs by the names of the schemas, then by the properties and their types, and then by their names alone.
+/// Pairs by the names of the schemas, then by those of the properties, and then by their types.
 pub fn by_all_evidence(api: &Api, first: &[Variant], others: &mut [Variant]) {
     let same_name = |one: &Variant, other: &Variant| {
-        (without_message(&one.name) == without_message(&other.name)).then_some(())
+        let is_same = without_message(&one.name) == without_message(&other.name);
+        (is_same && has_constants(api, one, other)).then_some(())
     };
     pair(first, others, |_| false, same_name);
     by_properties(first, others);
     let shape = |property: &Property| discriminant(&api.schema(&property.schema).shape);
     let same_types = |one: &Variant, other: &Variant| {
+        if !has_constants(api, one, other) {
+            return None;
+        }
         similarity(one, other, |one, other| shape(one) == shape(other))
     };
     // A number only says where a variant is listed.
     pair(first, others, is_numbered, same_types);
+}
+
+/// Whether `other` has each constant that `one` requires. A response without it would not be recognised.
+fn has_constants(api: &Api, one: &Variant, other: &Variant) -> bool {
+    one.schema.properties().iter().all(|property| {
+        let is_constant = property.required && api.schema(&property.schema).values.len() == 1;
+        !is_constant || other.schema.property(&property.name).is_some()
+    })
 }
 
 /// How many properties of `other` are `same` in `one`, and how few it has.
