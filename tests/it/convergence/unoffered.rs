@@ -23,6 +23,8 @@ fn with_sailors() -> Json {
     );
     document["components"]["schemas"]["Sailor"] =
         json!({"type": "object", "properties": {"id": text, "rank": text, "pin": text}});
+    document["paths"]["/sailors"] =
+        json!({"post": {"requestBody": content(&sailor), "responses": {"200": content(&sailor)}}});
     document["paths"]["/sailors/{id}"] = json!({"get": {"responses": {"200": content(&sailor)}},
         "parameters": [{"name": "id", "in": "path", "required": true, "schema": text}]});
     document

@@ -142,6 +142,12 @@ fn add_parts(paths: &mut Json) {
 pub fn document(draw: &Draw) -> Json {
     let mut paths = widget_paths(draw);
     paths["/sailors/{id}"] = with(path_item(&["id"]), "get", returning(&component("Sailor")));
+    let create = with(
+        returning(&component("Sailor")),
+        "requestBody",
+        body(&component("Sailor")),
+    );
+    paths["/sailors"] = with(path_item(&[]), "post", create);
     if draw.has_parts {
         add_parts(&mut paths);
     }

@@ -272,6 +272,12 @@ pub async fn run(draw: &Draw, mut transcript: Transcript) -> Result<(), Fault> {
     let generated = Generated::new(&document(draw), &mapping(draw), None)?;
     let mut unoffered = draw.extras.clone();
     unoffered.retain(|extra| !generated.has_argument(extra.property()));
+    let is_reduced = !draw.has(Extra::References) || unoffered.contains(&Extra::References);
+    require(
+        is_reduced || draw.place != Place::Top,
+        Kind::Rejected,
+        || "the sailors are no references, so the draw would not test those".to_owned(),
+    )?;
     let has_default = draw.scope.is_some_and(|scope| scope.team == Team::Provider);
     let mut run = Run {
         draw,
