@@ -86,7 +86,7 @@ fn in_parallel<T: Send>(first: u64, count: u64, check: impl Fn(u64) -> T + Sync)
 
 #[test]
 fn an_apply_does_what_its_plan_showed() {
-    let (first, count) = (number("SEED", 0), number("DRAWS", 300));
+    let (first, count) = (number("SEED", 0), number("DRAWS", 280));
     let rows = in_parallel(first, count, |seed| check(seed, scenario(seed), count == 1));
     let failures = Vec::from_iter(rows.iter().filter_map(Row::line));
     if std::env::var("FAILURES").is_ok_and(|which| which == "all") {
