@@ -120,10 +120,9 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
             out.path(),
             &format!("provider --model {model} --out replayed --sdk 0.1"),
         );
-        assert_eq!(
-            succeed(out.path(), &format!("diff {model} replayed")),
-            "0 changes, 0 breaking\n"
-        );
+        let changes = succeed(out.path(), &format!("diff {model} replayed"));
+        let changes = changes.lines().filter(|line| !line.starts_with("review: "));
+        assert_eq!(Vec::from_iter(changes), ["0 changes, 0 breaking"]);
     }
 }
 

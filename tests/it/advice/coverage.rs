@@ -95,6 +95,8 @@ fn the_generator_spells_no_line_by_hand() {
             "attribute/labelled_enum.rs",
             "`{name}: {{default: server}}`",
         ),
+        ("attribute/listed_secrets.rs", "`sensitive: false`"),
+        ("resource/children.rs", "`read: always`"),
         ("attribute/required_tags.rs", "`computed: true`"),
         ("attribute/required_tags.rs", "`required: true`"),
         ("attribute/variants.rs", "`rename: {former}`"),

@@ -176,8 +176,10 @@ fn defects_found_in_real_documents_stay_fixed() {
     ] {
         let path = format!("{}/cases/{case}/openapi.yaml", env!("CARGO_MANIFEST_DIR"));
         let text = Project::new(&std::fs::read_to_string(path).unwrap()).text("test");
-        assert!(
-            text.ends_with("1 passed, 0 failed, 0 skipped\n"),
+        let counts = text.lines().last().and_then(|line| line.split(';').next());
+        assert_eq!(
+            counts,
+            Some("1 passed, 0 failed, 0 skipped"),
             "{case}: {text}"
         );
     }

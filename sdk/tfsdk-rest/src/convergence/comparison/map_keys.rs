@@ -1,7 +1,8 @@
-//! Matches map keys that the server stores in another letter case, such as header names, to the configured keys.
+//! The keys of maps: those that the server keeps after their removal, and those that it stores in another letter case,
+//! such as header names.
 
 use super::Comparison;
-use super::node::{Keys, Node};
+use super::node::{Keys, Node, Step};
 use crate::convergence::memory::Fact;
 use crate::declaration::Kind;
 use std::collections::BTreeMap;
@@ -10,6 +11,24 @@ use tfsdk::Value;
 type Entries = BTreeMap<String, Value>;
 
 impl Comparison<'_> {
+    /// Whether the server still has a map entry that the write removed: any object, or a value as it was, however empty.
+    pub(super) fn keeps_removed_key(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        let is_removed = matches!(node.parent, Some((_, Step::Key(_))))
+            && node.config.is_null()
+            && !node.prior.is_null()
+            && !node.within.omitted;
+        let is_as_before = || {
+            let values = [node.prior, node.stored];
+            node.prior == node.stored
+                || self.memory.sent(&keys.old, node.kind, values).as_ref() == Some(node.prior)
+        };
+        is_removed
+            && !node.stored.is_null()
+            && (matches!(node.kind, Kind::Object(_)) || is_as_before())
+            && !self.is_known_rewrite(node, keys)
+            && !self.is_back_at_default(node, keys)
+    }
+
     /// The stored map with its keys in the configured case (`x-id` as `X-Id`). `None` if no key changes, or no write
     /// has shown that the server changes case.
     pub(super) fn rekeyed(&self, node: &Node<'_>, keys: &Keys) -> Option<Value> {

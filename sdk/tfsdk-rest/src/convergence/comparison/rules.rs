@@ -243,24 +243,6 @@ impl Comparison<'_> {
             .max(self.judge_survivor(node, keys))
     }
 
-    /// Whether the server still has a map entry that the write removed: any object, or a value as it was, however empty.
-    fn keeps_removed_key(&self, node: &Node<'_>, keys: &Keys) -> bool {
-        let is_removed = matches!(node.parent, Some((_, Step::Key(_))))
-            && node.config.is_null()
-            && !node.prior.is_null()
-            && !node.within.omitted;
-        let is_as_before = || {
-            let values = [node.prior, node.stored];
-            node.prior == node.stored
-                || self.memory.sent(&keys.old, node.kind, values).as_ref() == Some(node.prior)
-        };
-        is_removed
-            && !node.stored.is_null()
-            && (matches!(node.kind, Kind::Object(_)) || is_as_before())
-            && !self.is_known_rewrite(node, keys)
-            && !self.is_back_at_default(node, keys)
-    }
-
     /// Whether the circumstances of the write make the difference harmless; `None` if the two values decide.
     fn is_harmless(&self, node: &Node<'_>, keys: &Keys) -> Option<bool> {
         let (sent, stored, within) = (node.config, node.stored, node.within);
@@ -378,7 +360,7 @@ impl Comparison<'_> {
     }
 
     /// Whether a removed value is back at the server's default.
-    fn is_back_at_default(&self, node: &Node<'_>, keys: &Keys) -> bool {
+    pub(super) fn is_back_at_default(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let default = || {
             let observed = self.memory.value(&keys.old, Fact::Default, node.kind);
             observed.or_else(|| node.attribute.server_default())
