@@ -166,7 +166,8 @@ mod tests {
         #[test]
         fn sentences_have_no_control_character(text in "(<p>|</|>|```|\\]\\(|\\)|\\. |\\PC|[\\x00-\\x1f\\x7f-\\x9f\u{202e}\u{2028}]){0,40}") {
             for sentence in sentences(&text) {
-                prop_assert!(!sentence.contains(|letter: char| letter.is_control() || "\u{202e}\u{2028}".contains(letter)));
+                let is_control = |letter: char| letter.is_control() || "\u{202e}\u{2028}".contains(letter);
+                prop_assert!(!sentence.contains(is_control));
             }
         }
 

@@ -244,6 +244,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: update.read_only
+      because: updates do not send back the read-only `/num_weeds`, `/plant_count`
   garden_shed:
     at: /sheds
     attributes:
@@ -452,6 +454,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: update.read_only
+      because: updates do not send back the read-only `/roof`
   garden_well:
     at: /wells
     attributes:

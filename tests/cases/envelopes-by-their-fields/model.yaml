@@ -224,6 +224,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: update.read_only
+      because: updates do not send back the read-only `/user`
   garden_pond:
     at: /ponds
     attributes:

@@ -106,6 +106,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
       because: the list has no recognized pagination
+    - rule: update.read_only
+      because: updates do not send back the read-only `/_links`
     - rule: list.resource
       because: the elements of `GET /beds` contain the ids of their objects
 data_sources:

@@ -198,6 +198,8 @@ resources:
           because: 'it refers to another object by its natural key; `tags.name: {ignore: false}` keeps the whole object'
         - rule: field.waived
           because: one key selects the target, although the schema requires all
+        - rule: sent.back
+          because: an update sends the other properties of each reference as the server has them
       well_id:
         wire: /well/id
         sent_at: /well/{}/id
@@ -215,6 +217,8 @@ resources:
           because: removing it lets the server choose the value again
         - rule: field.key_reference
           because: 'it refers to another object, which has the other values; `well.id: {ignore: false}` keeps the whole object'
+        - rule: sent.back
+          because: an update sends the other properties of each reference as the server has them
     operations:
       create:
         method: POST

@@ -292,6 +292,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
       because: the list has no recognized pagination
+    - rule: update.read_only
+      because: updates do not send back the read-only `/shed/url`
     - rule: list.resource
       because: the elements of `GET /racks` contain the ids of their objects
   garden_shed:
@@ -312,6 +314,8 @@ resources:
           because: servers set properties of this name only once
         - rule: sent.echoed
           because: the server records the creation
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       creation:
         wire: creation
         kind:

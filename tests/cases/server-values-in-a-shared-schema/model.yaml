@@ -32,8 +32,6 @@ resources:
           because: an update of the object may change it
         - rule: field.server_owned
           because: 'its description says that the server sets it; `area: {default: server}` makes it an argument'
-        - rule: sent.echoed
-          because: a full update may erase what it omits
       change_time:
         wire: changeTime
         kind: string
@@ -89,6 +87,8 @@ resources:
           because: an update of the object may change it
         - rule: field.server_owned
           because: 'the server sets all its properties; `history: {default: server}` makes it an argument'
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       id:
         wire: id
         kind: string
@@ -121,6 +121,8 @@ resources:
           because: 'the server records when and by whom the object is changed or used; `last_used: {default: server}` makes it an argument'
         - rule: sent.echoed
           because: a full update may erase what it omits
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       links:
         wire: links
         kind:
@@ -177,6 +179,8 @@ resources:
           because: 'it has states that only the server can enter; `state: {default: server}` makes it an argument'
         - rule: sent.echoed
           because: a full update may erase what it omits
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       status:
         wire: status
         kind: string
@@ -205,6 +209,8 @@ resources:
           because: no request accepts it
         - rule: sent.echoed
           because: the server records the creation
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
         - rule: plan.creation
           because: 'it records the creation; `time_created: {volatile: true}` lets updates change it'
       valve:
@@ -241,7 +247,6 @@ resources:
         body: by_method
         always:
         - id
-        - area
         - last_used
         - state
         - time_created
@@ -564,6 +569,8 @@ resources:
           because: 'the server records when and by whom the object is changed or used; `created_at: {default: server}` makes it an argument'
         - rule: sent.echoed
           because: a full update may erase what it omits
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       id:
         wire: id
         kind: integer
@@ -670,8 +677,6 @@ data_sources:
           because: an update of the object may change it
         - rule: field.server_owned
           because: 'its description says that the server sets it; `area: {default: server}` makes it an argument'
-        - rule: sent.echoed
-          because: a full update may erase what it omits
       change_time:
         wire: changeTime
         kind: string
@@ -727,6 +732,8 @@ data_sources:
           because: an update of the object may change it
         - rule: field.server_owned
           because: 'the server sets all its properties; `history: {default: server}` makes it an argument'
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       id:
         wire: id
         kind: string
@@ -759,6 +766,8 @@ data_sources:
           because: 'the server records when and by whom the object is changed or used; `last_used: {default: server}` makes it an argument'
         - rule: sent.echoed
           because: a full update may erase what it omits
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       links:
         wire: links
         kind:
@@ -813,6 +822,8 @@ data_sources:
           because: an update of the object may change it
         - rule: field.server_owned
           because: 'the server counts other objects; `plant_count: {default: server}` makes it an argument'
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       state:
         wire: state
         kind: string
@@ -830,6 +841,8 @@ data_sources:
           because: 'it has states that only the server can enter; `state: {default: server}` makes it an argument'
         - rule: sent.echoed
           because: a full update may erase what it omits
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       status:
         wire: status
         kind: string
@@ -858,6 +871,8 @@ data_sources:
           because: no request accepts it
         - rule: sent.echoed
           because: the server records the creation
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
         - rule: plan.creation
           because: 'it records the creation; `time_created: {volatile: true}` lets updates change it'
       valve:
@@ -1099,6 +1114,8 @@ objects:
         because: an update of the object may change it
       - rule: field.server_owned
         because: 'the server records when and by whom the object is changed or used; `last_seen_at: {default: server}` makes it an argument'
+      - rule: sent.back
+        because: an update that replaces its object sends it as the server has it
 skipped:
 - subject: garden_bed
   reason: '`href` is left out: it is a link within the API; `href: {ignore: false}` keeps it'

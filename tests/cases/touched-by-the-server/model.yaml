@@ -37,6 +37,8 @@ resources:
           because: servers set properties of this name only once
         - rule: sent.echoed
           because: the server records the creation
+        - rule: sent.back
+          because: an update that replaces its object sends it as the server has it
       deploy:
         wire: deploy
         kind:

@@ -170,7 +170,7 @@ fn the_tour_prints_its_samples() {
             (language, _) => assert_eq!(language, "sh"),
         }
     }
-    assert_eq!(checked, 9);
+    assert_eq!(checked, 11);
     super::assert_has(&project.read("main.tf"), &[opening("hcl")]);
     assert_matches(&format!("…\n{}…", opening("text")), &plan);
 }

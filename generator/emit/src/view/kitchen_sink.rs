@@ -62,6 +62,7 @@ pub fn attributes(text: &str) -> Attributes {
                 reasons: vec![
                     Fact::SurvivesRenames.because(text),
                     Fact::KeepsImported.because(text),
+                    Fact::SentBack.because(text),
                     Fact::MaybeReturned.because(text),
                     Fact::AcceptsSimilar.because(text),
                     Fact::Key.because(text),
@@ -330,7 +331,7 @@ pub fn provider(text: &str) -> Provider {
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))
         .collect(),
-        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::MaxProperties.because("1"), Reason {
+        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::MaxProperties.because("1"), Reason::of_read_only(&[format!("/{text}")]), waiting::poll(text), Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],

@@ -132,6 +132,19 @@ pub fn describes_creation(description: &str, noun: &str) -> bool {
         && !has_phrase(&sentence, "since, after, or, last, name, email")
 }
 
+/// Whether the description says that requests must not have the value, and not only that the server fills it in.
+pub fn is_called_read_only(description: &str) -> bool {
+    let text = description.to_lowercase();
+    let says_so = || has_phrase(&spaced(description), "read only, readonly, output only");
+    text.contains("only") && says_so() && is_set_by_server(description)
+}
+
+/// Whether the attribute `name` may hold the version of an object, for optimistic locking.
+pub fn is_version(name: &str) -> bool {
+    let last = name.rsplit('_').next().unwrap_or_default();
+    name == "e_tag" || is_listed(last, "etag fingerprint generation rev revision version")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -156,17 +169,4 @@ mod tests {
             assert_eq!(audited_event(name, false), None, "{name}");
         }
     }
-}
-
-/// Whether the description says that requests must not have the value, and not only that the server fills it in.
-pub fn is_called_read_only(description: &str) -> bool {
-    let text = description.to_lowercase();
-    let says_so = || has_phrase(&spaced(description), "read only, readonly, output only");
-    text.contains("only") && says_so() && is_set_by_server(description)
-}
-
-/// Whether the attribute `name` may hold the version of an object, for optimistic locking.
-pub fn is_version(name: &str) -> bool {
-    let last = name.rsplit('_').next().unwrap_or_default();
-    name == "e_tag" || is_listed(last, "etag fingerprint generation rev revision version")
 }

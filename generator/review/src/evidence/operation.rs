@@ -56,6 +56,9 @@ pub fn rows(
             .iter()
             .map(|response| response.status.as_str()),
     );
+    if call.sends_object() && operation.request.is_none() {
+        row.add_details(["the document gives it no body".to_owned()]);
+    }
     if statuses.contains("202") {
         row.add_details(["may return 202".to_owned()]);
     }

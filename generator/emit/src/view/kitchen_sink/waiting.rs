@@ -35,3 +35,12 @@ pub fn waiting(text: &str) -> Waiting {
         lock: place(),
     }
 }
+
+pub fn poll(text: &str) -> Reason {
+    let constant = || [(text.to_owned(), Argument::Constant(text.to_owned()))].into();
+    Reason::of_poll(&Poll {
+        path: format!("/{text}"),
+        query: constant(),
+        headers: constant(),
+    })
+}
