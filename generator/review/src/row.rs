@@ -156,7 +156,7 @@ impl Row {
         self
     }
 
-    pub fn as_evidence(mut self) -> Self {
+    pub fn tracking_evidence(mut self) -> Self {
         self.tracking = Tracking::Evidence;
         self
     }

@@ -244,7 +244,7 @@ fn unsent_parameters(
     );
     parameters.sort_by_key(|parameter| &parameter.name);
     let rows = parameters.into_iter().map(|parameter| {
-        let mut row = of_parameter(document, Label::Unsent, step, parameter).as_evidence();
+        let mut row = of_parameter(document, Label::Unsent, step, parameter).tracking_evidence();
         if document.is_everywhere(&parameter.name) {
             row.weight = Weight::Minor;
         } else if operation.method == Method::Get && !parameter.required {
@@ -303,7 +303,7 @@ fn unsent_properties(
         let body = object.at(document.api, &bodies::pointer(&name));
         if body.is_required || body.schemas.iter().any(|schema| !schema.read_only) {
             let name = format!("property {}", word(&name));
-            let row = Row::new(Label::Unsent, &format!("{step} {name}"), &name).as_evidence();
+            let row = Row::new(Label::Unsent, &format!("{step} {name}"), &name).tracking_evidence();
             rows.push(of_input(document, row, &body, ""));
         }
     }

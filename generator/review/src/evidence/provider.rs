@@ -75,7 +75,7 @@ impl Document<'_> {
                 .filter(|key| !text_of(&node, key).is_empty());
             let keywords =
                 Vec::from_iter(keywords.map(|key| format!("{key}: {}", text_of(&node, key))));
-            let mut row = Row::new(Label::Scheme, name, &word(name)).as_evidence();
+            let mut row = Row::new(Label::Scheme, name, &word(name)).tracking_evidence();
             row.add_quote(Quote::value("", &keywords.join(", ")));
             row.add_quote(with_code(Quote::prose(
                 "",
@@ -93,7 +93,8 @@ impl Document<'_> {
             terms.iter().any(|term| sentence.contains(term))
         });
         if !quote.sentences.is_empty() {
-            let mut row = Row::new(Label::Scheme, "", "in the API's description").as_evidence();
+            let mut row =
+                Row::new(Label::Scheme, "", "in the API's description").tracking_evidence();
             row.add_quote(with_code(quote));
             rows.push(row);
         }

@@ -48,8 +48,9 @@ pub fn text(sheets: &[Sheet]) -> String {
     if printed.has_numbers {
         legend.push(NUMBERED);
     }
-    let has_evidence = lines.iter().any(|line| matches!(line, Line::Quoted(_))) || legend.len() > 1;
-    match has_evidence {
+    let htracking_evidence =
+        lines.iter().any(|line| matches!(line, Line::Quoted(_))) || legend.len() > 1;
+    match htracking_evidence {
         true => legend.join("\n") + "\n" + &printed.text,
         false => printed.text.trim_start().to_owned(),
     }

@@ -37,10 +37,10 @@ pub fn waiting(text: &str) -> Waiting {
 }
 
 pub fn poll(text: &str) -> Reason {
-    let constant = || [(text.to_owned(), Argument::Constant(text.to_owned()))].into();
-    Reason::of_poll(&Poll {
-        path: format!("/{text}"),
-        query: constant(),
-        headers: constant(),
-    })
+    let mut poll = Poll::default();
+    poll.path = format!("/{text}");
+    for arguments in [&mut poll.query, &mut poll.headers] {
+        arguments.insert(text.to_owned(), Argument::Constant(text.to_owned()));
+    }
+    Reason::of_poll(&poll)
 }
