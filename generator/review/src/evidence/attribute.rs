@@ -73,7 +73,7 @@ pub fn add(
     }
     for parameter in parameters {
         quotes.add_description("parameter", &parameter.description);
-        // Each operation words the same parameter anew.
+        // Further operations only repeat its description.
         quotes.limit = 0;
     }
 }

@@ -40,7 +40,7 @@ fn of_former_address(folders: &[PathBuf], address: &Address, name: &str) -> Opti
     (top_level_value(&path, "name")? == name).then_some(path)
 }
 
-/// A new lock goes beside the file of `--out`, such as `infra/prod/versions.tf`, which only `gen install` is told.
+/// A new lock goes beside the file of `--out`, such as `infra/prod/versions.tf`, a flag that only `gen install` has.
 fn beside_configuration(address: &Address) -> Option<PathBuf> {
     let children = subfolders(Path::new("."));
     let grandchildren = children.iter().flat_map(|child| subfolders(child));

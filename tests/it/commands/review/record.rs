@@ -228,6 +228,7 @@ fn a_damaged_record_is_an_error_and_is_never_overwritten() {
 }
 
 #[test]
+#[ignore = "needs git"]
 fn branches_that_accept_neighbouring_resources_merge() {
     let project = depots();
     project.text("review --accept");
