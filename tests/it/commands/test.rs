@@ -173,6 +173,9 @@ fn defects_found_in_real_documents_stay_fixed() {
         "import-by-an-object",
         "item-above-an-item",
         "one-parameter-name-two-meanings",
+        "required-in-an-optional-wrapper",
+        "required-by-one-variant",
+        "required-inside-an-update-only-list",
     ] {
         let path = format!("{}/cases/{case}/openapi.yaml", env!("CARGO_MANIFEST_DIR"));
         let text = Project::new(&std::fs::read_to_string(path).unwrap()).text("test");

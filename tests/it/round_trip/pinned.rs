@@ -228,3 +228,26 @@ async fn an_object_with_a_member_of_its_own_name_is_not_read_as_a_string() {
     let config = json!({"name": "a", "cargo": {"crate": {"cargo": "tea"}}});
     run.import(stored, &config).await.unwrap();
 }
+
+#[tokio::test]
+async fn a_variant_takes_what_every_update_takes_although_its_create_does_not() {
+    let gate = |kind: &str| object(json!({"kind": constant(kind), "name": text()}));
+    let with_status = |kind: &str| {
+        let mut gate = gate(kind);
+        gate["properties"]["status"] = text();
+        gate
+    };
+    let create = one_of([with_status("foot"), gate("road")]);
+    let later = one_of(["foot", "road"].map(with_status));
+    for kind in ["foot", "road"] {
+        let mut run = start(Update::Put, [create.clone(), later.clone(), later.clone()]).await;
+        run.apply(&json!({"name": "a", kind: {}})).await.unwrap();
+        let config = json!({"name": "a", kind: {"status": "shut"}});
+        assert_eq!(run.apply(&config).await.unwrap()["status"], "shut");
+    }
+}
+
+#[tokio::test]
+async fn merged_variants_keep_the_properties_of_their_own_variants() {
+    super::run::run(71000313, false).await.unwrap();
+}

@@ -63,3 +63,8 @@ fn a_task_is_polled_with_its_scope() {
     assert_eq!(check(2, false), None);
     assert_eq!(check(69, false), None);
 }
+
+#[test]
+fn a_new_object_is_found_by_its_own_name_and_not_by_that_of_an_element() {
+    assert_eq!(check(83001402, false), None);
+}

@@ -57,6 +57,9 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     }
     if let (Some(variants_by_body), Some(schema)) = (parts.variants, shapes.first()) {
         variants::add(api, &variants_by_body, schema, scope, &mut attributes);
+        if let Some(create) = unsplit.filter(|_| scope.follows(Rule::AlignedVariants)) {
+            required_in_tests::mark_shared(api, create, &mut attributes);
+        }
     }
     if let Some(flat) = parts.flat {
         flat.check(&mut attributes);
@@ -69,6 +72,12 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     }
     if let Some(create) = unsplit.filter(|_| !scope.address.is_empty()) {
         required_in_tests::mark_first_variant(api, create, &mut attributes);
+    }
+    if let (None, Some(update)) = (&shapes.create, &shapes.update)
+        && !scope.address.is_empty()
+        && scope.follows(Rule::RequiredInputs)
+    {
+        required_in_tests::mark_updated(update, &mut attributes);
     }
     attributes
 }

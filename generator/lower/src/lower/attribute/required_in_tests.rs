@@ -14,10 +14,15 @@ pub fn note(api: &Api, shapes: &Shapes, attributes: &mut AttributeMap) {
         mark_first_variant(api, create, attributes);
     }
     if let Some(update) = &shapes.update {
-        mark(attributes, "the update's body requires it", |one| {
-            requires(update, one)
-        });
+        mark_updated(update, attributes);
     }
+}
+
+/// Marks the attributes that the update requires.
+pub fn mark_updated(update: &Schema, attributes: &mut AttributeMap) {
+    mark(attributes, "the update's body requires it", |attribute| {
+        requires(update, attribute)
+    });
 }
 
 /// Marks the attributes that the first variant requires, where the variants were merged into one object.
@@ -38,6 +43,21 @@ pub fn mark_first_variant(api: &Api, create: &Schema, attributes: &mut Attribute
         let names = api.required_by_first_branch(&create.position);
         mark(attributes, because, |one| names.contains(&one.wire));
     }
+}
+
+/// Marks the attributes beside the variants that only some of the variants require.
+pub fn mark_shared(api: &Api, create: &Schema, attributes: &mut AttributeMap) {
+    let branches = choice(create)
+        .into_iter()
+        .flat_map(|choice| &choice.branches);
+    let variants = Vec::from_iter(branches.map(|branch| api.schema(&branch.position)));
+    mark(
+        attributes,
+        "a variant of the create request requires it",
+        |attribute| {
+            !attribute.is_form() && variants.iter().any(|variant| requires(variant, attribute))
+        },
+    );
 }
 
 /// Gives each string for which `variant` allows one value that value as its example.

@@ -133,6 +133,7 @@ impl Scope {
         let structured = mentioned.clone().filter_map(|rest| rest.split_once('.'));
         let is_speakeasy = super::extensions::has_speakeasy_shapes(api, self);
         Some(Site {
+            notes_required_inputs: self.follows(Rule::RequiredInputs),
             withholds_server_values: self.follows(Rule::ServerValues) && !is_speakeasy,
             reduces_references: self.follows(Rule::KeyReferences)
                 && !is_speakeasy

@@ -15,7 +15,7 @@ pub fn apply(api: &Api, shapes: &mut Shapes, all: &mut PairedVariants) {
     let (Some(shared), Some(variants)) = (shapes.first().cloned(), all.first().cloned()) else {
         return;
     };
-    let first = First {
+    let mut first = First {
         api,
         shared,
         variants,
@@ -24,6 +24,7 @@ pub fn apply(api: &Api, shapes: &mut Shapes, all: &mut PairedVariants) {
     if let (Some(_), Some(side), Some(variants)) =
         (&shapes.create, &mut shapes.update, &mut all.update)
     {
+        first.spread(side);
         first.align(side, variants);
         // A response keeps these, since one may be the id.
         *side = without(side, |name| first.has_in_variant(name));
@@ -42,6 +43,15 @@ struct First<'a> {
 impl First<'_> {
     fn has_in_variant(&self, name: &str) -> bool {
         (self.variants.iter()).any(|variant| variant.schema.property(name).is_some())
+    }
+
+    /// Gives every variant the properties that the update shares and the create has only in some variants.
+    fn spread(&mut self, update: &Schema) {
+        let shared = update.properties().iter();
+        let moved = Vec::from_iter(shared.filter(|property| self.has_in_variant(&property.name)));
+        for variant in self.variants.iter_mut().filter(|variant| !variant.whole) {
+            variant.schema = with(&variant.schema, moved.iter().copied().cloned());
+        }
     }
 
     fn align(&self, side: &mut Rc<Schema>, variants: &mut [Variant]) {

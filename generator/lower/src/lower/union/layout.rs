@@ -8,7 +8,7 @@ use super::{alignment, pairing, sharing};
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::version::Rule;
-use crate::openapi::{Api, Choice, Object, Schema, Shape};
+use crate::openapi::{Api, Choice, Object, Property, Schema, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -139,11 +139,17 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
             ..Parts::default()
         };
     }
-    let first = match shapes.first() {
-        Some(side) if is_aligned => Some(merged(api, side, None)),
-        _ => None,
+    let plain = match shapes.first().filter(|_| is_aligned) {
+        Some(first) => {
+            let first = merged(first, |choice| choice.nested_properties(api));
+            let aligned = |choice: &Choice| {
+                let properties = choice.nested_properties(api).into_iter();
+                Vec::from_iter(properties.map(|property| alignment::typed(api, &property, &first)))
+            };
+            shapes.map(|side| Some(merged(side, aligned)))
+        }
+        None => shapes.map(|side| Some(merged(side, |choice| choice.properties.clone()))),
     };
-    let plain = shapes.map(|side| Some(merged(api, side, first.as_deref())));
     Parts {
         shapes: plain,
         flat: all
@@ -154,16 +160,12 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
     }
 }
 
-/// The object with the properties of all its variants. Those whose types disagree get the type that `first` has.
-fn merged(api: &Api, side: &Rc<Schema>, first: Option<&Schema>) -> Rc<Schema> {
+/// The object with the `properties` of all its variants in their place.
+fn merged(side: &Rc<Schema>, properties: impl Fn(&Choice) -> Vec<Property>) -> Rc<Schema> {
     let Some(choice) = choice(side) else {
         return Rc::clone(side);
     };
-    let properties = choice.properties.iter().map(|property| match first {
-        Some(first) => alignment::typed(api, property, first),
-        None => property.clone(),
-    });
-    let mut plain = with(side, properties);
+    let mut plain = with(side, properties(choice));
     if let Shape::Object(object) = &mut Rc::make_mut(&mut plain).shape {
         object.choice = None;
     }

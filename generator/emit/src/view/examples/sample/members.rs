@@ -38,8 +38,12 @@ pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Mem
             chosen.take_one_of(&[name]);
         }
     }
+    // In an object that only the update sends, its required members are not a matter of a later step.
+    let is_only_updated = chosen
+        .settable()
+        .all(|(_, member)| member.sent == Sent::OnUpdate);
     for (name, attribute) in attributes {
-        if attribute.sent != Sent::OnUpdate && attribute.is(Fact::Needed) {
+        if attribute.is(Fact::Needed) && (attribute.sent != Sent::OnUpdate || is_only_updated) {
             chosen.take_one_of(&[name.as_str()]);
         }
     }

@@ -6,7 +6,7 @@ use crate::model::{Presence, Resource};
 use std::collections::BTreeSet;
 
 /// Whether `paired` has one attribute for its parent's id and its own, searches a list for an optional key where
-/// `known` has a required one, or reads a child.
+/// `known` has a required one, or takes a child for the object.
 pub fn are_worse(mapping: &Mapping, paired: &Resource, known: Option<&Resource>) -> bool {
     let key =
         |resource: &Resource| Some(resource.attributes.find(resource.import.last()?)?.presence);
@@ -17,6 +17,20 @@ pub fn are_worse(mapping: &Mapping, paired: &Resource, known: Option<&Resource>)
     mapping.follows(Rule::SingleAttributes) && (is_confused || is_weaker)
         || mapping.follows(Rule::NamedEnvelopes)
             && known.is_some_and(|known| reads_child(paired, known))
+        || known.is_some() && matches_child(paired)
+}
+
+/// Whether `paired` looks for its object by a property of an element of one of its own lists, such as `cabins.0.name`.
+fn matches_child(paired: &Resource) -> bool {
+    let searches = paired.find.iter().chain(&paired.operations.read);
+    let mut conditions = searches.flat_map(|search| &search.among);
+    conditions.any(|(property, name)| {
+        let mut others = paired
+            .attributes
+            .iter()
+            .filter(|(other, _)| !name.starts_with(*other));
+        others.any(|(_, list)| property.starts_with(&format!("/{}/0/", list.wire)))
+    })
 }
 
 /// Whether `paired` reads the object from an element of one of its own lists, as a recursive schema allows.

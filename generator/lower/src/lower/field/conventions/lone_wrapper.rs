@@ -44,8 +44,15 @@ pub fn flatten(table: &mut Table<'_>) {
     for mut member in members {
         let because = format!("`{}` only wraps the arguments", wrapper.source());
         member.note("field.wrapper", because);
-        if let Some(own) = &mut member.field.bodies.create {
-            own.required &= outer.required;
+        if let Some(own) = &mut member.field.bodies.create
+            && own.required
+            && !outer.required
+        {
+            own.required = false;
+            if site.notes_required_inputs {
+                let because = "the optional wrapper requires it";
+                member.note(Fact::Needed.rule(), because);
+            }
         }
         if member.sent.is_some() && member.field.bodies.update.is_some() {
             let because = "an update may replace the whole wrapper";

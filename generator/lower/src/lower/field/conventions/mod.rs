@@ -44,6 +44,8 @@ pub struct Site<'a> {
     pub withholds_server_values: bool,
     /// See [`Rule::KeyReferences`](crate::mapping::version::Rule).
     pub reduces_references: bool,
+    /// See [`Rule::RequiredInputs`](crate::mapping::version::Rule).
+    pub notes_required_inputs: bool,
     pub targets: &'a targets::Targets,
     /// Attributes that an entry, a rule or a placeholder spells out.
     pub mentioned: Vec<&'a str>,
