@@ -63,6 +63,30 @@ pub fn elements(body: &Json) -> Vec<&Json> {
     }
 }
 
+/// The values at `pointer`, as the provider finds them in a list: `*` is each element or member, a name below an array
+/// is that of each element, and an array at the end stands for its elements.
+pub fn each<'a>(json: &'a Json, pointer: &str) -> Vec<&'a Json> {
+    let Some(steps) = pointer.strip_prefix('/') else {
+        return match json {
+            Json::Array(all) => all.iter().collect(),
+            Json::Null => Vec::new(),
+            _ => vec![json],
+        };
+    };
+    let (step, rest) = pointer.split_at(steps.find('/').map_or(pointer.len(), |at| at + 1));
+    match (json.pointer(step), json) {
+        (Some(inner), _) => each(inner, rest),
+        (None, Json::Array(all)) if step == "/*" => {
+            all.iter().flat_map(|one| each(one, rest)).collect()
+        }
+        (None, Json::Array(all)) => all.iter().flat_map(|one| each(one, pointer)).collect(),
+        (None, Json::Object(all)) if step == "/*" => {
+            all.values().flat_map(|one| each(one, rest)).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
 /// Splits a value's JSON text into [`normalised`] words.
 pub fn words(value: &Json) -> Vec<String> {
     let text = value.to_string();

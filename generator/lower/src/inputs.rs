@@ -88,6 +88,7 @@ pub fn load(
     if mapping.follows(mapping::version::Rule::SessionHeaders) {
         infer::credentials::make_session_schemes(&mut api);
     }
+    lower::credential_parameters::withdraw(&mut api, &mapping, previous);
     if mapping.follows(mapping::version::Rule::OptionalScopes) {
         let version = mapping.version.unwrap_or_default().recorded();
         let updates_all = inputs.lock.updates.iter().any(String::is_empty);

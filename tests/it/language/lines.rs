@@ -1,4 +1,4 @@
-//! No line is without effect, and a warning's line removes the warning.
+//! No key is without effect, and a warning's line removes the warning.
 
 use super::*;
 use generator::diagnostic::{Severity, Target};
@@ -163,6 +163,7 @@ fn each_key_in_each_position_takes_effect_or_is_reported() {
         let without = behaviour(&without.unwrap_or_else(|| panic!("{position}: {known:#?}")));
         for (key, values) in schema["$defs"][block]["properties"].as_object().unwrap() {
             let is_pin = PINS.contains(&key.as_str()) && block != "attribute";
+            let (mut restated, mut has_effect) = (Vec::new(), false);
             for value in samples(values)
                 .iter()
                 .filter(|_| !is_pin && !position.contains(&format!("{key}: ")))
@@ -172,14 +173,19 @@ fn each_key_in_each_position_takes_effect_or_is_reported() {
                     .iter()
                     .filter(|one| !known.contains(one))
                     .any(|one| one.severity != Severity::Note);
-                if !is_reported
-                    && messages.len() == known.len()
-                    && model.is_some_and(|model| behaviour(&model) == without)
-                {
-                    idle.push(position.replace('@', &format!("{key}: {value}")));
+                let is_same = messages.len() == known.len()
+                    && model.is_some_and(|model| behaviour(&model) == without);
+                if is_same && !is_reported {
+                    restated.push(position.replace('@', &format!("{key}: {value}")));
                 }
+                let is_idle = messages
+                    .iter()
+                    .any(|one| one.message.contains("has no effect:"));
+                has_effect |= !is_same && !is_idle;
                 tried += 1;
             }
+            // A value may restate what is inferred, if another one of its key changes that.
+            idle.extend(restated.into_iter().filter(|_| !has_effect));
         }
     }
     assert_eq!(idle, [""; 0]);
@@ -264,15 +270,14 @@ fn a_very_large_entry_is_checked_without_its_attributes_and_says_so() {
             crate::convergence::api::document("put", each(json!({"type": "string"})).collect());
         let project = crate::commands::Project::new(&document.to_string());
         let attributes = serde_json::Value::from_iter(each(json!({"hide": false})));
-        let mapping =
-            json!({"resources": {"widget": {"protect": false, "attributes": attributes}}});
+        let mapping = json!({"resources": {"widget": {"hooks": [], "attributes": attributes}}});
         project.write("mapping.yaml", &mapping.to_string());
         let output = project
             .command("model --verbose")
             .output()
             .expect("gen runs");
         let messages = String::from_utf8_lossy(&output.stderr);
-        assert!(messages.contains("`protect` has no effect"), "{messages}");
+        assert!(messages.contains("`hooks` has no effect"), "{messages}");
         assert_eq!(messages.contains("`hide` has no effect"), is_checked);
         assert_eq!(messages.contains("too large to check"), !is_checked);
     }

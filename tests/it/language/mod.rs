@@ -3,11 +3,14 @@
 mod children;
 mod constants;
 mod containers;
+mod corrections;
 mod further_keys;
 mod lines;
 mod mistyped_lists;
 mod outranking;
+mod path_steps;
 mod paths;
+mod pins;
 mod placeholders;
 mod references;
 mod repeated_writes;

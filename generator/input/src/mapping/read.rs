@@ -199,6 +199,9 @@ impl Reader<'_> {
             operation.call = Some(ordinary_spaces(call));
             return operation;
         }
+        if self.report_switched_off(tree, at) {
+            return operation;
+        }
         self.report_inapplicable_keys(tree, at);
         if tree
             .get("wrap")

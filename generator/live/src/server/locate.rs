@@ -296,12 +296,15 @@ impl Server {
                 return (number > 2).then_some((all, is_short));
             };
             let place = object.list.as_ref().filter(|_| object.is_searched);
+            let is_grouped = !object.is_searched && !route.envelope.is_empty();
             let mut found = match place.and_then(|list| list.unwrapped(&page.body)) {
+                _ if is_grouped => body::each(&page.body, &route.envelope),
                 Some(Json::Array(all)) => all.iter().collect(),
                 Some(one) => vec![one],
                 None => own_elements(object, &page.body),
             };
             if found.is_empty()
+                && !is_grouped
                 && let Some(entries) = page.body.as_object()
             {
                 found = entries

@@ -331,10 +331,10 @@ impl Object {
     /// Whether an element of the list has `value` for the attribute `name` of the id.
     pub fn has_key(&self, element: &Json, name: &str, value: &str) -> bool {
         match self.listed_keys.get(name) {
-            Some(pointer) => element
-                .pointer(pointer)
-                .and_then(body::text)
-                .is_some_and(|own| own == value),
+            Some(pointer) => {
+                let mut found = body::each(element, pointer).into_iter();
+                found.any(|own| body::text(own).is_some_and(|own| own == value))
+            }
             None => existing_objects::has_id(element, name, value),
         }
     }

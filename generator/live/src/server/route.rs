@@ -133,6 +133,9 @@ impl Route {
         let mut route = Self::with_keys(operation, resource, &parents, &parents);
         route.optional.extend(parents);
         route.takes = Takes::of_list(operation, resource);
+        if operation.unwraps.split('/').any(|step| step == "*") {
+            route.envelope.clone_from(&operation.unwraps);
+        }
         route
     }
 

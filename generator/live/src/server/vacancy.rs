@@ -49,6 +49,9 @@ fn by_list(object: &Object, attribute: &str, name: &str, (all, is_complete): Lis
     let is_address = object.own_key().is_none_or(|key| key == attribute);
     let shown = |element: &Json| {
         let stated = object.listed_keys.get(attribute);
+        if stated.is_some() && object.has_key(element, attribute, name) {
+            return Some(true);
+        }
         let named = || Some(members(element).iter().find(|one| one.key() == own)?.value);
         let value = (stated.and_then(|pointer| element.pointer(pointer)))
             .or_else(|| key?.value(element))

@@ -3,8 +3,8 @@
 use super::findings::{Findings, literal_words, type_words};
 use super::is_scalar;
 use crate::model::{
-    Attribute, AttributeMap, Clear, Equality, Form, Kind, Literal, OnDestroy, PlanRule, Presence,
-    Resource, Sent,
+    Attribute, AttributeMap, Clear, Equality, Fact, Form, Kind, Literal, OnDestroy, PlanRule,
+    Presence, Resource, Sent,
 };
 use crate::naming;
 
@@ -79,7 +79,8 @@ fn check_attribute(place: &str, attribute: &Attribute, owner: Owner, findings: &
             Presence::Required | Presence::Optional | Presence::OptionalComputed
         );
         let is_create_only = configured && attribute.sent == Sent::OnCreate;
-        if is_create_only && !attribute.replaces && !attribute.write_only {
+        let may_stay = attribute.write_only || attribute.is(Fact::CreateOption);
+        if is_create_only && !attribute.replaces && !may_stay {
             findings.add(
                 place,
                 "replace",

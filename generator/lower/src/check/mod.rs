@@ -27,7 +27,7 @@ mod tests;
 pub use findings::Origins;
 
 use crate::diagnostic::Sink;
-use crate::model::{Argument, Operation};
+use crate::model::{Argument, Fact, Operation};
 use crate::model::{AttributeMap, DataSource, Kind, Lookup, Presence, Provider, Resource, Sent};
 use crate::naming;
 use crate::source::Tree;
@@ -167,7 +167,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     if operations.update.is_none() {
         for (attribute_name, attribute) in &resource.attributes {
             let configured = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
-            let in_body = attribute.sent != Sent::Never;
+            let in_body = attribute.sent != Sent::Never && !attribute.is(Fact::CreateOption);
             if configured && in_body && !attribute.replaces && !attribute.write_only {
                 let what = "the resource has no update operation, so a change must replace it";
                 findings.add(&format!("{name}.{attribute_name}"), "replace", what);

@@ -80,7 +80,7 @@ pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub(crate) use self::lint::{names_key, settings_of};
 pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
-pub(crate) use self::provider::optional_scopes;
+pub(crate) use self::provider::{credential_parameters, optional_scopes};
 pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
 pub use self::schema::pattern::is_safe_pattern;
@@ -159,6 +159,7 @@ pub(crate) fn lower_part(
         audit: None,
     };
     arguments::report(api, mapping, sink);
+    lint::paths::report(api, mapping, sink);
     let mut provider = Provider {
         connection,
         parameters,
@@ -203,6 +204,7 @@ fn report(
         rules.report(provider, sink);
         path_defaults::report_unused(provider, &mapping.provider, sink);
         data_source::report_unused_lookups(provider, mapping, sink);
+        lint::twins::report(api, mapping, provider, sink);
     }
     lint::report_deletes(provider, mapping, sink);
     lint::report(api, provider, mapping.lint, sink);

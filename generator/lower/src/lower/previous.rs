@@ -279,10 +279,26 @@ impl Pinned {
 
     /// Whether the property `wire` of the object at `address` (`recipe.`) was an attribute before.
     pub fn had(&self, address: &str, wire: &str) -> bool {
+        self.any_at(address, |object| {
+            object.values().any(|one| one.wire == wire)
+        })
+    }
+
+    /// Whether updates sent the previous attribute at `address` because of the mapping's `replace`.
+    pub fn was_updated(&self, address: &str) -> bool {
+        let (outer, name) = address.rsplit_once('.').unwrap_or(("", address));
+        self.any_at(outer, |object| {
+            member(object, name).is_some_and(|one| {
+                one.sent == crate::model::Sent::Always && !one.replaces && one.has_mapped("replace")
+            })
+        })
+    }
+
+    fn any_at(&self, address: &str, fits: impl Fn(&AttributeMap) -> bool) -> bool {
         self.current.borrow().iter().any(|root| {
             let mut steps = address.split_terminator('.');
             let object = steps.try_fold(root, |object, name| member(object, name)?.kind.object());
-            object.is_some_and(|object| object.values().any(|one| one.wire == wire))
+            object.is_some_and(|object| fits(object))
         })
     }
 }

@@ -184,6 +184,8 @@ facts! {
     RequestExample = "page.example",
     /// The explanation quotes an attribute's name, and goes on with the description for its page.
     PageText = "page.text",
+    /// Only the create sends it, and the mapping's `replace: false` lets a later change do nothing.
+    CreateOption = "mapping.create_option",
 }
 
 impl Fact {

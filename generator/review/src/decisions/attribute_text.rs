@@ -104,7 +104,7 @@ fn absence(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
         (None, Some(Reset::Server | Reset::Null)) if is_computed => {
             details.push("removal resets it".to_owned())
         }
-        (None, None) if is_computed => details.push("kept when removed".to_owned()),
+        (None, None) if is_computed => details.push(kept(attribute)),
         (None, _) => {}
     }
     match attribute.clear {
@@ -115,6 +115,19 @@ fn absence(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
         Clear::Omit => details.push("removal only omits it".to_owned()),
     }
     details
+}
+
+/// The mapping's `sensitive: true` keeps a removed value too, which the line does not show.
+fn kept(attribute: &Attribute) -> String {
+    let can_be_cleared = !attribute.replaces && attribute.clear == Clear::ByBody;
+    if !(attribute.sensitive && attribute.has_mapped("sensitive") && can_be_cleared) {
+        return "kept when removed".to_owned();
+    }
+    let clear = match attribute.kind {
+        Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_) => "send_empty",
+        _ => "send_null",
+    };
+    format!("kept when removed, as it is sensitive (`clear: {clear}` clears it)")
 }
 
 fn replacement(attribute: &Attribute) -> Option<String> {

@@ -8,7 +8,7 @@ use crate::exchange::Exchange;
 use crate::exchange::elements::{Element, Elements, Found};
 use crate::failure::Failure;
 use crate::value::wire_form;
-use crate::value::{View, declared, decode_exactly, equal, look_up, pointer};
+use crate::value::{View, declared, decode_exactly, equal, look_up, pointer, selection};
 use crate::wire::response::{self, Decoded};
 use std::borrow::Cow;
 use tfsdk::Value;
@@ -17,7 +17,7 @@ use tfsdk::value::json::Json;
 /// The most elements that an error message names.
 const MAX_NAMED: usize = 5;
 
-/// One search criterion: the property at `pointer` must equal `value`.
+/// One search criterion: the property at `pointer` must equal `value`. Of several values there, any may.
 #[derive(Clone, Debug)]
 pub(super) struct Criterion<'a> {
     name: &'static str,
@@ -28,7 +28,19 @@ pub(super) struct Criterion<'a> {
 
 impl Criterion<'_> {
     pub(super) fn is_in(&self, element: &Json) -> bool {
-        let mut found = element.pointer(&self.pointer).map(Cow::Borrowed);
+        let found = selection::each(element, &self.pointer);
+        let matches = |json: &Json| self.matches(Some(json));
+        let has_match = |json: &Json| {
+            matches(json) || json.as_array().is_some_and(|all| all.iter().any(matches))
+        };
+        match found.is_empty() {
+            true => self.matches(None),
+            false => found.into_iter().any(has_match),
+        }
+    }
+
+    fn matches(&self, found: Option<&Json>) -> bool {
+        let mut found = found.map(Cow::Borrowed);
         if let Some(attribute) = self.attribute {
             found = wire_form::decode(attribute, found);
         }
@@ -124,7 +136,17 @@ impl RestResource {
                     .iter()
                     .any(|one| one.name == name && one.is_in(&element.json))
             };
-            if criteria.iter().all(|one| has(one.name)) && !except.is_some_and(has_id_of) {
+            // One object may be in several groups.
+            let is_repeated = || {
+                selection::split_at_each(list.unwraps).is_some()
+                    && found
+                        .iter()
+                        .any(|other: &Element| other.json == element.json)
+            };
+            if criteria.iter().all(|one| has(one.name))
+                && !except.is_some_and(has_id_of)
+                && !is_repeated()
+            {
                 count += 1;
                 let read = self.declaration.binding.read.as_ref();
                 if read.is_some_and(|read| std::ptr::eq(read, list)) {

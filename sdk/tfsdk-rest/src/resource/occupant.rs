@@ -32,11 +32,11 @@ impl RestResource {
             || last.is_some_and(|last| last.contains('{')) && !is_setting
     }
 
-    /// Whether the path of the create has the whole identity.
+    /// Whether the path of the create has the whole identity, or an id that was read by it.
     pub(super) fn is_created_in_place(&self) -> bool {
         let create = self.declaration.binding.create.as_ref();
         let named = create.map_or_else(Vec::new, |create| in_path(self.declaration, create));
-        self.identity().iter().all(|name| named.contains(name))
+        self.identity().iter().all(|name| named.contains(name)) || !self.ids_from_read().is_empty()
     }
 
     /// The object with the id in `known`, unless it is a placeholder or was deleted a moment ago.

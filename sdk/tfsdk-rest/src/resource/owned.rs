@@ -167,6 +167,8 @@ impl RestResource {
                 };
                 if !all.is_null() {
                     put_into(attributes, object, name, all);
+                } else if update.always.contains(&name) {
+                    put_into(attributes, object, name, empty(&attribute.kind));
                 }
             });
         }
@@ -277,6 +279,13 @@ fn unless_unconfigured(known: &[&Value], managed: Value) -> Value {
     match known.iter().all(|value| value.is_null()) {
         true => Value::Null,
         false => managed,
+    }
+}
+
+fn empty(kind: &Kind) -> Value {
+    match kind {
+        Kind::Map(_) => Value::Map(BTreeMap::new()),
+        _ => collection(kind, Vec::new()),
     }
 }
 

@@ -18,6 +18,7 @@ pub(crate) mod projection;
 mod respelling;
 pub(crate) mod sample;
 pub(crate) mod secrets;
+pub(crate) mod selection;
 pub(crate) mod time;
 pub(crate) mod undocumented;
 pub(crate) mod untyped;

@@ -24,6 +24,7 @@ enum Step {
     /// The step, and the member's name if it is known.
     Named(String, Option<String>),
     Only,
+    Each,
 }
 
 impl Keyed {
@@ -33,6 +34,7 @@ impl Keyed {
             let step = |step: &str| match placeholder::address(step) {
                 Some(address) => Step::Named(step.to_owned(), name(address, known)),
                 None if is_envelope && step == ONLY => Step::Only,
+                None if step == ONLY => Step::Each,
                 None => Step::Plain(pointer::unescape(step)),
             };
             Vec::from_iter(pointer.split('/').skip(1).map(step))
@@ -51,6 +53,15 @@ impl Keyed {
             .filter(|one| is_keyed(one))
             .map(|one| [envelope(), steps(one, false)].concat());
         Self(whole.map(|one| steps(one, true)).chain(inner).collect())
+    }
+
+    /// Makes `*` each element, as in the response to a list.
+    pub(crate) fn step_through_all(&mut self) {
+        for step in self.0.iter_mut().flatten() {
+            if matches!(step, Step::Only) {
+                *step = Step::Each;
+            }
+        }
     }
 
     /// `body` with a copy of each such member under its step; `None` if it stays as it is.
@@ -94,10 +105,16 @@ fn alias(json: &mut Json, steps: &[Step]) -> Option<()> {
         }
         // The elements of a list, or of a projection.
         (_, Json::Array(elements)) => {
-            let is_projection = matches!(step, Step::Plain(each) if each == ONLY);
+            let is_projection = matches!(step, Step::Each);
             let steps = if is_projection { rest } else { steps };
             for element in elements {
                 alias(element, steps);
+            }
+            return None;
+        }
+        (Step::Each, Json::Object(members)) => {
+            for member in members.values_mut() {
+                alias(member, rest);
             }
             return None;
         }

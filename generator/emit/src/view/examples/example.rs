@@ -4,7 +4,7 @@ use super::hcl::{self, assignments, block, quoted};
 use super::sample::{Member, Sample, members};
 use super::variables::Variables;
 use crate::model;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Requires and configures the provider for all other examples. It has no version, which only a release knows.
 pub fn provider(provider: &model::Provider) -> String {
@@ -13,11 +13,39 @@ pub fn provider(provider: &model::Provider) -> String {
     let endpoint = (is_needed && provider.extensions.offers("endpoint"))
         .then(|| ("endpoint", quoted("https://api.example.com")));
     let header = format!("provider {}", quoted(&provider.name));
-    format!(
-        "{}\n\n{}",
-        required_provider(provider),
-        block(&header, &assignments(endpoint))
-    )
+    let (mut blocks, mut values) = (vec![required_provider(provider)], Vec::from_iter(endpoint));
+    for name in needed_parameters(provider) {
+        let variable = format!("{}_{name}", provider.name.replace('-', "_"));
+        let environment = &provider.parameters[name].environment;
+        let description = format!("The examples need this, or {environment} in the environment.");
+        let body = assignments([
+            ("description", quoted(&description)),
+            ("type", "string".to_owned()),
+            ("default", "null".to_owned()),
+        ]);
+        blocks.push(block(&format!("variable {}", quoted(&variable)), &body));
+        values.push((name, format!("var.{variable}")));
+    }
+    blocks.push(block(&header, &assignments(values)));
+    blocks.join("\n\n")
+}
+
+/// The provider's defaults that requests need. The other examples omit their arguments.
+fn needed_parameters(provider: &model::Provider) -> BTreeSet<&str> {
+    let resources = provider.resources.values();
+    let resources = resources.map(|one| (&one.from_provider, &*one.attributes));
+    let sources = provider.data_sources.values();
+    let sources = sources.map(|one| (&one.from_provider, &one.arguments));
+    let all = resources.chain(sources).flat_map(|(defaults, attributes)| {
+        defaults.iter().filter(move |(name, _)| {
+            let attribute = attributes.get(name.as_str());
+            attribute.is_some_and(|one| !one.is(model::Fact::OptionalDefault))
+        })
+    });
+    let names = all.map(|(_, source)| source.as_str());
+    names
+        .filter(|name| provider.parameters.contains_key(*name) && provider.extensions.offers(name))
+        .collect()
 }
 
 /// The `terraform` block with the provider's source address.

@@ -263,6 +263,12 @@ impl Configuration<'_> {
                 }
             }
         }
+        // A made-up value would overrule the provider's default.
+        members.retain(|one| {
+            !subject.from_provider.contains_key(&one.name)
+                || given.contains_key(&one.name)
+                || subject.attributes[one.name.as_str()].has_mapped("example")
+        });
         members.sort_by(|a, b| a.name.cmp(&b.name));
         let place = Place {
             type_name: subject.type_name,

@@ -14,12 +14,12 @@ blocks! {
     CALL: "One operation." {
         "call": Text => "`METHOD /path` or an `operationId`. A path parameter may be replaced by `{ATTRIBUTE}` or, unless it ends the path, by a constant.";
         "list": Text => "For `read` and `find`: the list operation in which to look for the object.";
-        "where": CONSTANTS => "For `read` and `find`: property paths in the element, each with the attribute that it must equal. Several for one attribute are alternatives.";
+        "where": CONSTANTS => "For `read` and `find`: property paths in the element, each with the attribute that it must equal. `*` is any element of a list. Several for one attribute are alternatives.";
         "query": CONSTANTS => "Query parameters: constants, or `\"{ATTRIBUTE}\"`.";
         "headers": CONSTANTS => "Headers: constants, or `\"{ATTRIBUTE}\"`. `{Idempotency-Key: uuid}` sends a random key that retries keep.";
         "cookies": CONSTANTS => "Cookies: constants, or `\"{ATTRIBUTE}\"`.";
         "wrap": Text => "The property path of the object in the request. The step `0` is a list of one.";
-        "unwrap": Text => "The property path of the object in the response; an empty string for no envelope. The step `{ATTRIBUTE}` is the member of that name, and `*` the only object.";
+        "unwrap": Text => "The property path of the object in the response; an empty string for no envelope. The step `{ATTRIBUTE}` is the member of that name, and `*` the only object, or for a list operation each element.";
         "undocumented": Flag => "The document lacks the operation, or describes its bodies without `wrap` and `unwrap`, or without the property that `id` or `soft_delete` names.";
         "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), Value::Placeholder, List(&Any), Map(&Any)]) => "What is sent: a style, a list of attribute names, or a template in which `\"{ATTRIBUTE}\"` is a value and `\"{*}\"` the object of all other arguments. The key `...` merges an object into its own.";
         "pagination": Either(&[Words(&["none", "link_header"]), Object(&PAGINATION)]) => "For lists: how to get the next page.";

@@ -141,12 +141,12 @@ impl Reader<'_> {
                         None => self.url_property(text, value, &place),
                     };
                 }
-                "field" => wait.field = self.text(value, &place).unwrap_or_default(),
+                "field" => wait.field = self.path_in_job(value, &place),
                 "done" => wait.done = self.states(value, &place),
                 "fail" => wait.fail = self.states(value, &place),
-                "message" => wait.message = self.text(value, &place).unwrap_or_default(),
-                "error" => wait.error = self.text(value, &place).unwrap_or_default(),
-                _ => wait.result = self.text(value, &place).unwrap_or_default(),
+                "message" => wait.message = self.path_in_job(value, &place),
+                "error" => wait.error = self.path_in_job(value, &place),
+                _ => wait.result = self.path_in_job(value, &place),
             }
         }
         if !found {
@@ -173,7 +173,11 @@ impl Reader<'_> {
              a response property such as `links.self`";
             self.reject(at, tree, wanted);
         }
-        Sign::Answer(text)
+        Sign::Answer(without_brackets(text))
+    }
+
+    fn path_in_job(&mut self, tree: &Tree, at: &Position) -> String {
+        without_brackets(self.text(tree, at).unwrap_or_default())
     }
 
     /// Reports states that are in both `done` and `fail`.
@@ -317,6 +321,14 @@ fn milliseconds(text: &str) -> Option<u64> {
     }
     // More than a month is a mistake.
     (next > 0 && sum <= 31 * 24 * 3_600_000).then_some(sum)
+}
+
+/// `jobs[0].state` as `jobs.0.state`, which the runtime follows.
+fn without_brackets(path: String) -> String {
+    match path.starts_with('/') {
+        true => path,
+        false => crate::source::property_path::steps(&path).join("."),
+    }
 }
 
 #[cfg(test)]

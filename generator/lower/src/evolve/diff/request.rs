@@ -288,6 +288,7 @@ fn report(
         if difference
             .attribute()
             .is_some_and(|name| log.is_added_or_removed(name))
+            || restates_gone(&difference)
         {
             continue;
         }
@@ -298,6 +299,17 @@ fn report(
             false => log.breaking(at, Rule::Request, &what, REVIEW),
         }
     }
+}
+
+/// Whether `gone` is the default on both sides, stated or not.
+fn restates_gone(Difference { path, old, new, .. }: &Difference) -> bool {
+    let is_default = |gone: &Value| {
+        let statuses = [404, 410].map(|status| serde_json::json!({"status": status}));
+        gone.as_array().map_or(gone.is_null(), |all| {
+            all.len() == statuses.len() && statuses.iter().all(|one| all.contains(one))
+        })
+    };
+    path.last().is_some_and(|last| last == "gone") && is_default(old) && is_default(new)
 }
 
 fn describe(path: &[&str], difference: &Difference) -> String {

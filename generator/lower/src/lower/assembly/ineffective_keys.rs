@@ -1,8 +1,9 @@
-//! Warns of mapping keys without effect. Each entry is lowered again without each of its keys, and the results are
-//! compared. Runs after all types are lowered.
+//! Warns of mapping keys that cannot take effect. Each entry is lowered again without each of its keys, and the results
+//! are compared. A key that changes nothing is tried with `other_values`: it may only restate what is inferred, which pins
+//! that decision. Runs after all types are lowered.
 
-use super::proposals;
-use crate::audit::{Audit, Kind};
+use super::{other_values, proposals};
+use crate::check;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::Proposal;
 use crate::lower::attribute::cache::Objects;
@@ -12,11 +13,11 @@ use crate::lower::context::Context;
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral};
 use crate::lower::locked::Locked;
+use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Rules;
 use crate::lower::reference::lookup;
 use crate::mapping::Mapping;
 use crate::model::{self, AttributeMap, Body, Fact, Method, PlanRule, Presence, Provider, Reason};
-use crate::openapi::Api;
 use crate::source::{Pointer, Position, Tree};
 use std::cell::LazyCell;
 use std::rc::Rc;
@@ -54,7 +55,7 @@ const OPERATIONS: [&str; 11] = [
 /// another provider can have keys for a thousand attributes, which would take minutes.
 const BUDGET: usize = 20_000;
 
-/// Warns of each key whose removal changes neither the types of its entry nor the diagnostics. `proposals` are the
+/// Warns of each key with which no value changes the types of its entry or the diagnostics. `proposals` are the
 /// selected ones, and `empty` is the provider before any type was added.
 pub fn report(
     context: Context<'_>,
@@ -103,7 +104,7 @@ pub fn report(
             empty,
             position,
         };
-        let Some(with_all_keys) = trial.outcome(entry) else {
+        let Ok(with_all_keys) = trial.outcome(entry) else {
             continue;
         };
         let resources = with_all_keys.0.resources.values();
@@ -116,15 +117,13 @@ pub fn report(
             let note = Diagnostic::note(Code::MappingKey, message).at(position, "");
             sink.push(note.help(format!("`gen explain {name}` shows the result")));
         }
-        let declines_wait = entry.get("wait").and_then(Tree::as_str) == Some("none");
-        if declines_wait && has_unawaited(api, &with_all_keys.0) {
-            // The key answers that question.
+        if entry.get("wait").and_then(Tree::as_str) == Some("none") {
             keys.retain(|pointer| pointer.as_str() != "/wait");
         }
         for pointer in keys {
-            let mut without = entry.clone();
-            without.remove(&pointer);
-            if trial.outcome(&without).as_ref() == Some(&with_all_keys) {
+            if trial.is_same_without(entry, &pointer, &with_all_keys)
+                && !trial.restates(entry, &pointer, &with_all_keys)
+            {
                 let at = Position {
                     file: position.file,
                     pointer: position.pointer.join(pointer.as_str()),
@@ -140,15 +139,8 @@ pub fn report(
             }
         }
         // Schemas derived from the entry are cached by position, and later reports read them: restore them.
-        trial.outcome(entry);
+        trial.outcome(entry).ok();
     }
-}
-
-fn has_unawaited(api: &Api, provider: &Provider) -> bool {
-    let audit = Audit::new(api, provider);
-    let resources = provider.resources.iter();
-    let mut findings = resources.flat_map(|(name, resource)| audit.resource(name, resource));
-    findings.any(|finding| finding.kind == Kind::StateUnawaited)
 }
 
 fn count(attributes: &AttributeMap) -> usize {
@@ -208,16 +200,95 @@ struct Trial<'a> {
     position: &'a Position,
 }
 
+/// The types and diagnostic messages that an entry produces.
+type Outcome = (Provider, Vec<String>);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Invalid {
+    /// The mapping cannot be read.
+    Syntax,
+    /// The entry does not fit the document.
+    Meaning,
+}
+
 impl Trial<'_> {
-    /// The types and diagnostic messages that `entry` produces. `None` if it is invalid.
-    fn outcome(&self, entry: &Tree) -> Option<(Provider, Vec<String>)> {
+    /// Whether the entry gives `outcome` without the key at `pointer`, and without an attribute's entry that has no other.
+    fn is_same_without(&self, entry: &Tree, pointer: &Pointer, outcome: &Outcome) -> bool {
+        let is_same_without = |pointer: &Pointer| {
+            let mut without = entry.clone();
+            without.remove(pointer);
+            self.outcome(&without).as_ref() == Ok(outcome)
+        };
+        let outer = pointer.parent();
+        let is_alone = outer.as_str().starts_with("/attributes/")
+            && entry.at(&outer).is_some_and(|all| all.members().len() == 1);
+        is_same_without(pointer) && (!is_alone || is_same_without(&outer))
+    }
+
+    /// Whether the key at `pointer`, which changes nothing, says what is inferred.
+    fn restates(&self, entry: &Tree, pointer: &Pointer, outcome: &Outcome) -> bool {
+        let Some(value) = entry.at(pointer) else {
+            return false;
+        };
+        if let Some(is_so) = self.has_presence(pointer, &outcome.0) {
+            return value.as_bool() == Some(is_so);
+        }
+        other_values::of(value, pointer).any(|other| {
+            let mut changed = entry.clone();
+            if let Some(place) = changed.at_mut(&other.at) {
+                *place = other.value;
+            }
+            match self.lower(&changed) {
+                Ok((mut provider, messages)) => {
+                    let is_valid =
+                        !other.is_word || provider.resources.values().all(check::is_sound);
+                    normalize(&mut provider);
+                    is_valid && (provider, messages) != *outcome
+                }
+                Err(invalid) => invalid == Invalid::Meaning && !other.is_word,
+            }
+        })
+    }
+
+    /// For `required`, `optional` and `computed`: whether the resource's attribute is that.
+    fn has_presence(&self, pointer: &Pointer, provider: &Provider) -> Option<bool> {
+        let steps = Vec::from_iter(pointer.segments());
+        let [_, address, key] = &steps[..] else {
+            return None;
+        };
+        let entry = self
+            .context
+            .mapping
+            .resources
+            .get(&self.position.pointer.last())?;
+        let address = renaming::followed(address, entry);
+        let mut resources = provider.resources.values();
+        let presence = resources
+            .find_map(|one| one.attributes.find(&address))?
+            .presence;
+        match key.as_str() {
+            "required" => Some(presence == Presence::Required),
+            "optional" => Some(presence::is_optional(presence)),
+            "computed" => Some(presence::may_be_computed(presence)),
+            _ => None,
+        }
+    }
+
+    fn outcome(&self, entry: &Tree) -> Result<Outcome, Invalid> {
+        let (mut provider, messages) = self.lower(entry)?;
+        normalize(&mut provider);
+        Ok((provider, messages))
+    }
+
+    fn lower(&self, entry: &Tree) -> Result<Outcome, Invalid> {
         let (api, pointer) = (self.context.api, &self.position.pointer);
         let (section, name) = (pointer.parent().last(), pointer.last());
         let (mut mapping, mut provider, mut sink) =
             (self.base.clone(), self.empty.clone(), Sink::default());
         mapping
             .read_entry(&section, &name, entry, self.position.file)
-            .then_some(())?;
+            .then_some(())
+            .ok_or(Invalid::Syntax)?;
         // Without `undocumented` the entry is invalid, although its operation was already added to the API.
         let is_added = |mapped: &crate::mapping::OperationMapping| {
             let index = mapped.named().and_then(|call| lookup::index(api, call));
@@ -228,7 +299,8 @@ impl Trial<'_> {
         mapping
             .calls()
             .all(|mapped| mapped.undocumented || !is_added(mapped))
-            .then_some(())?;
+            .then_some(())
+            .ok_or(Invalid::Meaning)?;
         restated::other_types(api, &mut mapping, &mut sink);
         let without_delete = Default::default();
         let context = Context {
@@ -240,7 +312,8 @@ impl Trial<'_> {
         };
         let used = &mut vec![false; api.operations.len()];
         if mapping.resources.contains_key(&name) {
-            let proposal = self.proposals.iter().find(|one| one.name == name)?;
+            let proposal = self.proposals.iter().find(|one| one.name == name);
+            let proposal = proposal.ok_or(Invalid::Meaning)?;
             proposals::add(
                 context,
                 &Default::default(),
@@ -260,8 +333,10 @@ impl Trial<'_> {
             .iter()
             .map(|one| one.message.clone())
             .collect();
-        normalize(&mut provider);
-        (!sink.has_errors()).then_some((provider, messages))
+        match sink.has_errors() {
+            true => Err(Invalid::Meaning),
+            false => Ok((provider, messages)),
+        }
     }
 }
 
@@ -349,7 +424,10 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 9] = [
+    const FACTS: [Fact; 12] = [
+        Fact::SentBack,
+        Fact::ResetByFollowUp,
+        Fact::KeepsOmitted,
         Fact::Key,
         Fact::MaybeReturned,
         Fact::SurvivesRenames,

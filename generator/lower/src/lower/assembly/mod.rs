@@ -7,6 +7,7 @@
 pub mod custom;
 pub mod import_lists;
 mod ineffective_keys;
+mod other_values;
 mod overruled;
 mod pairing;
 mod proposals;

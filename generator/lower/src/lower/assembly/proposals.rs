@@ -10,10 +10,11 @@ use crate::lower::data_source;
 use crate::lower::lifecycle::then;
 use crate::lower::lint::confidence;
 use crate::lower::locked::{self, Locked};
+use crate::lower::overrides::renaming;
 use crate::lower::released::same_schema::{self, Update};
 use crate::lower::resource::{self, list_resource, missing_create, unoffered};
 use crate::lower::selection::{self, extent};
-use crate::mapping::Extent;
+use crate::mapping::{Extent, Lookups, ResourceMapping};
 use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped, Topic};
 
 /// Restores the proposals' previous names, then renames, ignores and completes them as the mapping specifies.
@@ -42,6 +43,8 @@ pub fn add(
     let entry = context.mapping.resources.get(&proposal.name);
     let paired = pairing::entry::with_paired(context, proposal, entry);
     let entry = paired.as_ref().or(entry);
+    let respelled = entry.and_then(|entry| with_former_names(context, proposal, entry));
+    let entry = respelled.as_ref().or(entry);
     let entry =
         entry.map(|entry| restated::resource(context.api, context.mapping, proposal, entry, sink));
     let entry = entry.as_ref();
@@ -101,6 +104,24 @@ pub fn add(
     Vec::new()
 }
 
+/// The entry with the names before `rename` in its placeholders, if it has errors with the new ones.
+fn with_former_names(
+    context: Context<'_>,
+    proposal: &Proposal,
+    entry: &ResourceMapping,
+) -> Option<ResourceMapping> {
+    let respelled = renaming::with_former_names(entry)?;
+    let sink = &mut Sink::default();
+    let entry = restated::resource(context.api, context.mapping, proposal, entry, sink);
+    let subject = Subject {
+        context,
+        proposal,
+        entry: Some(&entry),
+    };
+    let is_valid = resource::lower(subject, None, sink).is_ok() && !sink.has_errors();
+    (!is_valid).then_some(respelled)
+}
+
 /// Whether the mapping's `generate` setting allows the subject's types.
 fn is_wanted(subject: Subject<'_>) -> bool {
     subject.user_entry().is_some() || !extent::takes_only_listed(subject.context.mapping)
@@ -136,9 +157,12 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
     let before = provider.data_sources.len();
     data_source::without_resource(subject, provider, sink);
     let found = provider.data_sources.len() > before;
-    // With `data_sources: listed` or a `list` key, an entry may ask for data sources only.
+    // With `data_sources: listed`, a `list` key or lookups, an entry may ask for data sources only.
+    let has_lookups = |entry: &ResourceMapping| {
+        proposal.create.is_none() && matches!(entry.data_sources.one, Lookups::By(_))
+    };
     let listed = context.mapping.generate.data_sources == Extent::Listed
-        || entry.is_some_and(|entry| entry.list.is_some());
+        || entry.is_some_and(|entry| entry.list.is_some() || has_lookups(entry));
     let enough = found && listed;
     if let Some(entry) = entry.filter(|_| !enough) {
         sink.push(

@@ -3,6 +3,7 @@
 use super::envelope;
 use crate::infer::json_pointer;
 use crate::infer::{self, responses};
+use crate::lower::field::projection::EACH;
 use crate::mapping::OperationMapping;
 use crate::openapi::{Api, Operation, Shape};
 use crate::source::Position;
@@ -81,11 +82,47 @@ fn located(
     let (pointer, element) = match entry.and_then(|entry| entry.unwrap.as_ref()) {
         Some(_) => {
             let (pointer, inner) = envelope::response(api, response, &"".into(), entry);
-            let (below, element) = infer::elements_of_part(api, &inner)?;
-            (pointer + &below, element)
+            match infer::elements_of_part(api, &inner) {
+                found
+                    if inner != *response
+                        && is_element(api, (&pointer, &inner), entry, found.is_some()) =>
+                {
+                    (pointer, inner)
+                }
+                found => found.map(|(below, element)| (pointer + &below, element))?,
+            }
         }
         None => infer::elements(api, response)
             .or_else(|| responses::named_array(api, list, response))?,
     };
     Some((pointer, element))
+}
+
+/// Whether an `unwrap` such as `edges.*.node` ends at each element, and not at a page that `has_list`.
+fn is_element(
+    api: &Api,
+    (pointer, schema): (&str, &Position),
+    entry: Option<&OperationMapping>,
+    has_list: bool,
+) -> bool {
+    let Some(entry) = entry.filter(|_| pointer.split('/').any(|step| step == EACH)) else {
+        return false;
+    };
+    let object = infer::flat(api, schema);
+    let is_own = |path: &String| {
+        let steps = json_pointer::steps(path);
+        steps
+            .first()
+            .is_some_and(|first| object.property(first).is_some())
+    };
+    let has_keys = match entry.same.is_empty() {
+        true => object.property("id").is_some(),
+        false => entry.same.keys().all(is_own),
+    };
+    is_list(entry) && !object.properties().is_empty() && (!has_list || has_keys)
+}
+
+/// Whether the mapping uses the operation as a list.
+pub fn is_list(entry: &OperationMapping) -> bool {
+    entry.list.is_some() || matches!(entry.position.pointer.last().as_str(), "list" | "find")
 }

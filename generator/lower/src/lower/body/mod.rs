@@ -5,6 +5,7 @@ pub mod assumed;
 pub mod bare_list;
 pub mod envelope;
 pub mod list_response;
+mod list_steps;
 pub mod located;
 pub mod restated;
 pub mod shared_envelope;

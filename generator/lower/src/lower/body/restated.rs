@@ -2,7 +2,7 @@
 //! JSON pointer, `wrap` is merged into a body template with `"{*}"` (all other arguments), and paths that the document
 //! cannot confirm are marked `undocumented`.
 
-use super::{assumed, envelope, shared_envelope, template};
+use super::{assumed, envelope, list_steps, shared_envelope, template};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, json_pointer};
 use crate::lower::attribute::relocated::is_called;
@@ -79,17 +79,23 @@ impl<'a> Paths<'a> {
                 );
             }
         }
+        list_steps::complete_unwrap(api, operation, entry);
+        list_steps::complete_wrap(api, request, entry, sink);
         let element = super::list_response::elements(api, operation, Some(entry))
             .filter(|_| !entry.same.is_empty());
         entry.same = std::mem::take(&mut entry.same)
             .into_iter()
             .map(|(mut property, name)| {
+                let position = entry.position.child("where").child(&property);
                 self.resolve(
                     &mut property,
                     element.iter().map(|(_, one)| one),
                     (false, &entry.position),
                     sink,
                 );
+                if let Some((_, element)) = element.as_ref().filter(|_| !entry.undocumented) {
+                    list_steps::check_where(api, element, (&property, &position), sink);
+                }
                 (property, name)
             })
             .collect();

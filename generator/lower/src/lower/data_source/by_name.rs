@@ -2,12 +2,13 @@
 //! collections such as regions), and for resources that are read from a list.
 
 use super::{plural, search};
+use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{catalogues, reason};
 use crate::lower::attribute::construct;
 use crate::lower::context::Subject;
 use crate::lower::resource::list_resource;
-use crate::mapping::Lookups;
 use crate::mapping::version::Rule;
+use crate::mapping::{Lookups, Placed};
 use crate::model::{
     AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource, Search,
 };
@@ -31,7 +32,17 @@ pub fn add(subject: Subject<'_>, provider: &mut Provider, resource: Option<&Reso
     };
     let type_name = subject.type_name(provider);
     match (provider.data_sources.get_mut(&type_name), resource) {
-        (Some(source), None) => search_before_read(source, found, by),
+        (Some(source), None) => {
+            search_before_read(source, &found, &by, false);
+            if source.search.is_none() && search::own_lookups(subject).is_some() {
+                let mut connected = source.clone();
+                connect(&mut connected, &found, &by);
+                search_before_read(&mut connected, &found, &by, true);
+                if connected.search.is_some() {
+                    *source = connected;
+                }
+            }
+        }
         (Some(_), Some(_)) => {}
         (None, _) => {
             if let Some(resource) = resource {
@@ -134,9 +145,63 @@ fn narrowed(list: &Operation, arguments: &AttributeMap) -> Option<Operation> {
     is_complete.then_some(list)
 }
 
+/// Prepares `source` for the lookups that the mapping asks for: its key is the `id` of the list's elements unless they
+/// have it under its own name, and it gets an attribute for each parent of the list.
+fn connect(source: &mut DataSource, list: &DataSource, by: &[String]) {
+    let mut keys = source.read.path_parameters.values();
+    let key = keys.find(|name| !list.arguments.contains_key(name.as_str()));
+    if let Some(key) = key.filter(|key| !list.attributes.contains_key(key.as_str()))
+        && let Some(id) = list.attributes.get("id")
+        && let Some(attribute) = source.attributes.get_mut(key)
+    {
+        *attribute = id.clone();
+    }
+    for (name, parent) in list.arguments.iter().filter(|(name, _)| !by.contains(name)) {
+        if !source.attributes.contains_key(name) {
+            source.attributes.insert(name.clone(), parent.clone());
+        }
+    }
+}
+
+/// Reports the lookups of an entry without a resource that its data source does not have.
+pub fn report_missing(subject: Subject<'_>, provider: &Provider, sink: &mut Sink) {
+    let source = provider.data_sources.get(&subject.type_name(provider));
+    for Placed { value, position } in search::own_lookups(subject).into_iter().flatten() {
+        if source.is_some_and(|source| source.arguments.contains_key(value)) {
+            continue;
+        }
+        let (name, list) = (
+            &subject.proposal.name,
+            subject.context.operation(subject.proposal.list),
+        );
+        let (why, help) = match list {
+            Some(list) => (
+                format!(
+                    "`{}` does not return it as a scalar beside the id",
+                    list.call()
+                ),
+                format!("`gen explain data.{name}` lists the attributes"),
+            ),
+            None => (
+                "no operation is known to list these objects".to_owned(),
+                "name that operation under `list` in this entry".to_owned(),
+            ),
+        };
+        let message = format!("`{name}` cannot be looked up by `{value}`: {why}");
+        let warning = Diagnostic::warning(Code::MappingKey, message).at(position, "");
+        sink.push(warning.help(help));
+    }
+}
+
 /// Lets `source` find its id by name in the list `found`. The list must return the read's key and name, and need no
-/// other arguments than the read.
-fn search_before_read(source: &mut DataSource, mut found: DataSource, mut by: Vec<String>) {
+/// other arguments than the read, unless `source` `is_connected` to it.
+fn search_before_read(
+    source: &mut DataSource,
+    list: &DataSource,
+    by: &[String],
+    is_connected: bool,
+) {
+    let (mut found, mut by) = (list.clone(), by.to_vec());
     found.arguments.retain(|name, _| !by.contains(name));
     let own = source.read.path_parameters.values();
     let keys = Vec::from_iter(
@@ -153,16 +218,18 @@ fn search_before_read(source: &mut DataSource, mut found: DataSource, mut by: Ve
     by.retain(|name| is_listed(name) && !source.arguments.contains_key(name));
     let mut needed = found.arguments.keys();
     if source.lookup == Lookup::One
-        && is_listed(key)
+        && (is_listed(key)
+            || is_connected && source.attributes.get(key) == found.attributes.get("id"))
         && list_resource::is_plain(&source.attributes[key.as_str()])
         && !by.is_empty()
-        && needed.all(|name| source.arguments.contains_key(name))
+        && (is_connected || needed.all(|name| source.arguments.contains_key(name)))
     {
         found.read.query.retain(|_, one| {
             one.attribute()
                 .is_none_or(|name| by.contains(name) || found.arguments.contains_key(name))
         });
         search::add_arguments(source, key, &by);
+        search::add_parents(source, &found.read, &by);
         source.reasons.extend(found.reasons);
         source.search = Some(Search {
             list: found.read,

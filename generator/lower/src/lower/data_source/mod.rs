@@ -145,6 +145,7 @@ pub fn without_resource(subject: Subject<'_>, provider: &mut Provider, sink: &mu
         skip_reasons.note(Some(read), &because);
     }
     by_name::add(subject, provider, None);
+    by_name::report_missing(subject, provider, sink);
 }
 
 /// Adds the data source of the proposal's list, or records why there is none.

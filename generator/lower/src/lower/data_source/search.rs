@@ -61,7 +61,7 @@ pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, s
     source.search = Some(Search { list: call, by });
 }
 
-fn own_lookups(subject: Subject<'_>) -> Option<&[Placed<String>]> {
+pub fn own_lookups(subject: Subject<'_>) -> Option<&[Placed<String>]> {
     match &subject.entry?.data_sources.one {
         Lookups::By(names) => Some(names),
         _ => None,
@@ -194,7 +194,7 @@ fn add_optional(source: &mut DataSource, name: &str) {
 }
 
 /// The list may be below a parent that the read does not name. A lookup then needs that parent too.
-fn add_parents(source: &mut DataSource, list: &Operation, by: &[String]) {
+pub fn add_parents(source: &mut DataSource, list: &Operation, by: &[String]) {
     let missing = list
         .inputs()
         .filter(|name| !source.arguments.contains_key(*name));

@@ -20,7 +20,7 @@ pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), s
         return;
     };
     // An invalid mapping entry may be the one that locates the id.
-    if sink.has_errors() {
+    if sink.has_errors() || has_self_link(subject.context.api, create) {
         return;
     }
 
@@ -56,6 +56,16 @@ pub fn report(subject: Subject<'_>, (create, named): (&Operation, &Operation), s
         None => others.to_owned(),
     };
     sink.push(diagnostic.help(help));
+}
+
+/// Whether the response has a link to the object, in which the provider finds the id.
+fn has_self_link(api: &Api, create: &Operation) -> bool {
+    create.success().is_some_and(|response| {
+        infer::flat(api, response).properties().iter().any(|one| {
+            id::is_self_link(&naming::fold(&one.name))
+                && infer::flat(api, &one.schema).shape == Shape::String
+        })
+    })
 }
 
 /// The one property of the response that is named like the id of a new object, and not like that of a request or a task.

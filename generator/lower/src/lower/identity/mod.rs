@@ -19,6 +19,7 @@ mod parent_in_response;
 pub mod parent_name;
 pub mod path_example;
 pub mod path_parameters;
+mod read_id;
 mod same_value;
 pub mod standalone_name;
 pub mod stated_keys;
@@ -76,7 +77,9 @@ impl Identity {
             others: [crud.update, last],
             marked,
         };
+        let read_ids = read_id::find(subject, attributes);
         let mut identity = paths.bind(attributes, sink);
+        read_id::bind(read_ids, attributes, &mut identity.bound);
         let (parameters, bound) = (&identity.parameters, &mut identity.bound);
         let picked = parameters
             .last()

@@ -57,6 +57,7 @@ pub fn decide(
     element_delete::name_element(subject, crud, resource);
     destroy::settle(subject, crud.delete, resource);
     add_safeguards(subject.entry, resource, sink);
+    update::send_required_collections(subject.context.api, &bodies.shapes, resource);
     let writes = (crud.create, crud.update, crud.delete);
     add_waits(subject, writes, &bodies.object, resource, sink);
     resource.hooks = hooks::decide(subject, resource, sink);

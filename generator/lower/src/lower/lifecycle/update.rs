@@ -1,7 +1,7 @@
 //! Decides how an update is sent: as a JSON Patch or merge patch, with a field mask, with which unchanged values.
 
 use crate::diagnostic::Sink;
-use crate::infer::{self, keywords};
+use crate::infer::{self, json_pointer, keywords};
 use crate::lower::attribute::presence;
 use crate::lower::attribute::undescribed;
 use crate::lower::field::per_body::Shapes;
@@ -10,7 +10,7 @@ use crate::lower::operation::parameter_names::Names;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::OperationMapping;
 use crate::model::{self, AttributeMap, Body, Fact, Mask, Operations, Presence, Sent, Style};
-use crate::openapi::{Location, Operation, Schema, Shape};
+use crate::openapi::{Api, Location, Operation, Schema, Shape};
 
 /// Sets the update's body format, field mask and parameters.
 pub fn settle(
@@ -182,6 +182,25 @@ pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &
         required_in_partial(&operations.create, shapes.create.as_deref(), attributes);
     constants.retain(|name| attributes[name.as_str()].presence == Presence::Constant);
     operations.create.always = constants;
+}
+
+/// Adds to `always` the collections with `own: listed` that the update requires. They are sent also without any element.
+pub fn send_required_collections(api: &Api, shapes: &Shapes, resource: &mut model::Resource) {
+    let (Some(call), Some(schema)) = (&mut resource.operations.update, &shapes.update) else {
+        return;
+    };
+    for address in &resource.owns_listed {
+        let outer = address.match_indices('.').map(|(dot, _)| &address[..dot]);
+        let chain = outer.chain([address.as_str()]);
+        let chain = Vec::from_iter(chain.filter_map(|one| resource.attributes.find(one)));
+        let path = Vec::from_iter(chain.iter().flat_map(|one| one.request_path()));
+        let is_required =
+            json_pointer::property(api, schema, &path).is_some_and(|one| one.required);
+        let may_be_null = chain.iter().any(|one| one.presence != Presence::Required);
+        if is_required && may_be_null && !call.always.contains(address) {
+            call.always.push(address.clone());
+        }
+    }
 }
 
 /// The server-assigned id, if the update's body must repeat it: servers compare it with the path.

@@ -2,8 +2,10 @@
 //! warnings. Nothing here changes a schema.
 
 pub mod confidence;
+pub mod paths;
 mod reasons;
 pub mod requests;
+pub mod twins;
 mod unused_delete;
 pub mod unused_operations;
 

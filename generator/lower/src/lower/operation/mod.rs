@@ -19,3 +19,4 @@ pub mod query_values;
 pub mod repeated_object;
 pub mod request;
 pub mod shared_parameters;
+pub mod stated_arguments;

@@ -3,7 +3,9 @@
 use super::Entries;
 use crate::lower::attribute::address::is_within;
 use crate::mapping::{AttributeMapping, ResourceMapping};
-use crate::model::{AttributeMap, Operation, Resource};
+use crate::model::{Attribute, AttributeMap, Body, Operation, Resource};
+use std::cell::Cell;
+use tfsdk_conventions::placeholder;
 
 /// The order in which entries apply. Members precede their object, because their addresses have its old name, and
 /// a rename follows the entry that frees the new name. An entry under a new name, which is all that a running provider
@@ -69,11 +71,70 @@ pub fn follow(resource: &mut Resource, resource_entry: &ResourceMapping) {
     {
         follow_call(operation, resource_entry);
     }
+    let renamed = |name: &str| followed(name, resource_entry);
+    let has_step = |one: &Attribute| {
+        placeholder::in_pointer(&one.wire)
+            .chain(placeholder::in_pointer(&one.sent_at))
+            .next()
+            .is_some()
+    };
+    // A change would copy attributes that are shared.
+    if resource.attributes.values().any(has_step) {
+        for attribute in resource.attributes.values_mut().filter(|one| has_step(one)) {
+            attribute.wire = with_placeholders(&attribute.wire, "/", &renamed);
+            attribute.sent_at = with_placeholders(&attribute.sent_at, "/", &renamed);
+        }
+    }
+}
+
+/// A copy of the entry whose bodies and `where` have the names before `rename`; `None` if they have no other.
+pub fn with_former_names(resource_entry: &ResourceMapping) -> Option<ResourceMapping> {
+    let renames = resource_entry.attributes.iter();
+    let renames = renames.filter(|(_, entry)| entry.rename.is_some());
+    let renames = renames.map(|(old, _)| (followed(old, resource_entry), old));
+    let renames =
+        Vec::from_iter(renames.filter(|(new, _)| has_new_name(new, &resource_entry.attributes)));
+    renames.first()?;
+    let has_changed = Cell::new(false);
+    let former = |name: &str| {
+        let found = renames.iter().filter(|(new, _)| is_within(name, new));
+        let found = found.max_by_key(|(new, _)| new.len());
+        has_changed.set(has_changed.get() || found.is_some());
+        found.map_or(name.to_owned(), |(new, old)| {
+            format!("{old}{}", &name[new.len()..])
+        })
+    };
+    let mut respelled = resource_entry.clone();
+    for call in respelled.calls_mut() {
+        call.same.values_mut().for_each(|name| *name = former(name));
+        match &mut call.body {
+            Some(Body::Only(names)) => names.iter_mut().for_each(|name| *name = former(name)),
+            Some(Body::Fixed(text)) => *text = with_placeholders(text, "\"", &former),
+            _ => {}
+        }
+    }
+    has_changed.get().then_some(respelled)
+}
+
+/// `text` with `renamed` applied to each placeholder between two `separator`s.
+fn with_placeholders(text: &str, separator: &str, renamed: &dyn Fn(&str) -> String) -> String {
+    let parts = text
+        .split(separator)
+        .map(|part| match placeholder::address(part) {
+            Some(name) => format!("{{{}}}", renamed(name)),
+            None => part.to_owned(),
+        });
+    Vec::from_iter(parts).join(separator)
 }
 
 /// Updates the attribute names in one request.
 pub fn follow_call(operation: &mut Operation, resource_entry: &ResourceMapping) {
-    operation.rename_attributes(&|name| followed(name, resource_entry));
+    let renamed = |name: &str| followed(name, resource_entry);
+    operation.rename_attributes(&renamed);
+    let among = std::mem::take(&mut operation.among).into_iter();
+    operation.among = among
+        .map(|(path, name)| (with_placeholders(&path, "/", &renamed), name))
+        .collect();
 }
 
 /// The address before `rename` of the attribute `name`, which may be its old or its new address.

@@ -45,11 +45,11 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     {
         attribute.keep_when_removed();
     }
+    // An attribute that was already lowered as computed has the right plan.
+    let is_inferred = attribute.presence == Presence::Computed;
     if entry.presence == Some(Presence::Computed) {
         make_computed(attribute);
     }
-    // An undocumented attribute was already lowered as computed, with the right plan.
-    let is_inferred = entry.is_undocumented() && attribute.presence == Presence::Computed;
     if let Some(presence) = entry
         .presence
         .filter(|one| !(is_inferred && *one == Presence::Computed))

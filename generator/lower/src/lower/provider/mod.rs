@@ -3,6 +3,7 @@
 pub mod authentication;
 pub mod block;
 pub mod connection;
+pub mod credential_parameters;
 pub mod default_values;
 pub mod extensions;
 pub mod name;

@@ -36,11 +36,13 @@ fn replacements<'a>(call: &'a str, operation: &'a Operation) -> Option<Vec<(&'a 
         .filter(|(own, stated)| own != stated);
     pairs
         .map(|(own, stated)| {
-            let parameter = own
-                .strip_prefix('{')?
-                .strip_suffix('}')
-                .filter(|name| !name.contains('{'))?;
-            let is_constant = !stated.is_empty() && !stated.contains(['{', '}', '?', '#']);
+            let (before, rest) = own.split_once('{')?;
+            let (parameter, after) = rest.split_once('}').filter(|_| !rest.contains('{'))?;
+            let stated = stated.strip_prefix(before)?.strip_suffix(after)?;
+            let is_constant = before.is_empty()
+                && after.is_empty()
+                && !stated.is_empty()
+                && !stated.contains(['{', '}', '?', '#']);
             (is_constant || placeholder::address(stated).is_some()).then_some((parameter, stated))
         })
         .collect()

@@ -1,7 +1,7 @@
 //! Lowers association resources, which link two objects by requests without a body, such as `PUT` and `DELETE
 //! /teams/{team}/members/{user}`. Their only attributes are parameters.
 
-use crate::diagnostic::Sink;
+use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, id_names};
 use crate::lower::body::list_response;
 use crate::lower::context::{Context, Subject};
@@ -10,19 +10,22 @@ use crate::lower::identity::list_match;
 use crate::lower::identity::path_parameters::Paths;
 use crate::lower::lifecycle::{self, destroy, hooks};
 use crate::lower::operation::arguments::Parameters;
-use crate::lower::operation::{pagination, request};
+use crate::lower::operation::{pagination, request, stated_arguments};
 use crate::lower::overrides::inapplicable;
 use crate::lower::overrides::rules::Owner;
 use crate::lower::schema::description;
 use crate::mapping::ResourceMapping;
 use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Operations, Resource};
-use crate::openapi::{self, Schema};
+use crate::openapi::{self, Api, Schema};
+use crate::source::Position;
 use std::collections::BTreeMap;
 
 /// Appended to the description of an association without a read.
 const UNREAD: &str = "The API cannot read this resource, so Terraform does not detect its removal \
                       outside of Terraform.";
+
+const NO_KEYS: &str = "its path has no parameters, so there is nothing to configure";
 
 /// Builds the association resource.
 pub fn lower(
@@ -79,16 +82,15 @@ fn bind(
         marked: None,
     };
     let identity = paths.bind(&mut attributes, sink);
-    if attributes.is_empty() {
-        return Err("its path has no parameters, so there is nothing to configure".to_owned());
+    let is_in_query = attributes.is_empty() || stated_arguments::are_compared(subject, &attributes);
+    if attributes.is_empty() && subject.user_entry().is_none() {
+        return Err(NO_KEYS.to_owned());
     }
     let bound = &identity.bound;
     let lowered = |call, entry| request::lower(context.api, context.servers, call, bound, entry);
     let read = match get {
         Some(get) => Some(lowered(get, subject.step(|entry| &entry.read))),
-        None => {
-            list.and_then(|list| in_list(context, (list, delete), entry, &attributes, bound, sink))
-        }
+        None => list.and_then(|list| in_list(context, (list, delete), entry, bound)),
     };
     let mut reasons = proposal.reasons.clone();
     match &read {
@@ -120,7 +122,68 @@ fn bind(
     parameters.report(&Vec::from_iter(all.into_iter().flatten()), sink);
     let steps = [Some(create), get.or(list), None, Some(delete)];
     parameters.bind_all(steps, &mut resource, sink);
+    if stated_arguments::add(subject, create, &mut resource.attributes) || is_in_query {
+        add_keys(subject, &mut resource, sink);
+    }
+    if resource.attributes.is_empty() {
+        return Err(NO_KEYS.to_owned());
+    }
+    if let Some(list) = list.filter(|_| get.is_none()) {
+        check_where(subject, list, &mut resource, sink);
+    }
     Ok(resource)
+}
+
+/// Makes the keys outside the path a part of the import ID. Warns of those that the create does not send.
+fn add_keys(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
+    let operations = &resource.operations;
+    let keys = stated_arguments::keys_of_link(operations, &mut resource.attributes);
+    resource.import.retain(|name| !keys.contains(name));
+    let is_sent = |name: &&String| operations.create.inputs().any(|own| own == *name);
+    let compared = operations.read.iter().flat_map(|read| read.among.values());
+    let unsent = compared.filter(|name| !is_sent(name) && resource.attributes.contains_key(*name));
+    for (name, entry) in unsent.zip(subject.entry.into_iter().cycle()) {
+        let call = operations.create.call();
+        let message = format!("`{call}` does not send `{name}`, which identifies the link");
+        let help = format!(
+            "under `create`, name the parameter that takes it: `query: {{PARAMETER: \"{{{name}}}\"}}`"
+        );
+        let warning = Diagnostic::warning(Code::IdUntold, message).at(&entry.position, "");
+        sink.push(warning.help(help));
+    }
+    resource.import.splice(0..0, keys);
+}
+
+/// Validates the mapping's `where`, which may name the attributes of any parameters.
+fn check_where(
+    subject: Subject<'_>,
+    list: &openapi::Operation,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) -> Option<()> {
+    let entry = subject.step(|entry| &entry.read);
+    let entry = entry.filter(|entry| !entry.same.is_empty())?;
+    let (_, element) = elements(subject.context.api, list, subject.entry)?;
+    let element = infer::flat(subject.context.api, &element);
+    let same = list_match::mapped_pairs((entry, false), &element, &resource.attributes, sink);
+    let attributes = &resource.attributes;
+    resource
+        .import
+        .retain(|name| attributes.find(name).is_some());
+    resource.operations.read.as_mut()?.among = same;
+    Some(())
+}
+
+/// The pointer to the array in the response of `list`, and the schema of its elements.
+fn elements(
+    api: &Api,
+    list: &openapi::Operation,
+    entry: Option<&ResourceMapping>,
+) -> Option<(String, Position)> {
+    let read = entry.and_then(|entry| entry.read.as_ref());
+    let own_list = entry.and_then(|entry| entry.list.as_ref());
+    let unwrapped = read.filter(|read| read.unwrap.is_some()).or(own_list);
+    list_response::elements(api, list, unwrapped)
 }
 
 /// A read that searches a list for the association, if the list's elements identify it.
@@ -128,19 +191,15 @@ fn in_list(
     context: Context<'_>,
     (list, delete): (&openapi::Operation, &openapi::Operation),
     entry: Option<&ResourceMapping>,
-    attributes: &AttributeMap,
     bound: &BTreeMap<String, String>,
-    sink: &mut Sink,
 ) -> Option<crate::model::Operation> {
     let Context { api, servers, .. } = context;
     let resource = entry;
     let entry = entry.and_then(|entry| entry.read.as_ref());
-    let own_list = resource.and_then(|entry| entry.list.as_ref());
-    let unwrapped = entry.filter(|entry| entry.unwrap.is_some()).or(own_list);
-    let (pointer, element) = list_response::elements(api, list, unwrapped)?;
+    let (pointer, element) = elements(api, list, resource)?;
     let element = infer::flat(api, &element);
     let same = match entry.filter(|entry| !entry.same.is_empty()) {
-        Some(entry) => list_match::mapped_pairs((entry, false), &element, attributes, sink),
+        Some(entry) => entry.same.clone(),
         None => {
             let parameters = infer::parameters(&delete.path);
             let last = parameters.last()?;

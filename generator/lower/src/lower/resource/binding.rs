@@ -14,7 +14,7 @@ use crate::lower::lifecycle::{destroy, then, update};
 use crate::lower::operation::arguments::{self, Parameters};
 use crate::lower::operation::bodies::{Bodies, RequestBody};
 use crate::lower::operation::crud::Crud;
-use crate::lower::operation::{pagination, request};
+use crate::lower::operation::{pagination, request, stated_arguments};
 use crate::mapping::OperationMapping;
 use crate::model::{self, AttributeMap, Body, OnDestroy, Operations, Presence, Reason, Resource};
 use crate::openapi::{Method, Operation};
@@ -53,14 +53,17 @@ impl<'a> Binder<'a> {
             list: None,
             then: Vec::new(),
         };
-        if let (Some(read), Some(reason)) =
-            (&mut operations.read, list_match::reason(&crud.reading))
-        {
-            self.match_in_list(read, &mut attributes, sink)?;
-            reasons.push(reason);
+        let compares_parameters = stated_arguments::are_compared(subject, &attributes);
+        if !compares_parameters {
+            self.match_in_list(&mut operations, &mut attributes, sink)?;
         }
+        reasons.extend(list_match::reason(&crud.reading));
         self.addressing().in_queries(&mut operations, &attributes);
         self.parameters(&mut operations, &mut attributes, sink);
+        stated_arguments::add(subject, crud.create, &mut attributes);
+        if compares_parameters {
+            self.match_in_list(&mut operations, &mut attributes, sink)?;
+        }
         request::describe_bytes(&operations, &mut attributes);
         undescribed::add_undescribed(
             shapes.create.as_deref(),
@@ -159,11 +162,14 @@ impl<'a> Binder<'a> {
 
     fn match_in_list(
         &self,
-        read: &mut model::Operation,
+        operations: &mut Operations,
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) -> Result<(), String> {
         let (subject, reading) = (self.subject, &self.crud.reading);
+        let (Some(read), Some(_)) = (&mut operations.read, &reading.listed) else {
+            return Ok(());
+        };
         pagination::of_lookup(subject.context.api, reading.call, subject.entry, read);
         let entry = subject.step(|entry| &entry.read);
         let (element, bound) = (&self.bodies.object, &self.identity.bound);

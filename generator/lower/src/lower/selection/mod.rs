@@ -7,6 +7,7 @@ pub mod entities;
 pub mod extent;
 pub mod mapped_resources;
 pub mod opt_in;
+pub mod singleton;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal};
@@ -69,6 +70,7 @@ pub fn select(
             bare_list::make_singleton(api, proposal, resource);
         }
         replace_operations(api, proposal, resource, decided, sink);
+        singleton::settle(api, proposal, resource);
         constants::inherit(api, proposal, resource, decided);
         refuse_deleting_then(api, proposal, resource, sink);
         for step in &resource.skip {

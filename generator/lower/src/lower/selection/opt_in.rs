@@ -6,7 +6,7 @@ use crate::lower::previous::Pinned;
 use crate::lower::reference::{lookup, operation_index};
 use crate::lower::released::former_names;
 use crate::mapping::version::Rule;
-use crate::mapping::{Extent, Mapping};
+use crate::mapping::{Extent, Lookups, Mapping};
 use crate::model::Provider;
 use crate::naming;
 use crate::openapi::{Api, Shape};
@@ -15,11 +15,17 @@ use std::collections::BTreeSet;
 /// Turns reads that return a wrapped collection into list operations, unless the mapping lists them or the previous
 /// model has them as singular data sources.
 pub fn find_lists(api: &Api, mapping: &Mapping, pinned: &Pinned, proposals: &mut [Proposal]) {
-    for proposal in proposals
-        .iter_mut()
-        .filter(|_| mapping.follows(Rule::ChosenDataSources))
-    {
-        if !pinned.was_single(proposal.read) && !mapping.resources.contains_key(&proposal.name) {
+    for proposal in proposals {
+        let is_list = match mapping.resources.get(&proposal.name) {
+            None => mapping.follows(Rule::ChosenDataSources),
+            // Only a list has objects to look up.
+            Some(entry) => {
+                matches!(entry.data_sources.one, Lookups::By(_))
+                    && entry.calls().next().is_none()
+                    && mapping.generate.data_sources != Extent::Listed
+            }
+        };
+        if is_list && !pinned.was_single(proposal.read) {
             catalogues::as_list(api, proposal);
         }
     }

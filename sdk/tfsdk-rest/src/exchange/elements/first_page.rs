@@ -33,10 +33,11 @@ impl Elements<'_> {
             found = self.probe(&with(&self.base, walk.first())).await?;
         }
         // Without a page number, some APIs respond in another, unpaginated shape.
-        let Some(Ok((_, mut elements))) = found.map(|page| self.parse(&page)) else {
+        let Some(Ok((json, mut items))) = found.map(|page| self.parse(&page)) else {
             return Ok(());
         };
-        self.walk.prepend(&mut elements);
+        self.walk.prepend(&mut items);
+        let mut elements = self.paged_in(&json).elements(items);
         elements.extend(&mut self.page);
         (self.page, self.index) = (elements.into_iter(), 0);
         Ok(())

@@ -1,6 +1,7 @@
 //! Iterates over the elements of a paginated list. It holds at most two pages.
 
 mod first_page;
+mod groups;
 mod position;
 
 pub(crate) use position::Position;
@@ -11,6 +12,7 @@ use crate::failure::Failure;
 use crate::value::pointer;
 use crate::wire::request::{Content, Request};
 use crate::wire::response::{Next, Response, Walk, reports_error, sign_of_more, unwrap};
+use groups::Paged;
 use std::fmt::Display;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -23,6 +25,8 @@ pub(crate) struct Elements<'a> {
     base: Request,
     next: Option<Request>,
     walk: Walk,
+    /// Known after the first page.
+    paged: Option<Paged>,
     page: std::vec::IntoIter<Json>,
     /// The index of the next element in its page.
     index: u64,
@@ -66,6 +70,7 @@ impl<'a> Elements<'a> {
         let mut base = exchange.request(operation, arguments, Some(content))?;
         // A list request is safe to retry, whatever its method.
         base.repeatable = true;
+        base.keyed.step_through_all();
         let walk = Walk::new(operation.pages);
         let base = with(&base, walk.size());
         Ok(Self::at(exchange, operation, base, walk))
@@ -83,6 +88,7 @@ impl<'a> Elements<'a> {
             next: Some(with(&base, walk.first())),
             base,
             walk,
+            paged: None,
             page: Vec::new().into_iter(),
             index: 0,
             returned_count: 0,
@@ -219,8 +225,15 @@ impl<'a> Elements<'a> {
         }
         self.may_have_page_zero = self.walk.may_have_page_zero();
         self.index = 0;
-        self.page = elements.into_iter();
+        let paged = self.paged_in(&json);
+        self.paged = Some(paged);
+        self.page = paged.elements(elements).into_iter();
         Ok(None)
+    }
+
+    fn paged_in(&self, page: &Json) -> Paged {
+        let of_first = || Paged::of(page, self.operation.unwraps);
+        self.paged.unwrap_or_else(of_first)
     }
 
     /// After a full page, a 400 may be a limit on the depth of paging, and so is not an end.
@@ -230,7 +243,7 @@ impl<'a> Elements<'a> {
             || self.walk.is_probing() && (is_out_of_range(response) || is_blank)
     }
 
-    /// Splits a page into its envelope and its elements.
+    /// Splits a page into its envelope and its elements, or their groups.
     fn parse(&self, accepted: &Accepted) -> Result<(Json, Vec<Json>), Failure> {
         if accepted.response.status == 204 {
             return Ok((Json::Null, Vec::new()));
@@ -244,10 +257,15 @@ impl<'a> Elements<'a> {
             )));
         };
         crate::value::entries::as_list(&mut json, self.operation);
-        if array(&json, self.operation, accepted)?.is_empty() && reports_error(&json) {
+        let grouped = self.paged_in(&json).items(&json, self.operation.unwraps);
+        let is_empty = match &grouped {
+            Some(items) if !items.is_empty() || json.as_array().is_some() => items.is_empty(),
+            _ => array(&json, self.operation, accepted)?.is_empty(),
+        };
+        if is_empty && reports_error(&json) {
             return Err(self.exchange.error_in_success(accepted, "a list"));
         }
-        let elements = take_elements(&mut json, self.operation);
+        let elements = grouped.unwrap_or_else(|| take_elements(&mut json, self.operation));
         Ok((json, elements))
     }
 

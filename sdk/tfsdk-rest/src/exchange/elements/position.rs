@@ -1,6 +1,6 @@
 //! Reads a list page by page, across the RPCs that share it.
 
-use super::Elements;
+use super::{Elements, Paged};
 use crate::declaration::Operation;
 use crate::exchange::Exchange;
 use crate::wire::request::Request;
@@ -14,6 +14,7 @@ pub(crate) struct Position {
     base: Request,
     next: Request,
     walk: Walk,
+    paged: Option<Paged>,
 }
 
 impl Elements<'_> {
@@ -24,6 +25,7 @@ impl Elements<'_> {
             base: self.base,
             next: self.next?,
             walk: self.walk,
+            paged: self.paged,
         })
     }
 }
@@ -35,7 +37,7 @@ impl Position {
         exchange: &Exchange<'_>,
     ) -> Option<(Vec<Json>, Option<Self>)> {
         let mut elements = Elements::at(exchange, self.operation, self.base, self.walk);
-        elements.next = None;
+        (elements.next, elements.paged) = (None, self.paged);
         if elements.read_page(&self.next).await.ok()?.is_some() {
             return Some((Vec::new(), None));
         }

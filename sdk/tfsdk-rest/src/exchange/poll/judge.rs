@@ -74,13 +74,13 @@ fn text_of(json: &Json) -> Option<String> {
     }
 }
 
-/// The values at `place`: a JSON pointer, or a dotted path in which `*` is every element or member.
+/// The values at `place`: a JSON pointer or a dotted path, in which `*` is every element or member.
 pub(crate) fn at<'a>(json: &'a Json, place: &str) -> Vec<&'a Json> {
     if place.is_empty() {
         return Vec::new();
     }
     if place.starts_with('/') {
-        return json.pointer(place).into_iter().collect();
+        return crate::value::selection::each(json, place);
     }
     let mut found = vec![json];
     for name in place.split('.') {

@@ -11,6 +11,7 @@ mod origin;
 mod other_type;
 mod response;
 mod send;
+mod singleton;
 
 use super::RestResource;
 use super::settle::{Enforced, Written};
@@ -74,6 +75,11 @@ impl RestResource {
         let known = Known::nothing().config(request.config).plan(request.plan);
         let exchange = self.exchange(self.client()?, request.context, known);
         let _locks = self.lock(request.context, &[request.plan]).await?;
+        let completed = Box::pin(self.with_ids_from_read(&exchange, request.plan)).await?;
+        let request = CreateRequest {
+            plan: completed.as_ref().unwrap_or(request.plan),
+            ..request
+        };
         let content = Content::create(request.config, request.plan);
         let decision = &self.decision(content);
         self.remember_endpoint();

@@ -10,7 +10,7 @@ use crate::value::{
     View, declared, equal, from_text, look_up, member, nothing, planned_at, pointer, put, put_into,
 };
 use crate::wire::location::{self, last_segment};
-use crate::wire::request::parameter_attribute;
+use crate::wire::request::{parameter_attribute, path};
 use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -118,12 +118,26 @@ impl RestResource {
                     Err(_) => single_word(&accepted.response.body).filter(|_| at.is_empty()),
                 };
                 if let Some(told) = told {
-                    let evidence = self.evidence().filter(|id| !id.attribute.returned);
-                    let in_link = evidence.and_then(|id| id.id_in(&told));
+                    let in_link = self.id_in_link(at, &told);
                     self.fill_own_id(object, &in_link.unwrap_or(told), plan);
                 }
             }
         }
+    }
+
+    /// The id in `text`, the value at `at` in the response. `None` if it is no link, or if ids are links themselves.
+    fn id_in_link(&self, at: &str, text: &str) -> Option<String> {
+        const LINKS: [&str; 5] = ["href", "link", "path", "uri", "url"];
+        let id = declared(self.declaration.attributes, self.identity().pop()?)?;
+        let evidence = self.evidence();
+        let in_path = evidence.as_ref().and_then(|evidence| evidence.id_in(text));
+        let is_own_place = pointer::of(at).ends_with(&pointer::of_attribute(id));
+        if is_own_place {
+            return in_path.filter(|_| !id.returned);
+        }
+        let takes_links = LINKS.iter().any(|word| id.name.ends_with(word))
+            || self.item_path().is_some_and(|path| path.contains("+}"));
+        in_path.or_else(|| last_segment(text).filter(|_| path::is_link(text) && !takes_links))
     }
 
     /// Adds to `object` the values that only the create returns, such as a secret key. Also searches the envelope.

@@ -5,14 +5,14 @@
 
 use super::progress::Progress;
 use crate::convergence::Carried;
-use crate::declaration::{Body, Presence, Sent};
+use crate::declaration::{Body, Kind, Presence, Sent};
 use crate::exchange::ledger::Entry;
 use crate::exchange::{check_types, warn_of_misfits};
 use crate::failure::{Failure, Observation, Trait};
 use crate::resource::RestResource;
 use crate::resource::settle::{Written, plan_or_prior};
 use crate::resource::write::Write;
-use crate::value::{declared, member, put};
+use crate::value::{declared, elements, is_zero, member, put};
 use crate::wire::request::{Content, Phase, is_merge_patch, kind};
 use crate::wire::response::Decoded;
 use std::collections::BTreeSet;
@@ -125,11 +125,13 @@ impl RestResource {
                     && member(&returned.value, one.name).is_null()
             })
         };
-        if returned
-            .as_ref()
-            .is_some_and(|one| one.lacks.is_empty() && !blanks_parent(one))
-            || self.declaration.binding.read.is_none()
-        {
+        let object = Kind::Object(self.declaration.attributes);
+        let is_like_read = |returned: &Decoded| {
+            returned.lacks.is_empty()
+                && !blanks_parent(returned)
+                && !fills_in_computed(&object, written.content.plan, &returned.value)
+        };
+        if returned.as_ref().is_some_and(is_like_read) || self.declaration.binding.read.is_none() {
             return Ok(returned);
         }
         match (self.fetch(exchange, known).await?, has_written) {
@@ -215,5 +217,27 @@ impl RestResource {
             is_partial: matches!(body, Body::Changed | Body::JsonPatch),
             has_only_changes: body == Body::Echo || update.is_some_and(is_merge_patch),
         }
+    }
+}
+
+/// Whether `returned` has a computed value that is planned as null. The last read lacked it, so only writes may return it.
+fn fills_in_computed(kind: &Kind, planned: &Value, returned: &Value) -> bool {
+    match (kind, planned) {
+        (Kind::Object(attributes), Value::Object(_)) => attributes.iter().any(|attribute| {
+            let [planned, returned] =
+                [planned, returned].map(|object| member(object, attribute.name));
+            match planned.is_null() {
+                true => attribute.may_be_computed() && attribute.returned && !is_zero(returned),
+                false => fills_in_computed(&attribute.kind, planned, returned),
+            }
+        }),
+        (Kind::Map(value), Value::Map(entries)) => entries
+            .iter()
+            .any(|(key, planned)| fills_in_computed(value, planned, member(returned, key))),
+        (Kind::List(element) | Kind::Set(element), _) => {
+            let mut pairs = elements(planned).iter().zip(elements(returned));
+            pairs.any(|(planned, returned)| fills_in_computed(element, planned, returned))
+        }
+        _ => false,
     }
 }

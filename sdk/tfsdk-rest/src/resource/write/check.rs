@@ -237,6 +237,7 @@ impl RestResource {
                 let is_imported = record.was_imported();
                 // The plan has found that a create-only value does not really change, and cannot see a write-only one.
                 chain.iter().any(|one| one.replaces || one.write_only)
+                    || self.is_option_of_create(chain)
                     || step.wanted.is_null() && is_zero(step.prior)
                     || !record.created && step.prior.is_null() && is_unread(chain)
                     || is_imported && convergence::is_unread(attribute, step.prior, step.wanted)
@@ -248,6 +249,24 @@ impl RestResource {
             false
         });
         found
+    }
+
+    /// Whether it only says how to create the object, so that a later change means nothing: no update takes it, no read
+    /// shows it, and it is no secret. Such an argument replaces the object unless the mapping says otherwise.
+    fn is_option_of_create(&self, chain: &[&Attribute]) -> bool {
+        let Some(attribute) = chain.last() else {
+            return false;
+        };
+        let create = self.declaration.binding.create.iter();
+        let mut in_query = create.flat_map(|create| create.query);
+        let is_only_created = chain.iter().any(|one| one.sent == Sent::OnCreate)
+            || in_query.any(|(_, argument)| argument.source() == Some(chain[0].name))
+            || (self.follow_ups(When::Create)).any(|then| self.takes(then, chain, Phase::Update));
+        is_only_created
+            && is_unread(chain)
+            && !self.can_update(chain)
+            && !chain.iter().any(|one| may_be_secret(one))
+            && !attribute.kind.has(may_be_secret)
     }
 
     /// False for the identity, for sets with their own requests, and for arguments that only the provider uses: in

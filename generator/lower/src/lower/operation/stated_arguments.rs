@@ -1,0 +1,135 @@
+//! Adds an argument for each new name that the mapping puts into a parameter of the create, such as `target_id` in
+//! `query: {target_ids: "{target_id}"}`. A link may have its keys nowhere else.
+
+use super::parameter;
+use crate::infer;
+use crate::lower::attribute::address;
+use crate::lower::context::Subject;
+use crate::lower::overrides::renaming;
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Operations, Presence, Returned, Sent};
+use crate::openapi::{Location, Operation};
+use tfsdk_conventions::placeholder;
+
+/// Whether the read's `where` names an attribute that only a parameter can supply.
+pub fn are_compared(subject: Subject<'_>, attributes: &AttributeMap) -> bool {
+    let read = subject.step(|entry| &entry.read);
+    let mut names = read.into_iter().flat_map(|read| read.same.values());
+    names.any(|name| is_new(subject, attributes, name))
+}
+
+fn is_new(subject: Subject<'_>, attributes: &AttributeMap, name: &str) -> bool {
+    let Some(entry) = subject.entry else {
+        return false;
+    };
+    let name = renaming::original(entry, attributes, name);
+    let is_extra = entry.attributes.get(name).is_some_and(|one| one.extra);
+    !name.contains('.') && !attributes.contains_key(name) && !is_extra
+}
+
+/// Adds the arguments, and returns whether there were any.
+pub fn add(subject: Subject<'_>, create: &Operation, attributes: &mut AttributeMap) -> bool {
+    let Some(entry) = subject.step(|entry| &entry.create) else {
+        return false;
+    };
+    let count = attributes.len();
+    for (location, values) in [
+        (Location::Query, &entry.query),
+        (Location::Header, &entry.headers),
+        (Location::Cookie, &entry.cookies),
+    ] {
+        for (parameter, value) in values {
+            let name = placeholder::address(value);
+            // Any other name is a misspelled attribute.
+            let is_meant = |name: &&str| {
+                is_key(subject, name)
+                    || crate::naming::attribute(parameter).is_ok_and(|own| own == *name)
+            };
+            if let Some(name) = name
+                .filter(|name| is_new(subject, attributes, name))
+                .filter(is_meant)
+            {
+                let argument = argument(subject, create, (location, parameter), name);
+                attributes.insert(name.to_owned(), argument);
+            }
+        }
+    }
+    attributes.len() > count
+}
+
+/// Whether the read or the delete of the entry names it too.
+fn is_key(subject: Subject<'_>, name: &str) -> bool {
+    let steps = [
+        subject.step(|entry| &entry.read),
+        subject.step(|entry| &entry.delete),
+    ];
+    steps.into_iter().flatten().any(|step| {
+        step.placeholders().any(|own| own == name) || step.same.values().any(|own| own == name)
+    })
+}
+
+fn argument(
+    subject: Subject<'_>,
+    create: &Operation,
+    (location, parameter): (Location, &str),
+    name: &str,
+) -> Attribute {
+    let declared = create.parameter_in(location, parameter);
+    let is_key = is_key(subject, name);
+    let presence = match is_key || declared.is_some_and(|one| one.required) {
+        true => Presence::Required,
+        false => Presence::Optional,
+    };
+    let because = format!(
+        "the mapping sends it as `{parameter}` of `{}`",
+        create.call()
+    );
+    let reason = Fact::MappedParameter.because(because);
+    let mut attribute = match declared {
+        Some(declared) => parameter::attribute(subject.context.api, declared, name, presence, None),
+        None => Attribute {
+            presence,
+            sent: Sent::Never,
+            returned: Returned::Never,
+            ..Attribute::default()
+        },
+    };
+    // A key is one element of a parameter that takes several.
+    if let Kind::List(element) | Kind::Set(element) = &attribute.kind
+        && is_key
+        && address::is_scalar(element)
+    {
+        attribute.kind = Kind::clone(element);
+        attribute.validators.clear();
+    }
+    attribute.wire = name.to_owned();
+    attribute.replaces = true;
+    attribute.reasons.push(reason);
+    attribute
+}
+
+/// The required arguments of a link that its create and its delete both send, or that its read compares.
+pub fn keys_of_link(operations: &Operations, attributes: &mut AttributeMap) -> Vec<String> {
+    let compared = operations.read.iter().flat_map(|read| read.among.values());
+    let deleted = operations.delete.iter().flat_map(|delete| delete.inputs());
+    let later = Vec::from_iter(compared.map(String::as_str).chain(deleted));
+    let mut keys = Vec::new();
+    for name in operations
+        .create
+        .inputs()
+        .filter(|name| later.contains(name))
+    {
+        let key = attributes.get_mut(name);
+        let key = key.filter(|key| key.presence == Presence::Required && !key.sensitive);
+        if let Some(key) = key.filter(|_| !keys.iter().any(|known| known == name)) {
+            key.replaces = true;
+            if address::is_scalar(&key.kind) {
+                key.reasons.push(infer::reason(
+                    "identity.link",
+                    "it names a side of the link",
+                ));
+                keys.push(name.to_owned());
+            }
+        }
+    }
+    keys
+}

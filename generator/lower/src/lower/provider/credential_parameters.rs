@@ -1,0 +1,45 @@
+//! Takes the parameters out of the operations that an `auth` entry of the mapping fills with a credential, so that they
+//! become no arguments of resources.
+
+use crate::mapping::{Carrier, Mapping};
+use crate::model::{Argument, KeyLocation, Provider};
+use crate::openapi::{Api, Location};
+
+/// A parameter stays if the mapping lists it under `parameters`, or a resource of the `locked` model has an argument for it.
+pub fn withdraw(api: &mut Api, mapping: &Mapping, locked: Option<&Provider>) {
+    let entries = mapping.provider.auth.iter();
+    for (key, _) in entries.filter(|(_, entry)| entry.scheme.is_none() && !entry.ignore) {
+        let Some(Carrier::Named(place, name)) = mapping.provider.carrier(key) else {
+            continue;
+        };
+        if is_listed(mapping, name) || locked.is_some_and(|model| has_argument(model, name)) {
+            continue;
+        }
+        let location = match place {
+            KeyLocation::Header => Location::Header,
+            KeyLocation::Query => Location::Query,
+            KeyLocation::Cookie => Location::Cookie,
+        };
+        for operation in &mut api.operations {
+            operation.parameters.retain(|parameter| {
+                parameter.location != location || !parameter.name.eq_ignore_ascii_case(name)
+            });
+        }
+    }
+}
+
+fn is_listed(mapping: &Mapping, name: &str) -> bool {
+    let of_entries = mapping.resources.values().flat_map(|one| &one.parameters);
+    let mut listed = of_entries.chain(&mapping.parameters);
+    listed.any(|one| one.value.eq_ignore_ascii_case(name))
+}
+
+fn has_argument(model: &Provider, name: &str) -> bool {
+    let resources = model.resources.values();
+    let calls = resources.flat_map(|one| one.operations.steps().into_iter().flatten());
+    let mut all =
+        calls.flat_map(|call| call.query.iter().chain(&call.headers).chain(&call.cookies));
+    all.any(|(own, argument): (&String, &Argument)| {
+        own.eq_ignore_ascii_case(name) && argument.attribute().is_some()
+    })
+}
