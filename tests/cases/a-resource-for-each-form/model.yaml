@@ -1,10 +1,3 @@
-# warning[G200]: `data_sources` has no effect: `plant` is the same without it
-#  --> mapping.yaml:4:5
-#   |
-# 4 |     data_sources: {one: {by: [id, title]}}
-#   |     ^^^^^^^^^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain data_sources`
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -1,10 +1,3 @@
-# warning[G200]: `ignore` has no effect: `bed` is the same without it
-#  --> mapping.yaml:5:21
-#   |
-# 5 |       stone_count: {ignore: false}
-#   |                     ^^^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain ignore`
 name: garden
 registry: acme/garden
 version: 0.1.0

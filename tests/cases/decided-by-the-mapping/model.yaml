@@ -1,17 +1,3 @@
-# warning[G200]: `optional` has no effect: `bed` is the same without it
-#  --> mapping.yaml:8:30
-#   |
-# 8 |       remark: {rename: note, optional: true}
-#   |                              ^^^^^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain optional`
-# warning[G200]: `optional` has no effect: `bed` is the same without it
-#  --> mapping.yaml:9:48
-#   |
-# 9 |       pin: {write_only: true, sensitive: true, optional: true}
-#   |                                                ^^^^^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain optional`
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -1,10 +1,3 @@
-# warning[G200]: `unwrap` has no effect: `bed` is the same without it
-#  --> mapping.yaml:5:12
-#   |
-# 5 |     read: {unwrap: /inner/found}
-#   |            ^^^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain unwrap`
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -1,17 +1,3 @@
-# warning[G200]: `ignore` has no effect: `pond` is the same without it
-#  --> mapping.yaml:5:19
-#   |
-# 5 |       tags.name: {ignore: false}
-#   |                   ^^^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain ignore`
-# warning[G200]: `ignore` has no effect: `pond` is the same without it
-#  --> mapping.yaml:6:28
-#   |
-# 6 |       project.project_id: {ignore: false}
-#   |                            ^^^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain ignore`
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -1,10 +1,3 @@
-# warning[G200]: `default` has no effect: `pond` is the same without it
-#  --> mapping.yaml:5:12
-#   |
-# 5 |       id: {default: server}
-#   |            ^^^^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain default`
 name: garden
 registry: acme/garden
 version: 0.1.0

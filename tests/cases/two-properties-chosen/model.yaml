@@ -1,10 +1,3 @@
-# warning[G200]: `from` has no effect: `bed` is the same without it
-#  --> mapping.yaml:4:20
-#   |
-# 4 |       watered_at: {from: wateredAt}
-#   |                    ^^^^
-#   |
-#   = help: remove it, or see where it applies with `gen explain from`
 name: garden
 registry: acme/garden
 version: 0.1.0

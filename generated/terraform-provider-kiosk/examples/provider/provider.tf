@@ -7,4 +7,12 @@ terraform {
   }
 }
 
-provider "kiosk" {}
+variable "kiosk_stand_code" {
+  description = "The examples need this, or KIOSK_STAND in the environment."
+  type        = string
+  default     = null
+}
+
+provider "kiosk" {
+  stand_code = var.kiosk_stand_code
+}
