@@ -39,3 +39,45 @@ pub fn in_pointer(pointer: &str) -> impl Iterator<Item = &str> {
 pub fn has_others(template: &str) -> bool {
     template.contains("\"{*}\"")
 }
+
+/// What a request does to one object of a list. Its step in an address has a hyphen, which no attribute's name has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ElementEdit {
+    /// Adds it.
+    Add,
+    /// Updates it, and sends the members that change.
+    Patch,
+    /// Updates it, and sends all members.
+    Put,
+    /// Removes it.
+    Remove,
+}
+
+impl ElementEdit {
+    /// The step after the name of the list.
+    pub const fn step(self) -> &'static str {
+        match self {
+            Self::Add => "to-add",
+            Self::Patch => "to-patch",
+            Self::Put => "to-put",
+            Self::Remove => "to-remove",
+        }
+    }
+
+    /// The address of the object in `list`, or of its `member` unless that is empty: `pools.to-add.name`.
+    pub fn address(self, list: &str, member: &str) -> String {
+        match member {
+            "" => format!("{list}.{}", self.step()),
+            member => format!("{list}.{}.{member}", self.step()),
+        }
+    }
+
+    /// The list, the edit and the member of such an address.
+    pub fn parse(address: &str) -> Option<(&str, Self, &str)> {
+        let (list, rest) = address.split_once('.')?;
+        let (step, member) = rest.split_once('.').unwrap_or((rest, ""));
+        let mut all = [Self::Add, Self::Patch, Self::Put, Self::Remove].into_iter();
+        Some((list, all.find(|edit| edit.step() == step)?, member))
+    }
+}

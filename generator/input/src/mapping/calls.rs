@@ -18,7 +18,8 @@ macro_rules! walks {
                 let then = self.then.$iter().map(|one| &$($mutable)? one.operation);
                 let reads = self.parts.reads.$iter().map(|one| &$($mutable)? one.operation);
                 let members = self.parts.members.$values().flat_map(|set| {
-                    [&$($mutable)? set.add, &$($mutable)? set.remove].into_iter().chain(&$($mutable)? set.list)
+                    let edits = [&$($mutable)? set.add, &$($mutable)? set.remove].into_iter();
+                    edits.chain(&$($mutable)? set.list).chain(&$($mutable)? set.update)
                 });
                 steps.into_iter().flatten().chain(then).chain(reads).chain(members)
             }

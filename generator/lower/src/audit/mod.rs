@@ -8,6 +8,7 @@ mod arguments;
 mod certain;
 mod constraints;
 mod credentials;
+mod element_requests;
 mod envelopes;
 mod examples;
 mod finding;

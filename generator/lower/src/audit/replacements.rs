@@ -2,7 +2,7 @@
 
 use super::finding::listed;
 use super::subject::{Member, Subject, pointer};
-use super::{Finding, Kind, Repair};
+use super::{Finding, Kind, Repair, element_requests};
 use crate::fit::Role;
 use crate::fit::body::Body;
 use crate::lexicon::{has_phrase, writes};
@@ -139,12 +139,8 @@ fn own_operation(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding
         "a change of `{address}` replaces the object, although `{}` changes it in place",
         setter.call()
     );
-    Some(Finding::new(
-        Kind::UpdateUnused,
-        address,
-        &setter.position,
-        message,
-    ))
+    let finding = Finding::new(Kind::UpdateUnused, address, &setter.position, message);
+    Some(finding.repaired_by(element_requests::repairs(subject, argument, setter)))
 }
 
 /// The argument is about the request, and is no part of the object.

@@ -21,6 +21,15 @@ fn excuse_replacement(resource: &str, address: &str, findings: &mut Findings) {
     }
 }
 
+/// The same for the members of the list at `place`: a change of one replaces at most its element.
+fn excuse_members(place: &str, kind: &Kind, findings: &mut Findings) {
+    for (name, member) in kind.object().into_iter().flatten() {
+        let place = format!("{place}.{name}");
+        findings.excuse(&place, "replace");
+        excuse_members(&place, &member.kind, findings);
+    }
+}
+
 #[cfg(test)]
 mod tests;
 
@@ -115,6 +124,11 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     }
     for then in &resource.operations.then {
         operation::check(name, "then", &then.call, &resource.attributes, findings);
+        if let Some((list, _)) = then.edited_object()
+            && let Some(attribute) = resource.attributes.get(list)
+        {
+            excuse_members(&format!("{name}.{list}"), &attribute.kind, findings);
+        }
         // These attributes are updated by a further request, not by the update.
         if then.when.is_after_update() {
             for carried in then.carried().into_iter().chain(then.edited()) {

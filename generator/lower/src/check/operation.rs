@@ -4,7 +4,7 @@
 use super::findings::{Findings, type_words};
 use super::placeholder_path::{Unresolved, selected};
 use crate::model::{Argument, AttributeMap, Body, Kind, Operation, mentioned, set_of_element};
-use tfsdk_conventions::placeholder;
+use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 /// Adds to `findings` each reference of `operation` that does not resolve in `attributes`. `owner` is the type's name,
 /// and `key` the mapping key of the operation, such as `create`.
@@ -59,6 +59,11 @@ pub(super) fn check(
             }
         }
         Body::Fixed(text) => {
+            for name in
+                placeholder::in_template(text).filter(|one| ElementEdit::parse(one).is_some())
+            {
+                require_attribute((owner, key), &call, name, attributes, findings);
+            }
             for name in mentioned(text) {
                 if let Err(why) = selected(name, attributes) {
                     let what = format!("the body of `{call}` refers to `{{{name}}}`, {why}");
@@ -126,6 +131,16 @@ fn require_attribute(
     attributes: &AttributeMap,
     findings: &mut Findings,
 ) -> Option<Kind> {
+    if let Some((list, _, member)) = ElementEdit::parse(name) {
+        let address = format!("{list}.{member}");
+        let address = address.trim_end_matches('.');
+        let found = attributes.find(address).map(|one| one.kind.clone());
+        if found.is_none() {
+            let what = format!("`{call}` needs this attribute, but it is ignored or missing");
+            findings.add(&format!("{owner}.{address}"), "ignore", &what);
+        }
+        return found;
+    }
     if let Some(set) = set_of_element(name).and_then(|set| attributes.get(set))
         && let Kind::Set(element) | Kind::List(element) = &set.kind
     {

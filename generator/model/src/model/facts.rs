@@ -83,6 +83,10 @@ facts! {
     ReadOnlyProperties = "update.read_only",
     /// The explanation is a [`Poll`](super::Poll) as JSON.
     Polled = "wait.poll",
+    /// It is a member of a list whose objects have requests of their own, and a change of it replaces only its element.
+    ReplacesElement = "replace.element",
+    /// It identifies an object in such a list.
+    ElementKey = "identity.element",
     SentOnCreate = "sent.on_create",
     SentOnUpdate = "sent.on_update",
     Set = "collection.set",

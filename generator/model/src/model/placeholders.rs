@@ -1,7 +1,7 @@
 //! Lists and renames the attributes that an operation refers to in its path, parameters and body template.
 
 use super::{Argument, Body, Method, Operation, Told, Whole};
-use tfsdk_conventions::placeholder;
+use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 impl Operation {
     pub fn template(&self) -> Option<&str> {
@@ -47,6 +47,15 @@ impl Operation {
 
     /// Replaces each dotted attribute path in the operation by `renamed`.
     pub fn rename_attributes(&mut self, renamed: &dyn Fn(&str) -> String) {
+        let renamed = |address: &str| match ElementEdit::parse(address) {
+            Some((list, edit, "")) => edit.address(&renamed(list), ""),
+            Some((list, edit, member)) => {
+                let address = renamed(&format!("{list}.{member}"));
+                let (list, member) = address.split_once('.').unwrap_or((&address, ""));
+                edit.address(list, member)
+            }
+            None => renamed(address),
+        };
         let rename = |name: &mut String| *name = renamed(name);
         self.path_parameters.values_mut().for_each(rename);
         self.among.values_mut().for_each(rename);

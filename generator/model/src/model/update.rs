@@ -2,6 +2,7 @@
 
 use super::{Argument, Method, Operation};
 use serde::{Deserialize, Serialize};
+use tfsdk_conventions::placeholder::ElementEdit;
 
 /// What a request body holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,7 +107,13 @@ impl Then {
         }
     }
 
-    /// The set of which it adds or removes one element, through the placeholder `NAME.added` or `NAME.removed`.
+    /// The list of objects of which it adds, updates or removes one, through a placeholder such as `NAME.to-add`.
+    pub fn edited_object(&self) -> Option<(&str, ElementEdit)> {
+        let (list, edit, _) = self.call.inputs().find_map(ElementEdit::parse)?;
+        Some((list, edit))
+    }
+
+    /// The collection of which it changes one element: that list, or the set of `NAME.added` or `NAME.removed`.
     pub fn edited(&self) -> Option<&str> {
         let in_body = match &self.call.body {
             Body::Fixed(text) => text.as_str(),
@@ -126,10 +133,11 @@ impl Then {
     }
 }
 
-/// `NAME` of the placeholders `NAME.added` and `NAME.removed`.
+/// `NAME` of the placeholders `NAME.added` and `NAME.removed`, and of those for an object, such as `NAME.to-remove.id`.
 pub fn set_of_element(placeholder: &str) -> Option<&str> {
     let (name, edit) = placeholder.split_once('.')?;
-    matches!(edit, "added" | "removed").then_some(name)
+    (matches!(edit, "added" | "removed") || ElementEdit::parse(placeholder).is_some())
+        .then_some(name)
 }
 
 /// The dotted attribute paths in the placeholders of a body template.

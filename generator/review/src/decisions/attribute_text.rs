@@ -51,6 +51,11 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         if outer.iter().all(|object| object.sent == Sent::Always) {
             details.extend(sending(managed, address, attribute));
         }
+        if attribute.is(Fact::ElementKey) {
+            details.push("identifies the element".to_owned());
+        } else if attribute.is(Fact::ReplacesElement) {
+            details.push("replaces the element".to_owned());
+        }
         details.extend(attribute.validators.iter().filter_map(validator));
     }
     let is_read = managed.resource.operations.read.is_some();

@@ -9,6 +9,7 @@ use gen_model::model::{
 };
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
+use tfsdk_conventions::placeholder::ElementEdit;
 
 /// The most names in a row that repeats what the attributes' rows state.
 const MOST_NAMES: usize = 20;
@@ -214,7 +215,15 @@ fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
     );
     let occasion = match (then.supplied(), then.edited(), then.when) {
         ([_, ..], _, _) => format!("after each read, for {}", words(then.supplied())),
-        (_, Some(set), _) => format!("for single elements of {set}"),
+        (_, Some(set), _) => match then.edited_object().map(|(_, edit)| edit) {
+            None => format!("for single elements of {set}"),
+            Some(ElementEdit::Add) => format!("adds an element to {set}"),
+            Some(ElementEdit::Remove) => format!("removes an element from {set}"),
+            Some(ElementEdit::Patch) => {
+                format!("updates an element of {set}, with its changed members")
+            }
+            Some(_) => format!("updates an element of {set}, with all its members"),
+        },
         (_, _, When::Create) => "after the create".to_owned(),
         (_, _, When::Update) => "in an update".to_owned(),
         (_, _, When::Either) => "after the create, and in an update".to_owned(),

@@ -233,6 +233,7 @@ fn title(purpose: Purpose) -> String {
         Purpose::Then(When::Delete) => "after the delete",
         Purpose::Then(_) => "after the update, or instead of it",
         Purpose::Add(set) => return format!("add to {set}"),
+        Purpose::Change(list) => return format!("update in {list}"),
         Purpose::Remove(set) => return format!("remove from {set}"),
         Purpose::Read => "read",
         Purpose::FurtherRead(names) => return format!("read of {}", names.join(", ")),

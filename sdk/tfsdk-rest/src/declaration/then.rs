@@ -25,6 +25,10 @@ pub enum When {
 /// A request whose path parameters, query or fixed body refer to `NAME.added` or `NAME.removed` is
 /// instead sent once for each element that the set `NAME` gains or loses. One that
 /// [supplies](Operation::supplies) attributes follows each read.
+///
+/// A list of objects with a key has `NAME.to-add`, `NAME.to-remove` and, for an update, `NAME.to-patch` (the changed
+/// members) or `NAME.to-put` (all members). `NAME.to-remove.id` is one member, which the object then lacks. The
+/// [`Sent`](super::Sent) of a member says which of these requests take it.
 #[derive(Clone, Copy, Debug)]
 pub struct Then {
     /// When the request is sent.

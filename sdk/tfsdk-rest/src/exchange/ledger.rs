@@ -5,6 +5,7 @@ use super::{Exchange, Refusal, Reply};
 use crate::declaration::{Attribute, Operation};
 use crate::failure::Failure;
 use crate::wire::request::{Decision, Phase};
+use std::collections::BTreeSet;
 use tfsdk::Value;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,6 +64,8 @@ pub(crate) struct Ledger {
     entries: Vec<Entry>,
     /// The elements that a request of their own has added to a set, or may have added.
     added: Vec<(&'static Attribute, Value)>,
+    /// The lists of objects for which such a request was accepted, or may have been applied.
+    lists: BTreeSet<&'static str>,
 }
 
 impl Ledger {
@@ -72,6 +75,16 @@ impl Ledger {
 
     pub(crate) fn add_element(&mut self, set: &'static Attribute, element: Value) {
         self.added.push((set, element));
+    }
+
+    pub(crate) fn add_list(&mut self, list: &Attribute) {
+        self.lists.insert(list.name);
+    }
+
+    /// The collections that have had a request for one of their elements, apart from the removal of a scalar.
+    pub(crate) fn edited_collections(&self) -> impl Iterator<Item = &'static str> {
+        let sets = self.added.iter().map(|(set, _)| set.name);
+        sets.chain(self.lists.iter().copied())
     }
 
     pub(crate) fn added_elements(&self) -> &[(&'static Attribute, Value)] {

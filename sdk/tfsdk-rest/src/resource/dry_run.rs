@@ -29,6 +29,8 @@ pub enum Purpose {
     Add(&'static str),
     /// Removes an element from the set of this name.
     Remove(&'static str),
+    /// Updates an object in the list of this name.
+    Change(&'static str),
     /// The main read.
     Read,
     /// A read of these attributes.
@@ -84,7 +86,8 @@ pub fn of_operation(
         path_parameters,
         arguments,
     };
-    build(operation, source, Some(Content::of_arguments(arguments)))
+    let decision = Decision::of(attributes, Content::of_arguments(arguments));
+    build(operation, source, Some(&decision))
 }
 
 struct Run<'a> {
@@ -108,6 +111,7 @@ impl Run<'_> {
         let created = Content::update(&state, &state, &Value::Null);
         self.then(When::Create, &state, created);
         for attribute in declaration.attributes {
+            self.objects(attribute);
             for element in elements(member(&state, attribute.name)) {
                 for (edit, purpose) in [
                     (Edit::Add, Purpose::Add(attribute.name)),
@@ -119,6 +123,38 @@ impl Run<'_> {
                     let decision = decision.of_element(&state, attribute, element);
                     self.push(purpose, operation, &arguments, Some(decision.content()));
                 }
+            }
+        }
+    }
+
+    /// The requests for one object of `attribute`, if it has its own.
+    fn objects(&mut self, attribute: &'static Attribute) {
+        let Some(list) = self.resource.object_list(attribute) else {
+            return;
+        };
+        let (name, members) = (attribute.name, list.members());
+        let created = sample::object(members, Version::First, &|_| false);
+        let planned = sample::object(members, Version::Changed, &|one| {
+            list.can_update(one) && one.name != list.key.name
+        });
+        let whole = list.whole(&created, &created);
+        let change = Decision::of(members, Content::update(&planned, &planned, &created));
+        let parent = self.resource.decision(Content::unchanged(&self.state));
+        for (purpose, request, decision) in [
+            (Purpose::Add(name), Some(&list.add), whole.clone()),
+            (Purpose::Change(name), list.update.as_ref(), change),
+            (Purpose::Remove(name), Some(&list.remove), whole),
+        ] {
+            if let Some(request) = request {
+                let element = request.element(decision);
+                let arguments = list.arguments(&self.state, request, &element);
+                let decision = parent.of_object(&self.state, element);
+                self.push_decided(
+                    purpose,
+                    Some(request.operation),
+                    &arguments,
+                    Some(&decision),
+                );
             }
         }
     }
@@ -181,6 +217,17 @@ impl Run<'_> {
         arguments: &Value,
         content: Option<Content<'_>>,
     ) {
+        let decision = content.map(|content| self.resource.decision(content));
+        self.push_decided(purpose, operation, arguments, decision.as_ref());
+    }
+
+    fn push_decided(
+        &mut self,
+        purpose: Purpose,
+        operation: Option<&'static Operation>,
+        arguments: &Value,
+        decision: Option<&Decision>,
+    ) {
         let declaration = self.resource.declaration;
         let source = Source {
             attributes: declaration.attributes,
@@ -191,7 +238,7 @@ impl Run<'_> {
             .extend(operation.map(|operation| SampleRequest {
                 purpose,
                 operation,
-                request: build(operation, source, content),
+                request: build(operation, source, decision),
             }));
     }
 }
@@ -199,16 +246,10 @@ impl Run<'_> {
 fn build(
     operation: &'static Operation,
     source: Source<'_>,
-    content: Option<Content<'_>>,
+    decision: Option<&Decision>,
 ) -> Result<HttpRequest, String> {
-    let decision = content.map(|content| Decision::of(source.attributes, content));
     let current = Json::object();
-    let request = Request::build_onto(
-        operation,
-        source,
-        decision.as_ref(),
-        Others::echoing(&current),
-    );
+    let request = Request::build_onto(operation, source, decision, Others::echoing(&current));
     let request = request.map_err(|failure| failure.to_string())?;
     let mut shown = described(&request, Some(&request.path));
     for (name, value) in &mut shown.headers {

@@ -270,6 +270,7 @@ impl Resource for RestResource {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
         self.plan_versions(&record, &request, response);
+        self.plan_members(&record, &request, response);
         variants::drop_other_variants(attributes, config, &mut response.plan);
         // The engine takes the default of another variant for a change.
         let is_suspect = has_dropped && config.is_wholly_known();

@@ -342,7 +342,9 @@ impl RestResource {
         let chain = observations::chain(self.declaration, path);
         let ledger = exchange.writes().ledger.clone();
         let is_sent = ledger.accepted().any(|entry| self.had(entry, &chain))
-            || (ledger.added_elements().iter()).any(|(set, _)| difference.is_in(set.name));
+            || ledger
+                .edited_collections()
+                .any(|name| difference.is_in(name));
         let (summary, cause) = match (is_similar, is_removed || is_sent) {
             (true, _) => (
                 "The API stored a similar value",

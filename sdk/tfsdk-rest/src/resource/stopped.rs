@@ -60,7 +60,7 @@ impl RestResource {
         response: &mut CreateResponse,
     ) -> Result<(), Failure> {
         let due = self.create_follow_ups(config);
-        let members = self.changed_members(config, &Value::Null);
+        let members = self.members_after_create(config);
         if due.is_empty() && !members.is_due() {
             return Ok(());
         }

@@ -92,6 +92,17 @@ resources:
         add: PUT /widgets/{id}/editors/{login}
         remove: {call: "POST /widgets/{id}/revoke", body: {user: "{editors}"}}
 ---
+# Each part is an object that is added, changed and removed by a request of its own.
+resources:
+  widget:
+    members:
+      parts:
+        key: name
+        id: serial
+        add: POST /widgets/{id}/parts
+        update: PATCH /widgets/{id}/parts/{part}
+        remove: DELETE /widgets/{id}/parts/{part}
+---
 # Each offer is an element of its board's list.
 resources:
   offer:

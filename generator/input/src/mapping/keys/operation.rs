@@ -32,10 +32,12 @@ blocks! {
     FURTHER_READ + CALL: "An entry of a list under `read`. Those after the first must be `GET`s or `POST`s." {
         "into": Text => "After the first: the property that holds the whole response. Default: an object is merged, and anything else is named after the path.";
     }
-    MEMBERS ["add", "remove"]: "A set with one request for each added or removed element." {
+    MEMBERS ["add", "remove"]: "A collection with one request for each added, changed or removed element. It is a list of objects with `update` or `id`, or if `add` needs more than the key; otherwise a set of keys." {
         "list": OPERATION => "The operation that lists the elements. Default: the read returns them under the attribute's name.";
-        "key": Text => "The property path of the value that identifies an element, if the elements are objects.";
-        "add": OPERATION => "The operation that adds one. `\"{NAME}\"` in `body` or `query` is the element. Default: the last path parameter, or the only property of the body.";
+        "key": Text => "The property path of the value that identifies an element, if the elements are objects. Users choose it.";
+        "id": Text => "For objects: the property path of the value that `update` and `remove` take, from a fresh read. Default: the property that their parameter is named after.";
+        "add": OPERATION => "The operation that adds one. `\"{NAME}\"` in `body` or `query` is the element, and `\"{NAME.MEMBER}\"` a member of an object. Default: an object is the body; a key is the last path parameter, or the only property of the body.";
+        "update": OPERATION => "For objects: the operation that changes one, in the same way. Any change that it does not take removes the element and adds it again.";
         "remove": OPERATION => "The operation that removes one, in the same way.";
     }
     PAGINATION: "How to get the next page. Parameters are in the query, or `body:PATH`; property paths use dots or are JSON pointers." {

@@ -18,7 +18,7 @@ blocks! {
         "refresh": Words(&["read", "list"]) => "With `list`, the reads of a Terraform run share the list, whose elements must equal the reads. Default: `read`.";
         "skip": List(&Words(&["update", "delete"])) => "Operations not to use.";
         "then": List(&Either(&[Text, Object(&THEN)])) => "Follow-up requests, in order.";
-        "members": Map(&Object(&MEMBERS)) => "Sets whose elements are added and removed by one request each, by attribute name.";
+        "members": Map(&Object(&MEMBERS)) => "Collections whose elements are added, changed and removed by one request each, by attribute name.";
         "data_sources": Either(&[Value::False, Words(&["auto"]), Object(&LOOKUPS)]) => "Its data sources; `false` drops both.";
         "on_destroy": Either(&[Words(&["delete", "forget", "error"]), Object(&RESET)]) => "Destroying deletes the object (the default), only removes it from the state, is refused, or resets attributes.";
         "protect": Flag => "Adds `deletion_protection`, which must be applied as `false` before the object is destroyed or replaced.";

@@ -27,9 +27,11 @@ impl Reader<'_> {
                     if index == "0" { "read" } else { FURTHER_READ }
                 }
                 [block, _, key, _, role]
-                    if block == "resources" && key == "members" && role == "list" =>
+                    if block == "resources"
+                        && key == "members"
+                        && ["list", "update"].contains(&role.as_str()) =>
                 {
-                    "list"
+                    role.as_str()
                 }
                 [block, _] if block == "data_sources" => "list",
                 _ => "",

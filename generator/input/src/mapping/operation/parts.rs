@@ -36,6 +36,10 @@ pub struct MembersMapping {
     pub key: Option<Placed<String>>,
     pub add: OperationMapping,
     pub remove: OperationMapping,
+    /// The operation that changes one object.
+    pub update: Option<OperationMapping>,
+    /// The property by which `update` and `remove` address an object.
+    pub id: Option<Placed<String>>,
 }
 
 impl Reader<'_> {
@@ -91,11 +95,14 @@ impl Reader<'_> {
 
     fn member_set(&mut self, tree: &Tree, at: &Position) -> Option<MembersMapping> {
         let (mut list, mut key, mut add, mut remove) = (None, None, None, None);
+        let (mut update, mut id) = (None, None);
         for (name, value, position) in self.members(tree, at, &keys::MEMBERS) {
             match name {
                 "list" => list = self.explicit_operation(value, &position),
                 "add" => add = self.member_write(value, &position),
                 "remove" => remove = self.member_write(value, &position),
+                "update" => update = self.member_update(value, &position),
+                "id" => id = self.placed(value, position),
                 _ => key = self.placed(value, position),
             }
         }
@@ -108,6 +115,8 @@ impl Reader<'_> {
             key,
             add: add?,
             remove: remove?,
+            update,
+            id,
         })
     }
 
@@ -117,6 +126,17 @@ impl Reader<'_> {
         if !matches!(operation.body, None | Some(Body::Fixed(_) | Body::None)) {
             let found = tree.get("body").unwrap_or(&Tree::Null);
             self.reject(&at.child("body"), found, "the body as an object, or `none`");
+            return None;
+        }
+        Some(operation)
+    }
+
+    fn member_update(&mut self, tree: &Tree, at: &Position) -> Option<OperationMapping> {
+        let operation = self.explicit_operation(tree, at)?;
+        if matches!(operation.body, Some(Body::Echo | Body::Only(_))) {
+            let found = tree.get("body").unwrap_or(&Tree::Null);
+            let wanted = "the body as an object, `full`, `changed`, `json_patch` or `none`";
+            self.reject(&at.child("body"), found, wanted);
             return None;
         }
         Some(operation)

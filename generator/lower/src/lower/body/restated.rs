@@ -204,7 +204,7 @@ pub fn resource(
         .parts
         .members
         .values()
-        .flat_map(|set| [&set.add, &set.remove].into_iter().chain(&set.list));
+        .flat_map(|set| set.list.iter().chain([&set.remove]));
     refuse_others(
         non_writing_calls
             .chain(members)

@@ -1,5 +1,16 @@
 //! Lowers the mapping's `members`: a set attribute whose elements are added and removed by one request each, such as
 //! `PUT` and `DELETE /teams/{id}/users/{user}`.
+//!
+//! If the elements are `objects`, their `bodies` give the members of the `list`, to which `binding` ties the requests.
+//! `settle` runs after the overrides.
+
+mod binding;
+mod bodies;
+mod list;
+mod objects;
+mod settle;
+
+pub use settle::settle;
 
 use super::then::{FollowUps, by_name};
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -23,6 +34,8 @@ struct Listing<'a> {
     /// The property of the object that holds them.
     property: String,
     element: Position,
+    /// The schema of the list, if the object has it.
+    array: Option<Position>,
     /// Absent where the main read returns them.
     part: Option<Part<'a>>,
 }
@@ -51,18 +64,20 @@ impl<'a> FollowUps<'a> {
             );
             return None;
         }
+        if self.has_objects((name, entry), attributes) {
+            let known = attributes.get(name).filter(|_| entry.list.is_none());
+            let listing = known.and_then(|known| self.listing_at(&known.wire));
+            let listing = listing.or_else(|| self.listing(name, entry, sink))?;
+            let mut requests = self.objects((name, entry), &listing, attributes, sink)?;
+            if let Some(part) = &listing.part {
+                requests.push(self.further_read(part, vec![name.to_owned()], attributes, sink));
+            }
+            return Some(requests);
+        }
         let listing = self.listing(name, entry, sink)?;
         let (key, kind) = key(context.api, &listing.element, entry, sink)?;
         let wire = json_pointer::of(&[&listing.property]) + "/*" + &key;
-        let attribute = attribute(
-            attributes.get(name),
-            wire,
-            kind,
-            infer::reason(
-                "mapping.members",
-                "the mapping names the requests that add and remove an element",
-            ),
-        );
+        let attribute = attribute(attributes.get(name), wire, kind, mapped());
         attributes.insert(name.to_owned(), attribute);
         let mut requests = Vec::new();
         for (edit, entry) in [("added", &entry.add), ("removed", &entry.remove)] {
@@ -148,6 +163,7 @@ impl<'a> FollowUps<'a> {
         Some(Listing {
             property: name.to_owned(),
             element,
+            array: None,
             part: Some(Part {
                 call,
                 entry: list,
@@ -166,10 +182,27 @@ impl<'a> FollowUps<'a> {
             Shape::Array(Some(element)) => Some(Listing {
                 property: property.name.clone(),
                 element: element.clone(),
+                array: Some(property.schema.clone()),
                 part: None,
             }),
             _ => None,
         }
+    }
+
+    /// The list at `wire` in the object, to which further reads may add.
+    fn listing_at(&self, wire: &str) -> Option<Listing<'a>> {
+        let api = self.subject.context.api;
+        let steps = json_pointer::steps(&json_pointer::normalize(wire));
+        let array = json_pointer::property(api, self.shapes.read.as_ref()?, &steps)?.schema;
+        let Shape::Array(Some(element)) = &infer::flat(api, &array).shape else {
+            return None;
+        };
+        Some(Listing {
+            property: wire.to_owned(),
+            element: element.clone(),
+            array: Some(array),
+            part: None,
+        })
     }
 
     /// Builds the request that adds or removes one element; `edit` is `added` or `removed`. The element goes where the
@@ -274,11 +307,8 @@ fn key(
         None => String::new(),
     };
     let found = json_pointer::schema_at(api, element, &pointer);
-    match found.map(|found| infer::flat(api, &found).shape.clone()) {
-        Some(Shape::String | Shape::Scalar(_)) => return Some((pointer, Kind::String)),
-        Some(Shape::Integer) => return Some((pointer, Kind::Integer)),
-        Some(Shape::Number) => return Some((pointer, Kind::Number)),
-        _ => {}
+    if let Some(kind) = found.and_then(|found| scalar_kind(&infer::flat(api, &found).shape)) {
+        return Some((pointer, kind));
     }
     let known = schema.properties().iter().map(|one| one.name.clone());
     match &entry.key {
@@ -293,6 +323,21 @@ fn key(
         ),
     }
     None
+}
+
+/// The type of a value that can identify an element.
+fn scalar_kind(shape: &Shape) -> Option<Kind> {
+    match shape {
+        Shape::String | Shape::Scalar(_) => Some(Kind::String),
+        Shape::Integer => Some(Kind::Integer),
+        Shape::Number => Some(Kind::Number),
+        _ => None,
+    }
+}
+
+fn mapped() -> Reason {
+    let because = "the mapping names the requests that add and remove an element";
+    infer::reason("mapping.members", because)
 }
 
 /// The set attribute. If it is not configured, Terraform does not manage its elements.

@@ -40,6 +40,7 @@ pub fn decide(
 ) {
     further_reads::drop_unused(resource);
     stated_update::settle(subject, resource);
+    members::settle(subject.entry, resource, sink);
     import_id::complete(
         &mut resource.import,
         &resource.operations,

@@ -56,7 +56,12 @@ pub fn used(api: &Api, entry: Option<&ResourceMapping>) -> Vec<usize> {
     };
     let reads = entry.parts.reads.iter().map(|read| &read.operation);
     let sets = entry.parts.members.values();
-    let edits = sets.flat_map(|set| [&set.add, &set.remove].into_iter().chain(&set.list));
+    let edits = sets.flat_map(|set| {
+        [&set.add, &set.remove]
+            .into_iter()
+            .chain(&set.list)
+            .chain(&set.update)
+    });
     let calls = entry.then.iter().map(|then| &then.operation);
     let all = calls.chain(reads).chain(edits);
     all.filter_map(|call| find(api, call, &mut discarded))
@@ -348,7 +353,7 @@ impl<'a> FollowUps<'a> {
 }
 
 /// Each parameter of a path, after the last fixed segment before it.
-fn after_nouns(path: &str) -> Vec<(String, String)> {
+pub(super) fn after_nouns(path: &str) -> Vec<(String, String)> {
     let (mut noun, mut all) = ("", Vec::new());
     for segment in path.split('/') {
         let parameters = infer::parameters(segment);

@@ -50,7 +50,7 @@ pub fn settle(
 }
 
 /// A partial body removes values by null, which only a merge patch (RFC 7396) defines.
-fn prefer_merge_patch(update: &Operation, call: &mut model::Operation) {
+pub(super) fn prefer_merge_patch(update: &Operation, call: &mut model::Operation) {
     let is_partial =
         call.method == model::Method::Patch && matches!(call.body, Body::ByMethod | Body::Changed);
     let mut offered = update.request.iter().flat_map(|request| &request.content);
@@ -266,7 +266,7 @@ fn repeated_from_path(
 }
 
 /// The mask that the mapping names, or that the document declares under its usual name.
-fn mask(
+pub(super) fn mask(
     parameters: &Parameters<'_>,
     update: &Operation,
     entry: Option<&OperationMapping>,

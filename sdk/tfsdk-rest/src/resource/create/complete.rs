@@ -67,7 +67,7 @@ impl RestResource {
     pub(super) async fn add_members(
         &self,
         creation: &Creation<'_>,
-        created: &Value,
+        created: &mut Value,
         response: &mut CreateResponse,
     ) -> Result<bool, Failure> {
         let (exchange, content) = (creation.exchange, creation.content);
@@ -75,10 +75,9 @@ impl RestResource {
         let written =
             self.write_members(exchange, content, creation.decision, created, &mut applied);
         let written = Box::pin(written).await;
-        if written.is_err() {
-            let mut state = created.clone();
-            applied.keep_in(&mut state);
-            response.created(state);
+        if applied.is_due() {
+            applied.keep_in(created);
+            response.created(created.clone());
         }
         written
     }

@@ -151,7 +151,9 @@ impl RestResource {
         let followed = self
             .follow_up(creation, &mut object.state, response)
             .await?
-            | self.add_members(creation, &object.state, response).await?;
+            | self
+                .add_members(creation, &mut object.state, response)
+                .await?;
         let mut enforced = Vec::new();
         match self
             .read_back(creation, &mut object, followed, &mut response.diagnostics)

@@ -108,8 +108,19 @@ impl RestResource {
         let is_set = |one: &&Attribute| {
             one.sent == Sent::OnCreate && content.phase == Phase::Update && self.has_members(one)
         };
-        let sets = (attributes.iter().filter(is_set)).filter_map(|one| Kept::as_read(one, json));
-        writes.kept.extend(sets);
+        let sets = (attributes.iter().filter(is_set)).filter(|one| !self.has_objects(one));
+        writes
+            .kept
+            .extend(sets.filter_map(|one| Kept::as_read(one, json)));
+        // Objects keep their ids and all other properties, if the update takes them at all.
+        let is_list = |one: &&Attribute| one.is_sent_back() && self.has_objects(one);
+        for list in attributes.iter().filter(is_list) {
+            if let Some(stored) = json.pointer(&pointer::of_attribute(list)) {
+                let masks = Masks::of(attributes, content, &Value::Null);
+                let (place, stored) = (pointer::in_request(list), masks.strip_value(stored, list));
+                writes.kept.push(Kept::new(place, stored, Reason::Unset));
+            }
+        }
         writes.has_read = true;
     }
 

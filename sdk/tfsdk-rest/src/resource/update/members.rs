@@ -1,7 +1,18 @@
 //! Updates sets whose elements are added and removed by one request each, as in `PUT /teams/{id}/members/{user}`.
+//!
+//! A `list` of objects also has a key, and may have a request that updates one element. Its `plan` shows which ones are
+//! replaced. A `session` pairs them in `slots` with a `snapshot` of the server, builds their `requests`, and `send`s them.
+
+mod list;
+mod plan;
+mod requests;
+mod send;
+mod session;
+mod slots;
+mod snapshot;
 
 use crate::convergence::is_respelled;
-use crate::declaration::{Attribute, Body, Kind, Operation, Step};
+use crate::declaration::{Attribute, Body, Kind, Operation, Sent, Step};
 use crate::exchange::ledger::Outcome;
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply, check_types};
@@ -9,9 +20,10 @@ use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
 use crate::value::{changed, collection, elements, identifying, member, put};
 use crate::wire::request::{Content, Decision, Phase};
+use crate::wire::response::Decoded;
 use std::collections::BTreeSet;
 use tfsdk::Value;
-use tfsdk_conventions::placeholder;
+use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::resource) enum Edit {
@@ -52,9 +64,9 @@ impl Applied {
     }
 
     /// Writes the sets to `state`, so that after a failure it has only the changes that succeeded.
-    pub(in crate::resource) fn keep_in(self, state: &mut Value) {
-        for (attribute, value) in self.0 {
-            put(state, attribute.name, value);
+    pub(in crate::resource) fn keep_in(&self, state: &mut Value) {
+        for (attribute, value) in &self.0 {
+            put(state, attribute.name, value.clone());
         }
     }
 }
@@ -95,24 +107,30 @@ fn edits_between(
 }
 
 impl RestResource {
+    /// The addresses in the parameters and the body template of `operation`.
+    fn inputs(&self, operation: &Operation) -> impl Iterator<Item = &'static str> {
+        let template = match operation.body {
+            Body::Fixed(text) => text,
+            _ => "",
+        };
+        let in_body = placeholder::in_template(template);
+        self.parameters(operation).chain(in_body)
+    }
+
     fn performs(&self, operation: &Operation, attribute: &Attribute, edit: Edit) -> bool {
         matches!(attribute.kind, Kind::Set(_) | Kind::List(_)) && {
             let element = Some((attribute.name, edit.placeholder()));
-            let template = match operation.body {
-                Body::Fixed(text) => text,
-                _ => "",
-            };
-            let in_body = placeholder::in_template(template);
-            let mut addresses = self.parameters(operation).chain(in_body);
+            let mut addresses = self.inputs(operation);
             addresses.any(|address| address.split_once('.') == element)
         }
     }
 
-    /// Whether `operation` adds or removes one element of a set.
+    /// Whether `operation` adds, updates or removes one element.
     pub(in crate::resource) fn edits_members(&self, operation: &Operation) -> bool {
         let edits = |one| [Edit::Add, Edit::Remove].map(|edit| self.performs(operation, one, edit));
         let attributes = self.declaration.attributes.iter();
         attributes.flat_map(edits).any(|is_edit| is_edit)
+            || (self.inputs(operation)).any(|address| ElementEdit::parse(address).is_some())
     }
 
     pub(in crate::resource) fn member_request(
@@ -126,7 +144,24 @@ impl RestResource {
     }
 
     pub(in crate::resource) fn has_members(&self, attribute: &Attribute) -> bool {
-        self.member_request(attribute, Edit::Add).is_some()
+        self.member_request(attribute, Edit::Add).is_some() || self.has_objects(attribute)
+    }
+
+    /// Whether `attribute` is a list of objects with requests of their own.
+    pub(in crate::resource) fn has_objects(&self, attribute: &Attribute) -> bool {
+        self.element_request(attribute, ElementEdit::Add).is_some()
+    }
+
+    /// The sets of a new object that still need requests after its create.
+    pub(in crate::resource) fn members_after_create(&self, config: &Value) -> Applied {
+        let mut applied = self.changed_members(config, &Value::Null);
+        applied.0.retain(|(attribute, _)| {
+            let is_whole = |list: list::List| {
+                list.is_in_create() && !list.element.has(|one| one.sent == Sent::OnUpdate)
+            };
+            !self.object_list(attribute).is_some_and(is_whole)
+        });
+        applied
     }
 
     /// The sets that `plan` changes, with their elements in `prior`.
@@ -153,10 +188,35 @@ impl RestResource {
         known: &Value,
         applied: &mut Applied,
     ) -> Result<bool, Failure> {
-        if !applied.is_due() {
-            return Ok(false);
+        let is_due = applied.is_due();
+        let (mut lists, mut sets) = (Vec::new(), Vec::new());
+        for (attribute, value) in &mut applied.0 {
+            match self.object_list(attribute) {
+                Some(list) if content.phase == Phase::Create && list.is_in_create() => {
+                    value.clone_from(member(known, attribute.name));
+                    lists.push((list, value));
+                }
+                Some(list) => lists.push((list, value)),
+                None => sets.push((*attribute, value)),
+            }
         }
-        // The main request may have added elements, such as the creator.
+        if !sets.is_empty() {
+            self.write_scalars(exchange, content, decision, known, sets)
+                .await?;
+        }
+        for (list, value) in lists {
+            let written = self.write_objects(exchange, (content, decision), (&list, known), value);
+            Box::pin(written).await?;
+        }
+        Ok(is_due)
+    }
+
+    /// Reads the object again, because the main request may have added elements, such as the creator.
+    async fn read_members(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Decoded, Failure> {
         let stored = self.fetch_new(exchange, known).await?.ok_or_else(|| {
             Failure::new(
                 "The API reports that the object does not exist, so its members were not \
@@ -164,11 +224,23 @@ impl RestResource {
             )
         })?;
         check_types(exchange, &stored)?;
+        Ok(stored)
+    }
+
+    async fn write_scalars(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        decision: &Decision,
+        known: &Value,
+        sets: Vec<(&'static Attribute, &mut Value)>,
+    ) -> Result<(), Failure> {
+        let stored = self.read_members(exchange, known).await?;
         if content.phase == Phase::Update {
-            let sets = applied.0.iter().map(|(attribute, _)| *attribute);
+            let sets = sets.iter().map(|(attribute, _)| *attribute);
             self.mark_contested(exchange, sets, content.prior, stored.value.clone());
         }
-        for (attribute, applied) in &mut applied.0 {
+        for (attribute, applied) in sets {
             let stored = elements(member(&stored.value, attribute.name));
             let planned = elements(member(content.plan, attribute.name));
             let shared = self.declaration.binding.owns_listed;
@@ -190,7 +262,7 @@ impl RestResource {
             }
             *applied = member(content.plan, attribute.name).clone();
         }
-        Ok(true)
+        Ok(())
     }
 
     async fn edit_member(

@@ -110,11 +110,12 @@ impl RestResource {
         self.confirm_rename(exchange, request, &mut response.state)
             .await?;
 
-        let known = self.known_after(request, &progress, &response.state);
+        let mut known = self.known_after(request, &progress, &response.state);
         let planned = Content::update(request.config, request.plan, request.prior);
         let has_members =
             Box::pin(self.write_members(exchange, planned, decision, &known, members)).await?;
         if has_members {
+            members.keep_in(&mut known);
             // A repair must not send the former members back.
             exchange.writes().has_read = false;
         }

@@ -90,7 +90,7 @@ impl RestResource {
                     && (!step.wanted.is_null() || chain.len() == 1 && is_set(&one))
                     // The create has set the name in its path, and an update would rename the object to it.
                     && !path.contains(&format!("{{{}}}", one.name))
-                    && !self.has_members(one)
+                    && !self.has_members(chain[0])
                     && !all.iter().any(|then| carries_nested(then.operation, chain, Phase::Update));
                     names.extend(is_late.then_some(chain[0].name));
                     !is_late

@@ -1,5 +1,6 @@
 //! Encodes path, query, header and cookie parameters.
 
+use super::element::declared_member;
 use super::styled::{self, Pairs};
 use super::{Phase, Source, argument, encode, part};
 use crate::declaration::{Argument, Attribute, Style};
@@ -118,7 +119,8 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
         None | Some(Value::Null | Value::Unknown(_)) => return Ok(None),
         Some(value) => value,
     };
-    let Some(attribute) = declared(source.attributes, name) else {
+    let attribute = declared(source.attributes, name);
+    let Some(attribute) = attribute.or_else(|| declared_member(source.attributes, name)) else {
         // The element that a request adds to a set, or removes.
         let element = argument(value).ok_or_else(|| {
             Failure::new(format!(

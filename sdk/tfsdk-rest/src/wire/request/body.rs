@@ -132,7 +132,7 @@ pub(super) fn build(
 }
 
 /// The JSON inside the envelope, or in the place of `"{*}"`.
-fn unwrapped(
+pub(super) fn unwrapped(
     operation: &Operation,
     decision: &Decision,
     mut others: Others<'_>,
@@ -184,6 +184,7 @@ fn template<'a>(
         view: View::of(operation),
         others,
         rest,
+        element: decision.element.as_deref(),
     }
 }
 

@@ -9,7 +9,7 @@ use tfsdk::value::json::Json;
 
 pub(super) fn without_rivals(mut json: Json, decision: &Decision) -> Json {
     let kind = Kind::Object(decision.attributes);
-    if kind.has(Attribute::has_exclusions) {
+    if decision.element.is_none() && kind.has(Attribute::has_exclusions) {
         inside(&mut json, &kind, decision.root(), decision.content().config);
     }
     json

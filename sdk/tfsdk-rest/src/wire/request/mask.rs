@@ -26,6 +26,10 @@ pub(super) fn put(body: &mut Json, operation: &Operation, decision: &Decision) {
 
 /// The dotted paths of the changed properties, such as `name` and `owner.email`.
 fn names(decision: &Decision) -> Vec<String> {
+    let decision = decision
+        .element
+        .as_ref()
+        .map_or(decision, |one| &one.decision);
     let dotted = |attribute| {
         let place = pointer::in_request(attribute);
         Vec::from_iter(place.split('/').skip(1).map(pointer::unescape)).join(".")

@@ -8,6 +8,7 @@ mod arguments;
 mod body;
 mod decision;
 mod echo;
+mod element;
 mod encode;
 mod exclusive;
 mod form;
@@ -34,6 +35,7 @@ pub(crate) use body::{
     element_body, is_form, is_further_read, is_json_object, is_json_patch, is_merge_patch,
 };
 pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
+pub(crate) use element::Element;
 pub(crate) use masked_secrets::{Masks, unseen_secrets};
 pub(crate) use order::Order;
 pub(crate) use part::misses_change;

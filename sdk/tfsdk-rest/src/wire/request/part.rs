@@ -6,7 +6,7 @@ use crate::failure::Failure;
 use crate::value::{declared, elements, member, wire_form};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::placeholder;
+use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 /// Splits `path` into the address of an attribute and the steps into its value, if it has such steps.
 pub(super) fn split<'a>(attributes: &[Attribute], path: &'a str) -> Option<(&'a str, &'a str)> {
@@ -18,6 +18,7 @@ pub(super) fn split<'a>(attributes: &[Attribute], path: &'a str) -> Option<(&'a 
         }
         // The element that a request adds or removes.
         Kind::List(_) | Kind::Set(_) if matches!(rest, "added" | "removed") => None,
+        _ if ElementEdit::parse(path).is_some() => None,
         _ => Some((name, rest)),
     }
 }

@@ -2,13 +2,13 @@
 
 use super::decision::Transition;
 use super::view::View;
-use super::{Others, encode, part};
+use super::{Element, Others, encode, part};
 use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::failure::Failure;
 use crate::value::pointer;
 use crate::wire::keyed;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
+use tfsdk_conventions::placeholder::{self, ElementEdit, OTHERS, SPREAD};
 
 /// The template around the usual body, if it has `"{*}"`.
 pub(super) fn frame(operation: &Operation) -> Option<&'static str> {
@@ -26,6 +26,8 @@ pub(super) struct Values<'a> {
     pub others: Others<'a>,
     /// What `"{*}"` stands for.
     pub rest: Option<&'a Json>,
+    /// What `"{pools.to-add}"` and its like stand for.
+    pub element: Option<&'a Element>,
 }
 
 impl Values<'_> {
@@ -80,7 +82,11 @@ impl Values<'_> {
 
     /// The value of `text`, if it is a placeholder for a part of a collection.
     fn part(&self, text: &str) -> Option<Result<Option<Json>, Failure>> {
-        let (address, steps) = part::split(self.attributes, placeholder::address(text)?)?;
+        let path = placeholder::address(text)?;
+        if let Some(((_, _, member), element)) = ElementEdit::parse(path).zip(self.element) {
+            return Some(element.json(member));
+        }
+        let (address, steps) = part::split(self.attributes, path)?;
         let (attribute, change, _) = named(address, self.attributes, self.step)?;
         Some(part::select(attribute, change.known().wanted, steps))
     }
@@ -145,7 +151,8 @@ fn edited<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> 
 /// For each placeholder of `text` that selects the last of `chain`, a part of it or something around it: how many
 /// attributes of `chain` it names.
 pub(super) fn depths(text: &str, chain: &[&Attribute]) -> impl Iterator<Item = usize> {
-    placeholder::in_template(text).filter_map(move |address| {
+    let addresses = placeholder::in_template(text).filter(|one| ElementEdit::parse(one).is_none());
+    addresses.filter_map(move |address| {
         let mut steps = address.split('.');
         for (depth, attribute) in chain.iter().enumerate() {
             match steps.next() {

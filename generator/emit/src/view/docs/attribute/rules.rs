@@ -2,7 +2,7 @@
 //! example, the default, the changes that force replacement, and the allowed values. Rules for all arguments are in the
 //! guide to resource behavior instead.
 
-use crate::model::{Attribute, Change, Kind, Literal, Validator};
+use crate::model::{Attribute, Change, Fact, Kind, Literal, Validator};
 use crate::view::docs::prose::{code, series};
 use crate::view::examples::{literals, sample};
 use std::collections::BTreeSet;
@@ -23,7 +23,20 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
         .chain(example(name, attribute))
         .chain(default(attribute))
         .chain(replacements)
+        .chain(effect_on_element(attribute))
         .chain(allowed_values(attribute))
+}
+
+/// What a change does to the object of a list that has requests of its own, if it does not update that.
+fn effect_on_element(attribute: &Attribute) -> Option<String> {
+    let text = if attribute.is(Fact::ElementKey) {
+        "Identifies the element, and must be unique in the list. Changing it adds a new element and removes the old one."
+    } else if attribute.is(Fact::ReplacesElement) {
+        "Changing it removes the element and adds it again."
+    } else {
+        return None;
+    };
+    Some(text.to_owned())
 }
 
 /// The values of an enum, unless the description quotes those and no others.

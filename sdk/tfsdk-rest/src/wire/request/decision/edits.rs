@@ -1,6 +1,6 @@
 //! The ways in which one attempt departs from what the plan has decided.
 
-use super::{Decision, Phase, Sides, is_explicit_null};
+use super::{Decision, Element, Phase, Sides, is_explicit_null};
 use crate::declaration::Attribute;
 use crate::value::{at, collection, member, put};
 use std::borrow::Cow;
@@ -124,6 +124,14 @@ impl Decision {
         );
         let mut decision = self.completing(Value::Null);
         decision.plan = Arc::new(plan);
+        decision
+    }
+
+    /// The request for one `element` of a list of objects, which the object `known` has.
+    pub(crate) fn of_object(&self, known: &Value, element: Element) -> Self {
+        let mut decision = self.completing(Value::Null);
+        decision.plan = Arc::new(known.clone());
+        decision.element = Some(Arc::new(element));
         decision
     }
 

@@ -6,6 +6,7 @@ mod edits;
 
 pub(crate) use content::{Content, Phase, explicit_null, is_explicit_null, is_sendable};
 
+use super::Element;
 use super::path::argument;
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
@@ -42,6 +43,8 @@ pub(crate) struct Decision {
     ignored: Arc<BTreeSet<String>>,
     /// The pointers of the objects and arrays around changed values that the object lacks.
     pub(super) missing_parents: BTreeSet<String>,
+    /// The object of a list, if the request is for that alone.
+    pub(super) element: Option<Arc<Element>>,
     sides: Arc<OnceLock<Sides>>,
 }
 
@@ -70,6 +73,7 @@ impl Decision {
             unchanged: content.unchanged.to_vec(),
             ignored: Arc::default(),
             missing_parents: BTreeSet::new(),
+            element: None,
             sides: Arc::default(),
         }
     }
@@ -92,6 +96,7 @@ impl Decision {
             ignored: Arc::new(ignored),
             unchanged: content.unchanged.to_vec(),
             missing_parents: BTreeSet::new(),
+            element: None,
             sides: Arc::default(),
         }
     }

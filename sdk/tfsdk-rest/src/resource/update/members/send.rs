@@ -1,0 +1,154 @@
+//! Sends the request for one object of a list, repeats it while the parent is busy, and waits for it.
+
+use super::list::ElementRequest;
+use super::requests::Update;
+use super::session::{Obstacle, Session, Stop};
+use super::snapshot::{Snapshot, Trace};
+use crate::declaration::Step;
+use crate::exchange::ledger::Outcome;
+use crate::exchange::poll::WaitFailure;
+use crate::exchange::{Accepted, Refusal, Reply, Retries};
+use crate::failure::Failure;
+use crate::resource::write::Write;
+use crate::value::pointer;
+use crate::wire::request::{Element, Phase};
+use tfsdk::Value;
+use tfsdk_conventions::placeholder::ElementEdit;
+
+/// The words with which APIs refuse one element too many.
+const LIMITS: [&str; 10] = [
+    "capacity", "exceeded", "exceeds", "full", "limit", "many", "max", "maximum", "most", "quota",
+];
+
+impl Session<'_> {
+    /// Sends `request` for `element`. From when the server may have applied it, `trace` is that of `slot`.
+    /// `None` if it was not accepted, but the list already is as it would leave it.
+    pub(super) async fn send(
+        &mut self,
+        slot: usize,
+        request: &ElementRequest,
+        element: &Element,
+        trace: Trace,
+    ) -> Result<Option<Accepted>, Stop> {
+        let (resource, exchange, list) = (self.resource, self.exchange, self.list);
+        let arguments = list.arguments(self.known, request, element);
+        let decision = self.decision.of_object(self.known, element.clone());
+        // An earlier request of this apply may keep the parent busy.
+        let has_written = !self.traces.is_empty() || !exchange.writes().ledger.entries().is_empty();
+        let mut retries = Retries::new(exchange, has_written.then(|| resource.lag(exchange)));
+        loop {
+            let write = Write::new(exchange, request.operation, &arguments, &decision);
+            let reply = write.call().await;
+            let (outcome, is_retry) = (Outcome::of(exchange, &reply), exchange.is_doubtful());
+            let is_done = |current: &Value| trace.is_shown(list, &Snapshot::of(list, current));
+            let reply = match reply {
+                Ok(reply) => Ok(Box::pin(
+                    resource.refusal_unless(exchange, self.known, reply, is_done),
+                )
+                .await),
+                failure => failure,
+            };
+            if outcome == Some(Outcome::Doubtful) || matches!(reply, Ok(Reply::Accepted(_))) {
+                self.traces.insert(slot, trace.clone());
+                self.snapshot = None;
+                (exchange.writes().ledger).add_list(list.attribute);
+            }
+            let (failure, refusal) = match reply? {
+                Reply::Gone(_) if trace.is_removal() => {
+                    self.snapshot = None;
+                    return Ok(None);
+                }
+                Reply::Gone(failure) => (failure, Refusal::Other),
+                Reply::Refused(failure, refusal) if refusal != Refusal::Fault => (failure, refusal),
+                reply => return Ok(Some(reply.accepted_write()?)),
+            };
+            let is_full = self.names_limit(&failure);
+            if trace.is_addition()
+                && (is_retry || refusal == Refusal::Conflict)
+                && trace.is_shown(list, &self.read().await?)
+            {
+                // A retry finds what its first attempt added. Otherwise someone else was faster.
+                return if is_retry {
+                    Ok(None)
+                } else {
+                    Err(failure.into())
+                };
+            }
+            let may_pass = failure.may_be_busy() && !failure.is_in_use() && !is_full;
+            if !(may_pass && exchange.client.may_retry() && retries.pause().await) {
+                let conflict = (refusal == Refusal::Conflict).then_some(Obstacle::Conflict);
+                let obstacle = is_full.then_some(Obstacle::Limit).or(conflict);
+                return Err(Stop { failure, obstacle });
+            }
+        }
+    }
+
+    /// Whether the last response speaks of a limit, and not of that of a member.
+    fn names_limit(&self, failure: &Failure) -> bool {
+        let writes = self.exchange.writes();
+        let mut places = self.list.members().iter().map(pointer::in_request);
+        let names_member =
+            places.any(|one| one.rsplit('/').take(1).any(|one| writes.is_named(one)));
+        matches!(failure.status(), Some(400 | 402 | 403 | 409 | 422))
+            && LIMITS.iter().any(|word| writes.is_named(word))
+            && !names_member
+    }
+
+    /// Tries the ways to send an update. A rejection first costs the unmanaged properties that it names, then the way
+    /// to clear a value, and at last all unmanaged properties. The first rejection is reported.
+    pub(super) async fn send_update(
+        &mut self,
+        slot: usize,
+        request: &ElementRequest,
+        update: &mut Update,
+        trace: Trace,
+    ) -> Result<Option<Accepted>, Stop> {
+        let (mut way, mut first) = (0, None);
+        loop {
+            let element = &update.ways[way];
+            let refused = match self.send(slot, request, element, trace.clone()).await {
+                Err(stop) if stop.failure.is_invalid_request() => stop,
+                outcome => return outcome,
+            };
+            // A partial body has none of the top-level ones.
+            let mut dropped = element.kept.clone();
+            dropped.retain(|one| request.edit == ElementEdit::Put || one.is_inside_property());
+            let is_named = |name: &String| self.exchange.writes().is_named(name);
+            if dropped.iter().any(|one| one.names().iter().any(is_named)) {
+                dropped.retain(|one| one.names().iter().any(is_named));
+            } else if way + 1 < update.ways.len() {
+                first.get_or_insert(refused);
+                way += 1;
+                continue;
+            } else if dropped.is_empty() {
+                return Err(first.unwrap_or(refused));
+            }
+            for element in &mut update.ways {
+                element.kept.retain(|one| !dropped.contains(one));
+            }
+            update.withheld.extend(dropped);
+            (way, first) = (0, None);
+        }
+    }
+
+    /// Waits for what the response to the request for `slot` has started. That request is then no longer in doubt.
+    pub(super) async fn confirm(
+        &mut self,
+        slot: usize,
+        accepted: Option<Accepted>,
+    ) -> Result<(), Failure> {
+        if let Some(accepted) = &accepted {
+            let step = match self.decision.phase {
+                Phase::Create => Step::Create,
+                Phase::Update => Step::Update,
+            };
+            self.is_processing |= accepted.response.status == 202;
+            let waited = (self.resource).await_follow_up(self.exchange, step, accepted, self.known);
+            Box::pin(waited).await.map_err(WaitFailure::failure)?;
+        }
+        if let Some(trace) = self.traces.get_mut(&slot) {
+            trace.is_doubtful = false;
+        }
+        Ok(())
+    }
+}
