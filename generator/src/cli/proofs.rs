@@ -49,7 +49,27 @@ pub fn hook_code(model: &Provider, folder: &Path, type_name: &str) -> Option<Str
     if model.extensions.before_request {
         modules.push("before_request".to_owned());
     }
-    super::rust_code::of_modules(&folder.join("src/hooks"), &modules)
+    let folder = folder.join("src/hooks");
+    if !modules.is_empty() {
+        modules.extend(shared_modules(&folder));
+    }
+    super::rust_code::of_modules(&folder, &modules)
+}
+
+/// The modules that the generated `mod.rs` has beside those of the mapping.
+fn shared_modules(folder: &Path) -> Vec<String> {
+    let text = std::fs::read_to_string(folder.join("mod.rs")).unwrap_or_default();
+    let declarations = text.split("#[allow(dead_code)]").skip(1);
+    let name = |text: &str| {
+        Some(
+            text.trim_start()
+                .strip_prefix("pub mod ")?
+                .split_once(';')?
+                .0
+                .to_owned(),
+        )
+    };
+    declarations.filter_map(name).collect()
 }
 
 /// The resources that have passed the live test as they are now. `None` without a record that can be used.
@@ -107,7 +127,8 @@ impl Stale {
         }
         let resources = record.stale(model, &|name| hook_code(model, folder, name));
         Ok(Self {
-            command: command(input, folder, &path, resources.keys()),
+            command: command(input, folder, (&record, &path), resources.keys())
+                + &destination(model),
             is_denied: arguments.deny_stale && !resources.is_empty(),
             resources,
         })
@@ -161,29 +182,65 @@ fn record_path(input: &InputArguments, folder: &Path) -> PathBuf {
     }
 }
 
+/// The start of the command that tests the resources again. Inputs that this command lacks are those of the record.
 fn command<'n>(
     input: &InputArguments,
     folder: &Path,
-    record: &Path,
+    (record, record_path): (&Record, &Path),
     names: impl Iterator<Item = &'n String>,
 ) -> String {
-    let mut words = vec!["gen test".to_owned()];
-    words.extend(names.cloned());
     let option = |flag: &str, path: &Path| format!("--{flag} {}", report::shell_word(path));
-    words.extend(input.spec.iter().map(|path| option("spec", path)));
-    words.extend(input.mapping.iter().map(|path| option("mapping", path)));
-    words.extend(input.overlay.iter().map(|path| option("overlay", path)));
-    words.extend(input.ref_root.iter().map(|path| option("ref-root", path)));
-    words.extend(input.name.iter().map(|name| format!("--name {name}")));
-    if input.spec.is_empty() && input.mapping.is_none() {
-        words.push("--spec FILE".to_owned());
+    let recorded = |flag: &str| {
+        let paths = record
+            .input(flag)
+            .iter()
+            .map(|path| record_path.with_file_name(path));
+        Vec::from_iter(
+            paths
+                .filter(|path| path.exists())
+                .map(|path| option(flag, &path)),
+        )
+    };
+    let mut inputs = Vec::new();
+    let has_document = !input.spec.is_empty() || input.mapping.is_some();
+    for (flag, paths) in [
+        ("spec", &input.spec[..]),
+        ("mapping", input.mapping.as_slice()),
+        ("overlay", &input.overlay),
+        ("ref-root", input.ref_root.as_slice()),
+    ] {
+        match has_document {
+            true => inputs.extend(paths.iter().map(|path| option(flag, path))),
+            false => inputs.extend(recorded(flag)),
+        }
     }
+    if inputs.is_empty() {
+        inputs.push("--spec FILE".to_owned());
+    }
+    inputs.extend(input.name.iter().map(|name| format!("--name {name}")));
+    inputs.extend(input.allow_remote.then(|| "--allow-remote".to_owned()));
     if folder.join("model.yaml").exists() {
-        words.push(option("lock", folder));
+        inputs.push(option("lock", folder));
     }
-    let overrides = record.with_file_name("overrides.yaml");
-    if overrides.exists() {
-        words.push(option("overrides", &overrides));
-    }
-    words.join(" ") + " --live URL --record"
+    let beside = record_path.with_file_name("overrides.yaml");
+    let usual = || beside.exists().then(|| option("overrides", &beside));
+    inputs.extend(recorded("overrides").pop().or_else(usual));
+    let words = names.cloned().chain(inputs);
+    format!("gen test {}", Vec::from_iter(words).join(" "))
+}
+
+/// The end of that command. A report may be published, so it shows the endpoint's URL only if that is local.
+fn destination(model: &Provider) -> String {
+    let variable = &model.endpoint.environment;
+    let is_local = |url: &str| {
+        let is_loopback =
+            |url: reqwest::Url| matches!(url.host_str(), Some("localhost" | "127.0.0.1" | "[::1]"));
+        !url.contains(['@', '?']) && url.parse().is_ok_and(is_loopback)
+    };
+    let url = match std::env::var(variable) {
+        Ok(url) if is_local(&url) => report::shell_quoted(&url),
+        Ok(url) if !url.is_empty() => format!("\"${variable}\""),
+        _ => "URL".to_owned(),
+    };
+    format!(" --live {url} --record")
 }

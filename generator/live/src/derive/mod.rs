@@ -22,6 +22,7 @@ mod similar;
 mod spelling;
 #[cfg(test)]
 mod tests;
+mod time;
 mod update;
 mod values;
 mod waits;
@@ -35,6 +36,7 @@ pub use location::relocations;
 pub use optional::why_not_optional;
 pub use refresh::{note_on_refresh, refresh};
 pub use selection::selection;
+pub use time::pins_time;
 pub use update::{doubtful_replacements, with_full_template};
 pub use values::setting;
 

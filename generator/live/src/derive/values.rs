@@ -49,6 +49,8 @@ struct OptionalArgument<'a> {
     is_plain_word: bool,
     /// Whether `initial` is a host, a region, an id or a time.
     is_particular: bool,
+    /// Whether it holds a point in time, which the server may set later.
+    is_time: bool,
     /// Whether the server made `initial` from another argument, as a slug from the name.
     is_copied: bool,
     /// Whether `initial` is the setting of an existing singleton, and so not a default.
@@ -88,6 +90,7 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
                 && initial.is_string()
                 && body::mentions(initial, &facts.table.token),
             is_particular: has_new_rules && is_particular(&path, initial),
+            is_time: has_new_rules && super::time::is_time(&path, attribute),
             initial: configured.is_null().then(|| match initial {
                 Json::Null if path.contains('.') => before_tracer(facts, &path),
                 _ => initial.clone(),
@@ -349,7 +352,10 @@ impl OptionalArgument<'_> {
             }
             _ => false,
         };
-        let applies = is_plain && (self.is_constant || is_blank(initial)) && !self.is_derived;
+        let applies = is_plain
+            && (self.is_constant || is_blank(initial))
+            && !self.is_derived
+            && !self.is_time;
         applies.then(|| {
             self.entry(
                 "default",
@@ -459,7 +465,7 @@ impl OptionalArgument<'_> {
             }
             () if self.works(Removal::Null) => Some(clear("send_null", "null")),
             () if self.works(Removal::Empty) => Some(clear("send_empty", "an empty value")),
-            () if self.works(Removal::Plain) && is_computed => {
+            () if self.works(Removal::Plain) && is_computed && !self.is_time => {
                 Some(self.entry("optional", true, "it is empty unless it is configured"))
             }
             () => by_default(),

@@ -120,6 +120,9 @@ impl Experiment<'_> {
                 self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
             argument.call = self.unmodelled_call(operation.as_ref());
             argument.control = self.control(path, &write).await;
+            if !is_stored {
+                argument.refused = self.configuration_with(path, &argument.value).await;
+            }
             if !is_stored && write.reads().is_some() {
                 self.select(&self.subject.clone(), path, &argument.value)
                     .await;

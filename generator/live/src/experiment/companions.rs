@@ -20,7 +20,8 @@ impl Experiment<'_> {
         if !self.fixture.companions(path).is_empty() || self.table.is_borrowed {
             return None;
         }
-        for companions in self.suggested_companions(path, error) {
+        let is_updated = |other: &str| self.test_plan.is_updated(other);
+        for companions in self.suggested_companions(path, error, is_updated) {
             self.note_companions(path, companions);
             let write = self.update(&self.variant(), path, value).await;
             match self.tracer(path, value).in_update(&write) {
@@ -41,8 +42,36 @@ impl Experiment<'_> {
         None
     }
 
+    /// Repeats a rejected create without each argument that `error` suggests, as of two owners only one may be set.
+    pub(super) async fn create_without_rival(
+        &mut self,
+        tracer: &(String, Json),
+        error: &Json,
+    ) -> Option<Write> {
+        let path = &tracer.0;
+        if !self.fixture.companions(path).is_empty() {
+            return None;
+        }
+        let mut suggested = self.suggested_companions(path, error, |_| true);
+        suggested.retain(|companions| !companions.excludes.is_empty());
+        for companions in suggested {
+            self.note_companions(path, companions);
+            let write = self.traced_create(std::slice::from_ref(tracer)).await;
+            if let Some(write @ Write::Accepted { .. }) = write {
+                return Some(write);
+            }
+            self.note_companions(path, Companions::default());
+        }
+        None
+    }
+
     /// The optional arguments that the error names, then those whose last word it has.
-    fn suggested_companions(&self, path: &str, error: &Json) -> Vec<Companions> {
+    fn suggested_companions(
+        &self,
+        path: &str,
+        error: &Json,
+        may_change: impl Fn(&str) -> bool,
+    ) -> Vec<Companions> {
         let (test_plan, words) = (self.test_plan, body::words(&body::texts(error).into()));
         let named = named_arguments(test_plan, error);
         let is_named = |other: &str| named.iter().any(|(name, _)| *name == other);
@@ -52,7 +81,7 @@ impl Experiment<'_> {
             (is_named(other) || words.iter().any(|word| Some(word.as_str()) == last))
                 && one.presence != Presence::Required
                 && !body::is_related(other, path)
-                && test_plan.is_updated(other)
+                && may_change(other)
                 && !(test_plan.is_key(other)
                     || test_plan.is_skipped(other)
                     || self.fixture.is_withheld(other))

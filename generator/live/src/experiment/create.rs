@@ -201,6 +201,7 @@ impl Experiment<'_> {
             index,
             ..Subject::default()
         };
+        server.allow_reuse();
         self.refresh(&mut subject, &creation.body).await?;
         Some(subject)
     }
@@ -261,7 +262,16 @@ impl Experiment<'_> {
         &mut self,
         extra: &[(String, Json)],
     ) -> Result<Subject, Option<Response>> {
-        let mut instance = self.fixture.instance(self.test_plan);
+        let instance = self.fixture.instance(self.test_plan);
+        self.create_as(instance, extra).await
+    }
+
+    /// Like [`Self::create_another`], with the marker of `instance`.
+    pub(super) async fn create_as(
+        &mut self,
+        mut instance: Instance,
+        extra: &[(String, Json)],
+    ) -> Result<Subject, Option<Response>> {
         let may_create = self.test_plan.can_delete()
             && !self.test_plan.is_singleton()
             && self.context.may_create(&self.test_plan.type_name);
@@ -272,7 +282,6 @@ impl Experiment<'_> {
         // An object comes before its members.
         extra.sort_by_key(|(path, _)| path.len());
         for (path, value) in &extra {
-            // Other companions would spoil the control, which is a create with this value alone.
             for outer in self
                 .test_plan
                 .unset_objects_around(path)

@@ -6,6 +6,7 @@
 
 mod arguments;
 mod companions;
+mod control;
 mod create;
 mod delete;
 mod dialect;
@@ -113,7 +114,10 @@ impl Experiment<'_> {
             return self.update_texts().await;
         }
         self.list().await;
+        // One response serves all three.
+        self.context.server.allow_reuse();
         self.compare_with_list(&self.subject.clone(), false).await;
+        self.context.server.allow_reuse();
         self.exclude_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;
         self.select_configured().await;

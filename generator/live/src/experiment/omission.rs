@@ -21,6 +21,10 @@ impl Experiment<'_> {
             let nulls = Vec::from_iter(omitted.map(|path| (path.clone(), Json::Null)));
             match self.create_another(&nulls).await {
                 Ok(object) => {
+                    let server = &self.context.server;
+                    if let Some(create) = server.object(object.index).creation {
+                        self.table.omission = server.show_exchange(&create);
+                    }
                     self.discard(&object).await;
                     self.table.needless.extend(group);
                 }

@@ -61,6 +61,11 @@ impl Experiment<'_> {
                         groups.push_front(rest);
                     }
                 }
+                Some(Write::Rejected(rejected)) => {
+                    let write = self.create_without_rival(&group[0], &rejected.body).await;
+                    self.note_created(&group, &write.unwrap_or(Write::Rejected(rejected)))
+                        .await;
+                }
                 Some(write) => self.note_created(&group, &write).await,
                 None => return,
             }
@@ -84,8 +89,8 @@ impl Experiment<'_> {
     }
 
     /// Creates an object with the tracers, and deletes it again.
-    async fn traced_create(&mut self, group: &[(String, Json)]) -> Option<Write> {
-        let other = match self.create_another(group).await {
+    pub(super) async fn traced_create(&mut self, group: &[(String, Json)]) -> Option<Write> {
+        let other = match self.create_traced(group).await {
             Ok(other) => other,
             Err(rejected) => return rejected.map(Write::Rejected),
         };

@@ -6,7 +6,7 @@ mod text;
 use crate::body;
 use crate::options::{Options, Selection};
 use crate::outcome::Step;
-use crate::plan::{Adjustments, Sampler, TestPlan, candidates, conflicting_attributes};
+use crate::plan::{Adjustments, Planner, Sampler, TestPlan, candidates, conflicting_attributes};
 use gen_lower::report::Analysis;
 use gen_model::model::Presence;
 use serde_json::Value as Json;
@@ -18,6 +18,8 @@ const MARKER: &str = "qzxwvkaaa";
 /// The causes of untried arguments, the widest first.
 pub struct Forecast {
     causes: Vec<Cause>,
+    /// The types that references need, and that the run may not create. Without the provider's prefix.
+    fixtures: BTreeSet<String>,
     /// The types that are not tested, with the reason.
     skipped: BTreeMap<String, String>,
 }
@@ -36,8 +38,20 @@ struct Cause {
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Lack {
-    /// An object to refer to, for this reason.
+    /// An object of an unknown type to refer to, for this reason.
     Target(String),
+    /// The permission to create an object of this type, for this reason.
+    Fixture {
+        target: String,
+        reason: String,
+    },
+    /// An object of this type, which the test cannot create, for this reason.
+    Existing {
+        target: String,
+        reason: String,
+    },
+    /// The value of a scope, for this reason.
+    Scope(String),
     Value,
     SecondValue,
     /// It belongs to another variant than the one that is created.
@@ -50,18 +64,25 @@ impl Forecast {
         let mut types_by_cause = BTreeMap::<_, Vec<&String>>::new();
         for (type_name, _) in &selection.tests {
             if let Some(test_plan) = planner.with_parents(type_name).unwrap_or_default().last() {
-                for cause in with_sampler(test_plan, lacks) {
+                for cause in with_sampler(test_plan, |sampler| lacks(&planner, sampler)) {
                     types_by_cause.entry(cause).or_default().push(type_name);
                 }
             }
         }
-        let mut causes = Vec::new();
+        let (mut causes, mut fixtures) = (Vec::new(), BTreeSet::new());
         for ((path, lack), types) in types_by_cause {
+            if let Lack::Fixture { target, .. } = &lack {
+                add_fixture(&planner, target, &mut fixtures);
+            }
             causes.push(Cause::new(analysis, path, lack, &types));
         }
         causes.sort_by_key(|cause| std::cmp::Reverse((cause.types.len(), cause.is_required)));
         Self {
             causes,
+            fixtures: fixtures
+                .iter()
+                .map(|name| analysis.short(name).to_owned())
+                .collect(),
             skipped: selection.skipped.clone(),
         }
     }
@@ -90,7 +111,23 @@ impl Cause {
     }
 }
 
-fn lacks(sampler: &Sampler) -> Vec<(String, Lack)> {
+/// Adds the type, and those that its create needs and the run may not create.
+fn add_fixture(planner: &Planner, type_name: &str, fixtures: &mut BTreeSet<String>) {
+    if !fixtures.insert(type_name.to_owned()) {
+        return;
+    }
+    for test_plan in planner.with_parents(type_name).unwrap_or_default() {
+        for reference in test_plan
+            .unused_references
+            .values()
+            .filter(|one| one.is_needed)
+        {
+            add_fixture(planner, &reference.type_name, fixtures);
+        }
+    }
+}
+
+fn lacks(planner: &Planner, sampler: &Sampler) -> Vec<(String, Lack)> {
     let test_plan = sampler.test_plan;
     let config = sampler.configuration().unwrap_or_default();
     let mut changed = Vec::new();
@@ -128,7 +165,7 @@ fn lacks(sampler: &Sampler) -> Vec<(String, Lack)> {
             if config[root].is_null() && !valued.any(|path| body::root(path) == root) {
                 row = root.to_owned();
             }
-            lacks.extend(lack(test_plan, &config, &row).map(|lack| (row, lack)));
+            lacks.extend(lack(planner, test_plan, &config, &row).map(|lack| (row, lack)));
         }
     }
     lacks.dedup();
@@ -136,9 +173,20 @@ fn lacks(sampler: &Sampler) -> Vec<(String, Lack)> {
 }
 
 /// What an argument without a sample needs, if anything.
-fn lack(test_plan: &TestPlan, config: &Json, path: &str) -> Option<Lack> {
+fn lack(planner: &Planner, test_plan: &TestPlan, config: &Json, path: &str) -> Option<Lack> {
     if let Some(reason) = test_plan.untried.get(path) {
-        return Some(Lack::Target(reason.clone()));
+        let reference = test_plan.unused_references.get(path);
+        let (target, reason) = (reference.map(|one| one.type_name.clone()), reason.clone());
+        return Some(match target {
+            _ if test_plan.is_optional_scope(path) => Lack::Scope(reason),
+            None => Lack::Target(reason),
+            Some(target)
+                if !planner.may_create(&target) && planner.with_parents(&target).is_ok() =>
+            {
+                Lack::Fixture { target, reason }
+            }
+            Some(target) => Lack::Existing { target, reason },
+        });
     }
     let has_lookup = test_plan
         .rules

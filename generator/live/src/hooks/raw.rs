@@ -148,6 +148,10 @@ impl Observer for Amending {
         self.inner.after(request, response);
     }
 
+    fn known_response(&self, request: &HttpRequest) -> Option<HttpResponse> {
+        self.inner.known_response(request)
+    }
+
     fn lag_pause(&self, usual: Duration) -> Duration {
         self.inner.lag_pause(usual)
     }

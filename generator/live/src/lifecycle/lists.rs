@@ -240,7 +240,10 @@ impl Lifecycle<'_> {
             .context
             .wait_limit(&self.test_plan.type_name, Step::List, LIST_DELAY);
         for delay in [Duration::ZERO, pause, 2 * pause] {
-            tokio::time::sleep(delay).await;
+            if !delay.is_zero() {
+                tokio::time::sleep(delay).await;
+                self.context.server.forget_reads();
+            }
             self.context.server.take_traffic();
             let listed = match data_source {
                 Some(name) => {

@@ -213,6 +213,7 @@ impl Lifecycle<'_> {
             return self.expect_none_erased(changed, [before, &first.body]);
         }
         self.expect_none_resent(changed, [&first.sent, &second.sent])
+            .map_err(|failure| failure.caused_by(Some(first)))
     }
 
     /// Where the response does not show what a partial update has erased, the body of the provider's second request does.
@@ -254,8 +255,14 @@ impl Lifecycle<'_> {
                     "the update of `{}` erased `{path}` on the server",
                     changed[0]
                 );
+                let traffic = self.context.server.traffic();
+                let mut writes = traffic
+                    .iter()
+                    .filter(|one| one.is_write() && one.is_success());
+                let culprit = writes.find(|write| !covers(&self.stored(&write.body, path), value));
                 return Err(Failure::new(Cause::Overwritten, message)
                     .of(path)
+                    .caused_by(culprit)
                     .with_values(value, &new));
             }
         }

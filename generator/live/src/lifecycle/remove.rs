@@ -24,7 +24,7 @@ impl Lifecycle<'_> {
             .fixture
             .test_values("", path)
             .is_some_and(|one| one.is_text());
-        let added = self.context.adjustments(&self.test_plan.type_name).added;
+        let adjustments = self.context.adjustments(&self.test_plan.type_name);
         Some(match () {
             () if attribute.presence == Presence::Required || attribute.is(Fact::Needed) => {
                 Cell::not_applicable("it is required")
@@ -32,8 +32,9 @@ impl Lifecycle<'_> {
             () if attribute.sensitive && !self.test_plan.is_reference(path) => {
                 Cell::not_applicable("a secret is not removed")
             }
-            () if added.iter().any(|name| name == path) => {
-                let message = "the server rejects a create without it, although it is optional";
+            () if adjustments.added.iter().any(|name| name == path) => {
+                let rejected = adjustments.rejected(path, "it");
+                let message = format!("the server rejects {rejected}, although it is optional");
                 Cell::Limited(Failure::new(Cause::Rejected, message).of(path))
             }
             () if self.test_plan.name.as_deref() == Some(path) && !self.has_assigned_id() => {

@@ -70,6 +70,8 @@ pub struct Failure {
     /// The configuration at the time.
     pub config: Json,
     pub traffic: Vec<Exchange>,
+    /// The write that has caused it, if the provider has sent others after that.
+    pub culprit: Option<Exchange>,
     /// The argument's value as it was sent, and as the server has it.
     pub values: Option<[Json; 2]>,
     /// The raw reads before and after a delete, if the object can still be read.
@@ -88,6 +90,7 @@ impl Failure {
             attribute: String::new(),
             config: Json::Null,
             traffic: Vec::new(),
+            culprit: None,
             values: None,
             reads: None,
             place: None,
@@ -105,6 +108,11 @@ impl Failure {
 
     pub fn with_values(mut self: Box<Self>, sent: &Json, stored: &Json) -> Box<Self> {
         self.values = Some([sent.clone(), stored.clone()]);
+        self
+    }
+
+    pub fn caused_by(mut self: Box<Self>, write: Option<&Exchange>) -> Box<Self> {
+        self.culprit = write.cloned();
         self
     }
 
@@ -127,7 +135,8 @@ impl Failure {
         let write = own()
             .find(|one| one.is_write())
             .filter(|_| !is_about_reading);
-        self.rejection().or(write).or(own().next())
+        let culprit = self.culprit.as_ref();
+        culprit.or(self.rejection()).or(write).or(own().next())
     }
 }
 

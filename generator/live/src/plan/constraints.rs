@@ -136,7 +136,7 @@ fn add_variant(api: &Api, position: &Position, attribute: &mut Attribute) {
     if let Some(format) = Format::mentioned_in(&variant.format) {
         attribute
             .example
-            .get_or_insert(Literal::String(format.sample("example")));
+            .get_or_insert(Literal::String(format.sample("example", "")));
     }
 }
 

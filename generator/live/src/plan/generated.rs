@@ -64,7 +64,7 @@ pub fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Cl
             .filter(|value| {
                 body::mentions(value, marker)
                     || is_example(attribute, value)
-                    || is_own_address(value, marker)
+                    || is_own_address(value, marker, path)
                     || sampler.adjustments.formats.contains_key(path)
                     || has_strict_format(path, attribute)
             })
@@ -137,7 +137,7 @@ pub fn settings(path: &str, attribute: &Attribute) -> Vec<Json> {
     let format = Format::of(path, attribute).filter(|format| format.is_setting());
     let samples = format
         .into_iter()
-        .flat_map(|format| ["a", "b"].map(|end| format.sample(end)));
+        .flat_map(|format| ["a", "b"].map(|end| format.sample(end, path)));
     samples
         .filter(|text| fits(attribute, text))
         .map(Json::from)
@@ -145,19 +145,15 @@ pub fn settings(path: &str, attribute: &Attribute) -> Vec<Json> {
 }
 
 /// Whether it is one of the two samples of a single address. Those are from reserved ranges, unlike a network.
-fn is_own_address(value: &Json, marker: &str) -> bool {
+fn is_own_address(value: &Json, marker: &str, path: &str) -> bool {
     let host = value
         .as_str()
         .and_then(|text| text.split('/').next())
         .unwrap_or_default();
     ["a", "b"].iter().any(|end| {
         let marker = &format!("{marker}{end}");
-        [
-            marks::mac_address(marker),
-            marks::ipv4(marker),
-            marks::ipv6(marker, 1),
-        ]
-        .iter()
-        .any(|own| own == host)
+        [marks::mac_address, marks::ipv4, marks::ipv6]
+            .iter()
+            .any(|sample| sample(marker, path) == host)
     })
 }

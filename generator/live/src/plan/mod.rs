@@ -5,6 +5,7 @@ mod constraints;
 mod generated;
 mod ids;
 mod names;
+mod namesakes;
 mod nested;
 mod pairs;
 mod planner;
@@ -26,8 +27,8 @@ pub use risk::is_harmless;
 pub use rules::{Companions, Rule, Rules};
 pub use scopes::{is_optional_scope, is_parameter};
 pub use suspects::Changes;
-pub use validators::{choices, conflicting_attributes, fits};
-pub use values::{Adjustments, Format, Sampler, is_setting, may_address};
+pub use validators::{choices, conflicting_attributes, fits, has_form};
+pub use values::{Adjustments, Demand, Format, Sampler, is_setting, may_address};
 
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
@@ -52,6 +53,8 @@ pub struct TestPlan {
     pub references: BTreeMap<String, Reference>,
     /// The references for which this run creates nothing, and the unset scopes, each with the reason.
     pub untried: BTreeMap<String, String>,
+    /// Those of `untried` whose target is known.
+    pub unused_references: BTreeMap<String, Reference>,
     /// The resource's entry in the overrides file, with the values of `rules`.
     pub overrides: Json,
     /// By attribute path. Their values are those of the argument, also after a lookup.

@@ -2,7 +2,7 @@
 //! the entries of a list with the id of another object.
 
 use super::references::Embedding;
-use super::{DEEPEST, Reference, arguments, is_argument, values};
+use super::{DEEPEST, Reference, arguments, is_argument, namesakes, values};
 use crate::body;
 use gen_emit::view::{Evidence, References, id_member, key_attribute};
 use gen_model::model::{Attribute, AttributeMap, Kind, Presence, Provider, Resource};
@@ -110,6 +110,9 @@ fn in_entry(model: &Provider, finder: &References, owner: &str, path: &str) -> O
         let Some((target, evidence)) = finder.find(owner, &address) else {
             continue;
         };
+        if namesakes::is_ambiguous(model, (owner, &address), target, evidence) {
+            return None;
+        }
         if evidence > Evidence::Name || values::may_address(&member, attribute) {
             let mut reference = Reference::new(resource, path, target, evidence > Evidence::Name);
             reference.embedding = Embedding::Member(member);

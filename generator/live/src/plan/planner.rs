@@ -71,6 +71,7 @@ impl<'a> Planner<'a> {
             type_name: type_name.to_owned(),
             name: None,
             untried: BTreeMap::new(),
+            unused_references: BTreeMap::new(),
             resource: with_identity(resource),
             references: references::of(self.model, type_name, resource),
             overrides: values::for_resource(&self.overrides["resources"][type_name], resource),
@@ -104,8 +105,9 @@ impl<'a> Planner<'a> {
         references::vary_placeholders(&mut plan);
         plan.untried = self.untried(&plan);
         plan.untried.extend(plan.untried_scopes(self.model));
-        plan.references
-            .retain(|path, _| !plan.untried.contains_key(path));
+        (plan.unused_references, plan.references) = std::mem::take(&mut plan.references)
+            .into_iter()
+            .partition(|(path, _)| plan.untried.contains_key(path));
         Some(plan)
     }
 
@@ -199,7 +201,7 @@ impl<'a> Planner<'a> {
             None => rule
                 .values
                 .iter_mut()
-                .for_each(|one| encode_json(&attribute.kind, one)),
+                .for_each(|one| values::encode_json(&attribute.kind, one)),
         }
         let steps = &["create", "update"][usize::from(!in_create)..];
         for (step, value) in steps.iter().zip(&rule.values) {
@@ -235,7 +237,7 @@ impl<'a> Planner<'a> {
             .collect()
     }
 
-    fn may_create(&self, type_name: &str) -> bool {
+    pub fn may_create(&self, type_name: &str) -> bool {
         self.named.is_empty()
             || self.named.contains(type_name)
             || self.rules.is_fixture(self.model, type_name)
@@ -287,9 +289,10 @@ impl<'a> Planner<'a> {
                     continue;
                 }
                 order[own].untried.insert(
-                    path,
+                    path.clone(),
                     format!("not tried: it needs `{}`: {why}", reference.type_name),
                 );
+                order[own].unused_references.insert(path, reference);
             }
         }
         order[own..].rotate_left(1);
@@ -333,19 +336,6 @@ impl<'a> Planner<'a> {
         }
         order.push(plan);
         Ok(())
-    }
-}
-
-/// Writes a rule's plain value as the JSON text that the argument, or each entry of a map, takes.
-fn encode_json(kind: &Kind, value: &mut Json) {
-    match (kind, value) {
-        (Kind::Map(element), Json::Object(all)) => {
-            all.values_mut().for_each(|one| encode_json(element, one))
-        }
-        // With a placeholder, JSON text may not be valid yet.
-        (Kind::Json, Json::String(text)) if text.contains('{') || text.parse::<Json>().is_ok() => {}
-        (Kind::Json, value) => *value = value.to_string().into(),
-        _ => {}
     }
 }
 

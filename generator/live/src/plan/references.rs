@@ -2,7 +2,7 @@
 //! live test can create those objects first.
 
 use super::values::placeholders;
-use super::{TestPlan, arguments, nested, own_parameter};
+use super::{TestPlan, arguments, namesakes, nested, own_parameter};
 use crate::body;
 use gen_emit::view::{Evidence, Parents, References, id_member, key_attribute};
 use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Resource};
@@ -161,17 +161,22 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
         {
             continue;
         }
+        let address = key_address(&path, attribute);
+        let is_in_path = fills(&operations.create, &path);
         let reference = finder
-            .find(type_name, &key_address(&path, attribute))
+            .find(type_name, &address)
+            .filter(|&(target, evidence)| {
+                is_in_path
+                    || !namesakes::is_ambiguous(model, (type_name, &address), target, evidence)
+            })
             .map(|(target, evidence)| {
                 Reference::new(resource, &path, target, evidence > Evidence::Name)
             })
             .or_else(|| nested::find(model, &finder, type_name, &path))
             .filter(|one| one.type_name != type_name || !one.is_needed);
         // The read may have another name for the create's parent: `{owner}` for `{org}`.
-        let is_alias = !is_own
-            && !fills(&operations.create, &path)
-            && operations.read.iter().any(|read| fills(read, &path));
+        let is_alias =
+            !is_own && !is_in_path && operations.read.iter().any(|read| fills(read, &path));
         let alias = parent.clone().filter(|_| is_alias);
         found.extend(reference.or(alias).map(|one| (path, one)));
     }

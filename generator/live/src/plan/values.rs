@@ -8,7 +8,7 @@ mod samples;
 
 pub use formats::Format;
 pub use meaning::{is_command, is_id, is_numeric_key, is_object_number, is_setting, may_address};
-pub(super) use overrides::for_resource;
+pub(super) use overrides::{encode_json, for_resource};
 
 use super::references::Embedding;
 use super::validators::{choices, conflicting_attributes, fits, has_form};
@@ -31,6 +31,8 @@ pub struct Adjustments {
     pub style: usize,
     /// Optional arguments that the server asked for.
     pub added: Vec<String>,
+    /// The rejected create that has named each of `added`.
+    pub demands: BTreeMap<String, Demand>,
     /// Values that the server listed as allowed, by argument.
     pub values: BTreeMap<String, Json>,
     /// The same for updates.
@@ -47,6 +49,34 @@ pub struct Adjustments {
     pub exclusive: Vec<String>,
     /// By the argument that the server took only with them.
     pub companions: BTreeMap<String, super::Companions>,
+}
+
+/// A create that the server has rejected for an optional argument.
+#[derive(Clone, Debug)]
+pub struct Demand {
+    /// Whether it had null for the argument, so that a create without it may still work.
+    pub sent_null: bool,
+    /// The request and its response, for the report.
+    pub evidence: String,
+}
+
+impl Adjustments {
+    /// What the server has rejected before it was given the argument.
+    pub fn rejected(&self, path: &str, subject: &str) -> String {
+        match self.demands.get(path) {
+            Some(demand) if demand.sent_null => format!("a create with null for {subject}"),
+            _ => format!("a create without {subject}"),
+        }
+    }
+
+    /// Takes back the arguments that were added since `earlier` only because a create had null for them.
+    pub fn forget_nulls_since(&mut self, earlier: &Self) {
+        self.demands.retain(|path, demand| {
+            let is_forgotten = demand.sent_null && !earlier.added.contains(path);
+            self.added.retain(|added| !is_forgotten || added != path);
+            !is_forgotten
+        });
+    }
 }
 
 /// Makes the values of one object.

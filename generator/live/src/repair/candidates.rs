@@ -87,8 +87,8 @@ impl Repair<'_, '_> {
             self.best = earlier;
             return false;
         };
-        let is_sound = attempt.outcome.loss(&earlier.outcome).is_none()
-            && !attempt.outcome.gains(&earlier.outcome).is_empty();
+        let is_sound =
+            attempt.loss(&earlier).is_none() && !attempt.outcome.gains(&earlier.outcome).is_empty();
         self.best = attempt;
         for line in self
             .best
@@ -146,6 +146,7 @@ impl Repair<'_, '_> {
                     .any(is_same)
                     && !self.best.lines.iter().any(|one| is_same(&one.fix))
                     && !self.may_break_variants(fix)
+ && !derive::pins_time(fix, &test_plan)
 // A line that is never written is not worth another stuck object.
 && (!fix.forces_replacement() || self.context.may_create(self.type_name))
                     && (is_failed || self.fixer.borrow().can_add(self.type_name, fix))
@@ -183,7 +184,7 @@ impl Repair<'_, '_> {
         self.note_update(&line.fix, &attempt.outcome);
         let gains = attempt.outcome.gains(&self.best.outcome);
         match (
-            attempt.outcome.loss(&self.best.outcome),
+            attempt.loss(&self.best),
             gains.iter().find(|one| **one == key).or(gains.first()),
         ) {
             (None, Some(gain)) => {

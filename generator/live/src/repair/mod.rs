@@ -12,6 +12,7 @@
 mod beside;
 mod budget;
 mod candidates;
+mod concern;
 mod conclusion;
 mod derived;
 mod observed;
@@ -102,6 +103,8 @@ struct Repair<'a, 'f> {
     notes: Vec<String>,
     /// The required arguments that a create does not need, each with the reason to report if it stays required.
     needless: BTreeMap<String, String>,
+    /// The create that has worked without them, for the report.
+    omission: String,
     /// The lifecycles that have run into the timeout.
     timeouts: std::cell::Cell<usize>,
     budget: budget::Budget,
@@ -137,6 +140,7 @@ pub async fn run(
         updates: BTreeMap::new(),
         notes: Vec::new(),
         needless: BTreeMap::new(),
+        omission: String::new(),
         timeouts: 0.into(),
         budget: budget::Budget::default(),
         are_lines_harmless: false,
@@ -251,7 +255,7 @@ impl Repair<'_, '_> {
     fn keep_unless_worse(&mut self, known: Attempt) -> bool {
         let mut new = self.best.lines.clone();
         new.retain(|line| known.lines.iter().all(|one| one.fix != line.fix));
-        let Some(key) = self.best.outcome.loss(&known.outcome).cloned() else {
+        let Some(key) = self.best.loss(&known).cloned() else {
             return !new.is_empty();
         };
         let worse = std::mem::replace(&mut self.best, known);
@@ -308,7 +312,11 @@ impl Repair<'_, '_> {
             .draft(&lines)
             .filter(|_| !self.is_stopped() && self.may_try())?;
         self.context.set_purpose(purpose);
+        let adjustments = self.context.adjustments(self.type_name);
         let outcome = self.run_lifecycle(&analysis, scope).await;
+        // A line on trial may have sent the null.
+        self.context
+            .readjust(self.type_name, |now| now.forget_nulls_since(&adjustments));
         self.context.set_purpose("");
         let outcome = outcome.ok().filter(|_| !self.is_stopped())?;
         Some(Attempt {

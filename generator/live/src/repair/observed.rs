@@ -3,7 +3,7 @@
 //! runs only if they may do harm.
 
 use super::conclusion::describe;
-use super::{Kind, Line, Repair};
+use super::{Kind, Line, Repair, concern};
 use crate::body;
 use crate::derive::{self, Fix};
 use crate::lifecycle::Scope;
@@ -94,6 +94,7 @@ impl Repair<'_, '_> {
             }
             let reason = obstacle.unwrap_or("`optional` could not be added to the mapping");
             self.needless.insert(path, reason.to_owned());
+            self.omission.clone_from(&self.table.omission);
         }
         self.add_observed(fixes);
     }
@@ -206,15 +207,21 @@ impl Repair<'_, '_> {
         else {
             return;
         };
-        let Some(gain) = without
-            .outcome
-            .gains(&self.best.outcome)
-            .first()
-            .copied()
-            .cloned()
-        else {
+        let mut gains = without.outcome.gains(&self.best.outcome);
+        gains.retain(|key| concern::concerns(suspects, &self.best.outcome, key));
+        let Some(gain) = gains.first().copied().cloned() else {
             return;
         };
+        let is_own = |line: &Line, key: &Key| {
+            let paths = line.fix.attribute_path().zip(attribute_of(key));
+            paths.is_some_and(|(own, path)| body::is_related(own, path))
+        };
+        let mut culprits = suspects.to_vec();
+        culprits.retain(|line| gains.iter().any(|key| is_own(line, key)));
+        let is_explained = |key: &&Key| culprits.iter().any(|line| is_own(line, key));
+        if culprits.len() < suspects.len() && gains.iter().all(is_explained) {
+            return Box::pin(self.withdraw_if_better(&culprits)).await;
+        }
         for line in suspects {
             let result = describe(
                 &self.best.outcome,

@@ -4,7 +4,7 @@
 //! A lifecycle is costly, so the lines of unrelated arguments are left out together: each affects its own cells.
 
 use super::conclusion::{describe, describe_loss};
-use super::{Attempt, Kind, Line, Repair};
+use super::{Attempt, Kind, Line, Repair, concern};
 use crate::body;
 use crate::derive::Fix;
 use crate::lifecycle::Scope;
@@ -45,7 +45,7 @@ impl Repair<'_, '_> {
     /// Drops the new lines that lose a cell which `known` has proven.
     pub(super) async fn drop_harmful(&mut self, known: &Attempt) -> Option<()> {
         for _ in 0..MOST_HARMFUL {
-            let key = self.best.outcome.loss(&known.outcome)?;
+            let key = self.best.loss(known)?;
             let is_lost = |other: &Outcome| other.losses(&known.outcome).any(|one| one == key);
             let new = self.lines_added_since(known);
             let causes = self.bisect(&new, new.clone(), key, is_lost).await;
@@ -196,7 +196,9 @@ impl Repair<'_, '_> {
             _ => false,
         };
         let shown = (gains.iter()).find(|key| is_alone || is_own(key) && is_caused(key));
-        let mut losses = self.best.outcome.losses(without);
+        let line = || self.best.lines.iter().filter(|line| line.fix == *fix);
+        let losses = self.best.outcome.losses(without);
+        let mut losses = losses.filter(|key| concern::concerns(line(), &self.best.outcome, key));
         match shown {
             _ if losses.any(|key| is_alone || is_own(&key)) => Effect::Harms,
             _ if self

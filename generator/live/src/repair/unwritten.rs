@@ -69,7 +69,8 @@ impl Repair<'_, '_> {
         let note = |(reason, paths): (&str, Vec<&str>)| {
             let paths = paths.join("`, `");
             format!(
-                "still required, although the server accepts a create without `{paths}`: {reason}"
+                "still required, although the server accepts a create without `{paths}`: {reason} ({})",
+                self.omission
             )
         };
         let mut notes = Vec::from_iter(by_reason.into_iter().map(note));
@@ -85,7 +86,8 @@ impl Repair<'_, '_> {
     }
 
     fn notes_on_demanded(&self, test_plan: &TestPlan) -> Vec<String> {
-        let mut added = self.context.adjustments(self.type_name).added;
+        let adjustments = self.context.adjustments(self.type_name);
+        let mut added = adjustments.added.clone();
         added.retain(|path| !is_required(test_plan, path));
         let note = |path: &String| {
             let reason = if test_plan.has_variants() {
@@ -95,9 +97,12 @@ impl Repair<'_, '_> {
             } else {
                 "the mapping has other settings for it, or `required` did not help"
             };
-            format!(
-                "still optional, although the server rejects a create without `{path}`: {reason}"
-            )
+            let rejected = adjustments.rejected(path, &format!("`{path}`"));
+            let demand = adjustments.demands.get(path);
+            let evidence = demand
+                .map(|demand| format!(" ({})", demand.evidence))
+                .unwrap_or_default();
+            format!("still optional, although the server rejects {rejected}: {reason}{evidence}")
         };
         added.iter().map(note).collect()
     }

@@ -1,8 +1,8 @@
 //! Collects the verdicts of a live test, and hands each to the caller as soon as it is known.
 
 use super::causes::Causes;
-use super::resource::Writer;
-use super::{Report, ResourceReport};
+use super::resource::{STOPPED, Writer};
+use super::{Report, ResourceReport, Status};
 use crate::context::{Context, SHARED_BY};
 use crate::fix::Fixer;
 use crate::repair::Tested;
@@ -36,10 +36,12 @@ impl<'a> Verdicts<'a> {
         }
     }
 
-    /// Takes the result of a test. One that the end of the run has cut short is neither saved nor announced.
+    /// Takes the result of a test. One that the end of the run has cut short is neither saved nor announced, and
+    /// has no verdict.
     pub fn add(&mut self, fixer: &Fixer, type_name: &str, result: Result<Tested, String>) {
         let context = self.context;
-        let resource = match &result {
+        let is_finished = context.server.stopped().is_none();
+        let mut resource = match &result {
             Ok(tested) => Writer {
                 context,
                 fixer,
@@ -49,11 +51,14 @@ impl<'a> Verdicts<'a> {
             .resource(),
             Err(reason) => ResourceReport::skipped(context, reason),
         };
+        if !is_finished && result.is_ok() {
+            resource.verdict = Status::Skipped;
+            resource.skipped = Some(STOPPED.to_owned());
+        }
         let line = resource.verdict_line(type_name);
         let mut report = Report::default();
         report.resources.insert(type_name.to_owned(), resource);
         report.note_hooks(&context.options.planner(&fixer.analysis), fixer);
-        let is_finished = context.server.stopped().is_none();
         if is_finished
             && let Some(save) = self.save
             && let Err(why) = save(&report, &fixer.analysis.model)

@@ -5,6 +5,8 @@ use serde_json::Value as Json;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse};
 
+const LONGEST_BODY: usize = 300;
+
 #[derive(Clone, Debug)]
 pub struct Exchange {
     pub request: HttpRequest,
@@ -65,4 +67,23 @@ pub fn parse(body: &[u8]) -> Json {
 
 pub fn decoded(text: &str) -> String {
     percent_decode_str(text).decode_utf8_lossy().into_owned()
+}
+
+impl super::Server {
+    /// `POST /pets {"name":"rex"} returned 400 {"error":"…"}`, without secrets. The body of a success is left out.
+    pub fn show_exchange(&self, exchange: &Exchange) -> String {
+        let body = |body: &Json| {
+            let text = self.show(body);
+            match text.char_indices().nth(LONGEST_BODY) {
+                Some((end, _)) => format!("{}…", &text[..end]),
+                None => text,
+            }
+        };
+        let (request, sent) = (self.show_request(exchange), body(&exchange.sent));
+        let text = format!("{request} {sent} returned {}", exchange.status);
+        match exchange.is_success() {
+            true => text,
+            false => format!("{text} {}", body(&exchange.body)),
+        }
+    }
 }

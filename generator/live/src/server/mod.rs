@@ -23,7 +23,9 @@ mod keys;
 mod lag;
 mod locate;
 mod object;
+mod observer;
 mod ownership;
+mod repeats;
 mod reroute;
 mod restore;
 mod reuse;
@@ -42,15 +44,13 @@ pub use route::{Parameters, Route, split_link};
 pub use scope::{Scope, Takes};
 pub use secrets::MASK;
 
-use async_trait::async_trait;
 use gen_model::model::{Provider, Resource};
 use secrets::Secrets;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
-use std::time::Duration;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tfsdk_rest::Client;
-use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
+use tfsdk_rest::observe::{HttpRequest, Observer};
 use tokio::sync::RwLock;
 
 /// The server as one worker sees it. A worker runs one test at a time, concurrently with other workers.
@@ -113,6 +113,7 @@ struct Worker {
     latest: Option<Exchange>,
     /// Whether `latest` may serve as the response to the next raw read.
     may_reuse: bool,
+    repeats: repeats::Repeats,
     wait: Option<lag::Wait>,
     has_waited_without_change: bool,
     is_cleaning: bool,
@@ -176,7 +177,7 @@ impl Server {
 
     /// The observer through which this worker checks and records a provider's requests.
     pub fn observer(self: &Arc<Self>) -> Arc<dyn Observer> {
-        Arc::new(WorkerObserver(Arc::downgrade(self)))
+        Arc::new(observer::WorkerObserver(Arc::downgrade(self)))
     }
 
     fn worker(&self) -> MutexGuard<'_, Worker> {
@@ -354,6 +355,10 @@ impl Server {
         self.note_written();
         self.worker().write_lock = write_lock;
         self.worker().latest = None;
+        if !self.is_read(request) {
+            // A request that times out has no response to do this.
+            self.forget_reads();
+        }
         Ok(())
     }
 
@@ -396,6 +401,7 @@ impl Server {
             .clone()
             .ok_or("The provider is not configured.")?;
         let response = client.send_raw(request).await;
+        self.note_for_repeats(request, response.as_ref().ok());
         let exchange = Exchange::new(request, response.as_ref().map_err(String::as_str), true);
         self.record(exchange.clone());
         Ok(exchange)
@@ -444,38 +450,5 @@ impl Server {
         worker.may_reuse = false;
         worker.latest = Some(exchange.clone());
         worker.traffic.push(exchange);
-    }
-}
-
-/// Weak, because the worker owns the client that owns its observer.
-#[derive(Debug)]
-struct WorkerObserver(Weak<Server>);
-
-#[async_trait]
-impl Observer for WorkerObserver {
-    fn configured(&self, client: &Arc<Client>) {
-        if let Some(server) = self.0.upgrade() {
-            server.state().secrets.credentials.add(client);
-            server.worker().client = Some(client.clone());
-        }
-    }
-
-    async fn before(&self, request: &HttpRequest) -> Result<(), String> {
-        let server = self.0.upgrade().ok_or("The live test has ended.")?;
-        server.admit(request).await
-    }
-
-    fn lag_pause(&self, usual: Duration) -> Duration {
-        self.0
-            .upgrade()
-            .map_or(usual, |server| server.read_pause(usual))
-    }
-
-    fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>) {
-        if let Some(server) = self.0.upgrade() {
-            let exchange = Exchange::new(request, response, false);
-            server.record(exchange.clone());
-            server.conclude(&exchange);
-        }
     }
 }

@@ -5,7 +5,7 @@ use tfsdk_rest::observe::HttpRequest;
 
 impl Server {
     /// Lets the latest response serve the next raw read. It serves once, so that a poll sees changes.
-    pub(super) fn allow_reuse(&self) {
+    pub fn allow_reuse(&self) {
         self.worker().may_reuse = true;
     }
 
@@ -32,7 +32,7 @@ impl Server {
     }
 }
 
-fn is_same(first: &HttpRequest, second: &HttpRequest) -> bool {
+pub(super) fn is_same(first: &HttpRequest, second: &HttpRequest) -> bool {
     first.method == second.method
         && first.path == second.path
         && first.query == second.query
@@ -41,7 +41,7 @@ fn is_same(first: &HttpRequest, second: &HttpRequest) -> bool {
 }
 
 /// A header may name a scope. The provider's request may have further ones.
-fn has_headers(sent: &HttpRequest, wanted: &HttpRequest) -> bool {
+pub(super) fn has_headers(sent: &HttpRequest, wanted: &HttpRequest) -> bool {
     wanted.headers.iter().all(|(name, value)| {
         let mut headers = sent.headers.iter();
         headers.any(|(own, text)| own.eq_ignore_ascii_case(name) && text == value)

@@ -31,6 +31,9 @@ pub struct Table {
     /// Required arguments without which the server accepted a create.
     #[serde(skip)]
     pub needless: Vec<String>,
+    /// The create that has omitted them all, for the report.
+    #[serde(skip)]
+    pub omission: String,
     /// Whether the experiment has ended early, to be repeated with the lines for `needless` and `selection`.
     #[serde(skip)]
     pub is_unfinished: bool,
@@ -192,6 +195,9 @@ pub struct Argument {
     /// The error of an update without any change, after `update` was rejected. The argument is then not to blame.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub control: Option<Response>,
+    /// The configuration that `update` did not bring about; null if it has.
+    #[serde(skip)]
+    pub refused: Json,
     /// The other arguments that its updates changed on purpose.
     #[serde(skip)]
     pub companions: Vec<String>,

@@ -30,6 +30,12 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
     /// Receives the response, or the reason why there is none.
     fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>);
 
+    /// A response that the provider takes without sending the request. [`Self::before`] and [`Self::after`] are then
+    /// not called.
+    fn known_response(&self, _request: &HttpRequest) -> Option<HttpResponse> {
+        None
+    }
+
     /// How long the provider pauses before it repeats a request whose response may lag behind a write.
     fn lag_pause(&self, usual: Duration) -> Duration {
         usual
@@ -216,6 +222,12 @@ impl Client {
             From::Host => self.below_endpoint(&request.path),
         };
         let seen = described(request, relative);
+        if let Some(known) = observer.known_response(&seen) {
+            return Ok(Response {
+                body: known.body,
+                ..Response::new(known.status, &known.headers)
+            });
+        }
         observer.before(&seen).await.map_err(Failure::new)?;
         let result = self.send_unobserved(context, request, secrets).await;
         match &result {

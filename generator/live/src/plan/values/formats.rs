@@ -80,13 +80,13 @@ impl Format {
     }
 
     /// Two markers that differ by one in their last letter get different samples.
-    pub fn sample(self, marker: &str) -> String {
+    pub fn sample(self, marker: &str, attribute: &str) -> String {
         let index = usize::from(marker.bytes().last().unwrap_or_default() % 2);
         match self {
-            Self::Mac => marks::mac_address(marker),
+            Self::Mac => marks::mac_address(marker, attribute),
             Self::Network => marks::ipv4_network(marker),
-            Self::Ipv4 => marks::ipv4(marker),
-            Self::Ipv6 => marks::ipv6(marker, 1),
+            Self::Ipv4 => marks::ipv4(marker, attribute),
+            Self::Ipv6 => marks::ipv6(marker, attribute),
             Self::Email => format!("{marker}@example.com"),
             Self::Url => format!("https://{marker}.invalid/"),
             Self::Colour => ["#112233", "#445566"][index].to_owned(),

@@ -25,11 +25,41 @@ pub fn for_resource(overrides: &Json, resource: &Resource) -> Json {
                     remaining.push((rest.to_owned(), value))
                 }
                 (None, Json::Object(members)) if is_envelope => remaining.extend(members),
-                (new, value) => drop(given.entry(new.unwrap_or(&name)).or_insert(value)),
+                (new, mut value) => {
+                    let name = new.unwrap_or(&name);
+                    encode_argument(&resource.attributes, name, &mut value);
+                    given.entry(name).or_insert(value);
+                }
             }
         }
     }
     overrides
+}
+
+/// Writes the plain values in `value` as JSON text, wherever the argument takes that.
+pub fn encode_json(kind: &Kind, value: &mut Json) {
+    match (kind, value) {
+        (Kind::Object(members), Json::Object(all)) => all
+            .iter_mut()
+            .for_each(|(name, member)| encode_argument(members, name, member)),
+        (Kind::Map(element), Json::Object(all)) => {
+            all.values_mut().for_each(|one| encode_json(element, one))
+        }
+        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
+            all.iter_mut().for_each(|one| encode_json(element, one))
+        }
+        // With a placeholder, JSON text may not be valid yet.
+        (Kind::Json, Json::String(text)) if text.contains('{') || text.parse::<Json>().is_ok() => {}
+        (Kind::Json, value) => *value = value.to_string().into(),
+        _ => {}
+    }
+}
+
+/// Null leaves an argument out.
+fn encode_argument(attributes: &AttributeMap, path: &str, value: &mut Json) {
+    if let Some(attribute) = attributes.find(path).filter(|_| !value.is_null()) {
+        encode_json(&attribute.kind, value);
+    }
 }
 
 /// The attribute of this name, or the one that has the parameter or the property of this name.

@@ -245,7 +245,7 @@ impl Sampler<'_> {
             }
             None => return None,
         };
-        Some(format.sample(self.marker)).filter(|text| fits(attribute, text))
+        Some(format.sample(self.marker, name)).filter(|text| fits(attribute, text))
     }
 
     /// A UUID or a network address that is derived from the marker.
@@ -263,14 +263,14 @@ impl Sampler<'_> {
             _ if has_form(attribute, Form::Uuid) || has_lengths('-', &[8, 4, 4, 4, 12]) => {
                 marks::uuid(marker, name)
             }
-            _ if has_lengths(':', &[2; 6]) => marks::mac_address(marker),
+            _ if has_lengths(':', &[2; 6]) => marks::mac_address(marker, name),
             _ if last.ends_with("mask") => return None,
-            (Ok(IpAddr::V4(_)), "") => marks::ipv4(marker),
-            (Ok(IpAddr::V4(_)), "32") => marks::ipv4(marker) + "/32",
+            (Ok(IpAddr::V4(_)), "") => marks::ipv4(marker, name),
+            (Ok(IpAddr::V4(_)), "32") => marks::ipv4(marker, name) + "/32",
             (Ok(IpAddr::V4(_)), _) => marks::ipv4_network(marker),
-            (Ok(IpAddr::V6(_)), "") => marks::ipv6(marker, 1),
-            (Ok(IpAddr::V6(_)), "128") => marks::ipv6(marker, 1) + "/128",
-            (Ok(IpAddr::V6(_)), _) => marks::ipv6(marker, 0) + "/64",
+            (Ok(IpAddr::V6(_)), "") => marks::ipv6(marker, name),
+            (Ok(IpAddr::V6(_)), "128") => marks::ipv6(marker, name) + "/128",
+            (Ok(IpAddr::V6(_)), _) => marks::ipv6_network(marker),
 
             _ => return None,
         })

@@ -7,7 +7,7 @@ use gen_model::model::{AttributeMap, Fact, Provider, Resource};
 use gen_review::digest;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 /// The code of the hooks of a resource, by its type name; `None` if the crate is not at hand.
@@ -19,6 +19,8 @@ pub struct Digests {
     /// The operations, the attributes and their comparisons, and the names of the hooks.
     requests: String,
     authentication: String,
+    /// Absent in the record of an earlier release.
+    base_path: Option<String>,
     /// Absent if there is no hook, or its code was not known.
     hooks: Option<String>,
 }
@@ -29,6 +31,7 @@ impl Digests {
         Some(Self {
             requests: digest::of(requests(model, type_name, resource)),
             authentication: digest::of(authentication(model)),
+            base_path: Some(digest::of(base_paths(model, resource))),
             hooks: code(type_name).map(|code| digest::of(code.into())),
         })
     }
@@ -42,8 +45,13 @@ impl Digests {
         if self.authentication != now.authentication {
             changes.push("authentication");
         }
-        if matches!((&self.hooks, &now.hooks), (Some(old), Some(new)) if old != new) {
-            changes.push("hooks");
+        for (part, old, new) in [
+            ("base_path", &self.base_path, &now.base_path),
+            ("hooks", &self.hooks, &now.hooks),
+        ] {
+            if old.is_some() && new.is_some() && old != new {
+                changes.push(part);
+            }
         }
         changes
     }
@@ -57,6 +65,9 @@ impl fmt::Display for Digests {
             json!(self.requests),
             json!(self.authentication)
         )?;
+        if let Some(base_path) = &self.base_path {
+            write!(f, ", base_path: {}", json!(base_path))?;
+        }
         if let Some(hooks) = &self.hooks {
             write!(f, ", hooks: {}", json!(hooks))?;
         }
@@ -81,6 +92,35 @@ fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
         "keeps_omitted": Fact::KeepsOmitted.is_among(&resource.reasons),
         "max_properties": resource.max_properties(),
     })
+}
+
+/// The paths in the URLs of the resource's servers. Another host may be the same API, and the test has its own anyway.
+fn base_paths(model: &Provider, resource: &Resource) -> Json {
+    let all = &resource.operations;
+    let operations = [&all.read, &all.update, &all.delete, &all.list]
+        .into_iter()
+        .flatten();
+    let path = |server: &String| {
+        let mut url = model
+            .servers
+            .get(server)
+            .map_or(&model.endpoint.default, |own| &own.default)
+            .clone();
+        for (name, variable) in &model.variables {
+            if let Some(default) = &variable.default {
+                url = url.replace(&format!("{{{name}}}"), default);
+            }
+        }
+        let rest = url.split_once("//").map_or(url.as_str(), |(_, rest)| rest);
+        let path = rest.split_once('/').map_or("", |(_, path)| path);
+        path.trim_end_matches('/').to_owned()
+    };
+    operations
+        .chain([&all.create])
+        .map(|operation| path(&operation.server))
+        .collect::<BTreeSet<_>>()
+        .into_iter()
+        .collect()
 }
 
 /// How credentials reach the server. The arguments and variables that supply them do not count.

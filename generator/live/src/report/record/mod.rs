@@ -39,6 +39,9 @@ type Rows = BTreeMap<String, BTreeMap<String, Grade>>;
 #[serde(deny_unknown_fields)]
 pub struct Record {
     format: u32,
+    /// The files of the latest run, by their option and relative to the record. Older records have none.
+    #[serde(default)]
+    inputs: BTreeMap<String, Vec<String>>,
     #[serde(default)]
     resources: BTreeMap<String, Rows>,
     /// What each resource was tested with. Older records have none.
@@ -71,6 +74,7 @@ impl Default for Record {
     fn default() -> Self {
         Self {
             format: FORMAT,
+            inputs: BTreeMap::new(),
             resources: BTreeMap::new(),
             digests: BTreeMap::new(),
         }
@@ -112,6 +116,17 @@ impl Record {
                 self.digests.insert(name.clone(), digests);
             }
         }
+    }
+
+    /// Notes the files that the run was given for an option such as `spec`.
+    pub fn note_input(&mut self, option: &str, paths: Vec<String>) {
+        self.inputs.insert(option.to_owned(), paths);
+        self.inputs.retain(|_, paths| !paths.is_empty());
+    }
+
+    /// What [`Self::note_input`] was given.
+    pub fn input(&self, option: &str) -> &[String] {
+        self.inputs.get(option).map_or(&[], Vec::as_slice)
     }
 
     /// The resources that have changed since their test, each with the parts that differ.
@@ -305,7 +320,14 @@ impl fmt::Display for Record {
             f,
             "# Written by `gen test --live --record`. A run fails if a check is worse."
         )?;
-        writeln!(f, "format: {FORMAT}\nresources:")?;
+        writeln!(f, "format: {FORMAT}")?;
+        if !self.inputs.is_empty() {
+            writeln!(f, "inputs:")?;
+        }
+        for (option, paths) in &self.inputs {
+            writeln!(f, "  {option}: {}", serde_json::json!(paths))?;
+        }
+        writeln!(f, "resources:")?;
         for (name, rows) in &self.resources {
             writeln!(f, "  {name}:")?;
             for (path, checks) in rows {

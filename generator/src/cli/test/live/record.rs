@@ -96,7 +96,30 @@ impl<'a> RecordFile<'a> {
             false => None,
         };
         record.note_tested_with(report, model, &hooks);
+        self.note_inputs(&mut record);
         files::write(&self.path, record.to_string())
+    }
+
+    /// Notes the files of this run, for the command that renews a stale proof. A path outside the record's folder is
+    /// that of one machine, unless the user has written it relative to that folder.
+    fn note_inputs(&self, record: &mut Record) {
+        let (input, folder) = (&self.arguments.input, self.path.with_file_name(""));
+        let relative = |path: &PathBuf| {
+            let path = path
+                .strip_prefix(&folder)
+                .ok()
+                .filter(|path| path.is_relative())?;
+            Some(path.to_str()?.to_owned())
+        };
+        for (option, paths) in [
+            ("spec", &input.spec[..]),
+            ("mapping", input.mapping.as_slice()),
+            ("overlay", &input.overlay),
+            ("ref-root", input.ref_root.as_slice()),
+            ("overrides", self.arguments.overrides.as_slice()),
+        ] {
+            record.note_input(option, paths.iter().filter_map(relative).collect());
+        }
     }
 
     /// `None` without a record, after a quick run, or if the run has stopped before its end.

@@ -1,0 +1,36 @@
+//! Decides which differences between two lifecycles count against mapping lines.
+//!
+//! An argument may stay untried for many reasons: a limit, a stuck object, a sample that the server refuses. So that
+//! says nothing about a line for another argument. A failure does.
+
+use super::{Attempt, Kind, Line};
+use crate::body;
+use crate::outcome::{Cell, Key, Outcome, attribute_of};
+
+/// Whether the result that `outcome` has for the check may be due to one of `lines`.
+pub(super) fn concerns<'l>(
+    lines: impl IntoIterator<Item = &'l Line>,
+    outcome: &Outcome,
+    key: &Key,
+) -> bool {
+    let (Some(Cell::NotTried(_)), Some(path)) = (outcome.cells.get(key), attribute_of(key)) else {
+        return true;
+    };
+    let mut remedies = lines
+        .into_iter()
+        .filter(|line| line.kind != Kind::Optimisation);
+    remedies.any(|line| {
+        line.fix
+            .attribute_path()
+            .is_none_or(|own| body::is_related(own, path))
+    })
+}
+
+impl Attempt {
+    /// The first check that `earlier` has proven, and that the lines since then may have lost.
+    pub(super) fn loss<'e>(&self, earlier: &'e Self) -> Option<&'e Key> {
+        let is_new = |line: &&Line| earlier.lines.iter().all(|known| known.fix != line.fix);
+        let mut losses = self.outcome.losses(&earlier.outcome);
+        losses.find(|key| concerns(self.lines.iter().filter(is_new), &self.outcome, key))
+    }
+}

@@ -1,0 +1,150 @@
+//! Spares the provider a read that would only repeat an earlier one: it gets the server's earlier response, byte for byte.
+//!
+//! That needs three things.
+//!
+//! - The worker has sent no write since, to any object. The first read after a write always reaches the server.
+//! - It is the first such read of a Terraform command, so that a poll sees changes.
+//! - The server is *steady*: after each value that the latest write had, two reads have once returned the same. If
+//!   two ever differ, as with a lag or a background job, the worker sends all its reads.
+//!
+//! The ownership check and the cleanup take nothing from here, and a response from here proves no ownership.
+
+use super::reuse::{has_headers, is_same};
+use super::{Exchange, Server};
+use crate::body;
+use gen_search::tree;
+use std::collections::BTreeSet;
+use tfsdk_rest::observe::{HttpRequest, HttpResponse};
+
+/// The type and the method of a write, the JSON pointer of a value in it, and whether that is empty.
+type WrittenValue = (String, String, bool);
+
+#[derive(Default)]
+pub(super) struct Repeats {
+    /// Since the latest write.
+    reads: Vec<Read>,
+    /// The values of that write.
+    written: BTreeSet<WrittenValue>,
+    /// The values after which two reads were equal.
+    steady: BTreeSet<WrittenValue>,
+    is_unsteady: bool,
+}
+
+struct Read {
+    request: HttpRequest,
+    response: HttpResponse,
+    /// Whether the current command may take it.
+    is_offered: bool,
+}
+
+impl Repeats {
+    fn note_write(&mut self, type_name: &str, write: &HttpRequest) {
+        self.reads.clear();
+        let kind = format!("{type_name} {:?}", write.method);
+        let sent = super::form::fields(&write.body);
+        let values = tree::leaves(&sent).into_iter();
+        let values = values.map(|(keys, value)| (tree::pointer(&keys), body::is_empty(value)));
+        self.written = values
+            .chain([(String::new(), true)])
+            .map(|(pointer, is_empty)| (kind.clone(), pointer, is_empty))
+            .collect();
+    }
+
+    /// `is_own` means that it reads a test object. A list also changes through the objects of others.
+    fn note_read(&mut self, request: &HttpRequest, response: &HttpResponse, is_own: bool) {
+        if let Some(at) = self
+            .reads
+            .iter()
+            .position(|read| is_same(&read.request, request))
+        {
+            let earlier = self.reads.remove(at);
+            if earlier.response.status == response.status && earlier.response.body == response.body
+            {
+                self.steady.extend(self.written.iter().cloned());
+            } else {
+                self.is_unsteady |= is_own;
+            }
+        }
+
+        self.reads.push(Read {
+            request: request.clone(),
+            response: response.clone(),
+            is_offered: false,
+        });
+    }
+
+    fn take(&mut self, request: &HttpRequest) -> Option<HttpResponse> {
+        if self.is_unsteady || !self.written.is_subset(&self.steady) {
+            return None;
+        }
+        let read = self.reads.iter_mut().find(|read| {
+            is_same(&read.request, request)
+                && has_headers(&read.request, request)
+                && has_headers(request, &read.request)
+        })?;
+        (std::mem::take(&mut read.is_offered) && read.response.status == 200)
+            .then(|| read.response.clone())
+    }
+}
+
+impl Server {
+    /// Lets the provider's next command take each response since the latest write once.
+    pub fn offer_reads(&self) {
+        for read in &mut self.worker().repeats.reads {
+            read.is_offered = true;
+        }
+    }
+
+    /// Like [`Self::offer_reads`], for a command that writes. Its ownership check would repeat any read but the last.
+    pub fn offer_latest_read(&self) {
+        let reads = &mut self.worker().repeats.reads;
+        let count = reads.len();
+        for (at, read) in reads.iter_mut().enumerate() {
+            read.is_offered = at + 1 == count;
+        }
+    }
+
+    /// Makes the next reads reach the server, because time has passed.
+    pub fn forget_reads(&self) {
+        self.worker().repeats.reads.clear();
+    }
+
+    /// Takes note of a request that was sent, and of its response if there is one.
+    pub(super) fn note_for_repeats(&self, request: &HttpRequest, response: Option<&HttpResponse>) {
+        if !self.is_read(request) {
+            let written = self.worker().written;
+            let type_name = written.map(|index| self.state().objects[index].type_name.clone());
+            return self
+                .worker()
+                .repeats
+                .note_write(&type_name.unwrap_or_default(), request);
+        }
+        let Some(response) = response else {
+            return self.forget_reads();
+        };
+        let is_own = self.state().objects.iter().any(|object| {
+            object.is_alive()
+                && object.history.deletion.is_none()
+                && object.paths().any(|path| path == request.path)
+        });
+        self.worker().repeats.note_read(request, response, is_own);
+    }
+
+    /// The earlier response that the provider may take for `request`.
+    pub(super) fn repeated_response(&self, request: &HttpRequest) -> Option<HttpResponse> {
+        let state = self.state();
+        if state.has_lagged || state.stopped.is_some() {
+            return None;
+        }
+        drop(state);
+        let mut worker = self.worker();
+        if worker.is_cleaning {
+            return None;
+        }
+        let response = worker.repeats.take(request)?;
+        worker
+            .traffic
+            .push(Exchange::new(request, Ok(&response), false));
+        Some(response)
+    }
+}
