@@ -7,6 +7,7 @@ mod hook_tests;
 mod lifecycle;
 mod page_size;
 mod publishing;
+mod shared_modules;
 mod types;
 mod unrecorded;
 mod workers;
@@ -245,7 +246,10 @@ impl<To: Destination> Printer<'_, To> {
         self.print_once("src/actions/mod.rs", &provider.action_lists)?;
         self.print_once("src/ephemeral_resources/mod.rs", &provider.ephemeral_lists)?;
         self.print_once("src/custom/mod.rs", &provider.custom_lists)?;
-        self.print_once("src/hooks/mod.rs", &provider.hook_lists)?;
+        for list in &provider.hook_lists {
+            let modules = self.inclusion.hook_modules(&list.modules);
+            self.print_once("src/hooks/mod.rs", [&modules])?;
+        }
         self.print_once("src/keys/mod.rs", &provider.key_lists)
     }
 

@@ -2,6 +2,7 @@
 
 use super::arguments::{Format, InputArguments, OF_DOCUMENTS, formats};
 use super::beside::OldProvider;
+use super::hand_written::{self, Earlier};
 use super::proofs::{ProofArguments, Stale};
 use super::review::Reviews;
 use super::{DIFFERS, DONE, USAGE, WRONG, input, regenerate, report};
@@ -53,7 +54,7 @@ pub struct DiffArguments {
 pub fn diff(arguments: &DiffArguments) -> u8 {
     let input = &arguments.input;
     let mut reviews = Reviews::open(input, arguments.new.as_deref().unwrap_or(Path::new("")));
-    let (changes, new) = match changes(arguments, &mut reviews) {
+    let (mut changes, earlier, new) = match changes(arguments, &mut reviews) {
         Ok(found) => found,
         Err(code) => return code,
     };
@@ -75,6 +76,9 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         Ok(stale) => stale,
         Err(problem) => return report::problem(&problem, input.format),
     };
+    let not_compared = earlier.map_or_else(Vec::new, |earlier| {
+        hand_written::compare(earlier, (&new.model, &folder), &mut changes, input.format)
+    });
     let reviews = reviews.count(input, &new.model, &folder);
     let breaking = changes.iter().filter(|change| change.breaking).count();
     report::out(&match input.format {
@@ -85,6 +89,9 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
             let mut result = serde_json::json!({ "breaking": breaking, "changes": changes });
             if let Some(remaining) = remaining {
                 result["remaining"] = serde_json::json!(remaining);
+            }
+            if !not_compared.is_empty() {
+                result["not_compared"] = serde_json::json!(not_compared);
             }
             if reviews.has_record {
                 result = reviews.add_to(result);
@@ -97,6 +104,7 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         }
     });
     if input.format != Format::Json {
+        report::out(&hand_written::text(&not_compared, input.format));
         if reviews.has_record {
             report::out(&reviews.text(input.format));
         }
@@ -122,7 +130,10 @@ struct NewSide {
 }
 
 /// Loads both sides and compares them. Without OLD, the `--beside` provider is the old side. Fails with an exit code.
-fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<(Vec<Change>, NewSide), u8> {
+fn changes(
+    arguments: &DiffArguments,
+    reviews: &mut Reviews,
+) -> Result<(Vec<Change>, Option<Earlier>, NewSide), u8> {
     let input = &arguments.input;
     let old_side = arguments
         .old
@@ -137,10 +148,12 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<(Vec<Chan
                 .old
                 .iter()
                 .flat_map(|old| old.breaking_moves(Some(previous), &new.model));
-            Ok((
-                moves.chain(evolve::diff(previous, &new.model)).collect(),
-                new,
-            ))
+            let changes = moves.chain(evolve::diff(previous, &new.model)).collect();
+            let earlier = arguments
+                .old
+                .as_ref()
+                .map(|path| Earlier::of(previous, path));
+            Ok((changes, earlier, new))
         }
         Some(OldSide::Schema(sources, number)) => {
             let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
@@ -151,16 +164,17 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<(Vec<Chan
             let old = old.map_err(|error| sink.push(*error));
             report::diagnostics(&sink, &sources, input);
             let old = old.map_err(|()| WRONG)?;
+            let earlier = Earlier::Schema(old.clone().into());
             let changes = match &new.old {
                 Some(beside) => provider_schema::compare_beside(old, &beside.schema, &new.model),
                 None => provider_schema::compare(&old, &new.model),
             };
-            Ok((changes, new))
+            Ok((changes, Some(earlier), new))
         }
         None => {
             let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
             let old = new.old.as_ref().ok_or_else(|| nothing_to_compare(input))?;
-            Ok((old.changes(&new.model), new))
+            Ok((old.changes(&new.model), None, new))
         }
     }
 }

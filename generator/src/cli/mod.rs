@@ -9,6 +9,7 @@ mod diff;
 mod explain;
 mod findings;
 mod guide;
+mod hand_written;
 mod import;
 mod init;
 mod input;

@@ -1,5 +1,9 @@
 //! Compares the schema of an existing provider with a generated one, and lists what would break for users who switch.
 
+mod hand_written;
+
+pub use hand_written::compare_hand_written;
+
 use super::{
     Member, Members, Presence, ProviderSchema, Syntax, TypeSchema, Types, accepts_block_syntax,
 };
@@ -39,9 +43,7 @@ pub(super) fn compare_served(
     };
     address(&old.address, &new.address, &mut log);
     Pair::of(&old.arguments, &new.arguments, None).compare(&mut log);
-    let custom = |names: &[String]| {
-        BTreeSet::from_iter(names.iter().map(|name| format!("{}_{name}", model.name)))
-    };
+    let custom = |names: &[String]| BTreeSet::from_iter(names.iter().cloned());
     let (own, none) = (&model.custom, BTreeSet::new());
     log.types(
         "resource",

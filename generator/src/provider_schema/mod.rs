@@ -7,7 +7,7 @@ mod read;
 mod remaining;
 mod served;
 
-pub use compare::compare;
+pub use compare::{compare, compare_hand_written};
 pub use plugin::of_plugin;
 pub use read::{is_schema_file, read};
 pub use remaining::{Remaining, compare_beside, remaining};

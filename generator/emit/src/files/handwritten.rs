@@ -36,6 +36,10 @@ impl Handwritten {
         ]
         .concat()
         {
+            let path = match folder.join(&path).is_dir() {
+                true => format!("{path}/mod.rs"),
+                false => path,
+            };
             let full = folder.join(&path);
             if path.ends_with(".rs") && full.is_file() {
                 all.code.insert(path, text(&full)?);

@@ -2,6 +2,7 @@
 //!
 //! They are separate files, not marked regions of pages: there is no marker to damage, and deleting a page loses nothing.
 
+use super::shared_modules::HookModules;
 use crate::diagnostic::nearest;
 use crate::files::{HANDWRITTEN, Handwritten, Problem, has_marker};
 use crate::view::{ExampleView, HookView, addition};
@@ -42,6 +43,16 @@ impl<'a> Inclusion<'a> {
     pub fn module(&mut self, path: &str) -> Option<&'a str> {
         self.expected.insert(path.to_owned());
         self.files.code.get(path).map(String::as_str)
+    }
+
+    /// The modules of `src/hooks`: those of the mapping, and the shared ones, which it marks as expected.
+    pub fn hook_modules<'m>(&mut self, listed: &'m [String]) -> HookModules<'m>
+    where
+        'a: 'm,
+    {
+        let (modules, paths) = HookModules::find(listed, self.files);
+        self.expected.extend(paths.into_iter().map(str::to_owned));
+        modules
     }
 
     /// Replaces the example if there is a hand-written one. Call it before `page` for the page that shows it.

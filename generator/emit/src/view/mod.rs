@@ -33,6 +33,7 @@ pub use examples::sample::configuration;
 pub use manifest::{Inherited, Sdk};
 #[doc(hidden)]
 pub use name::hook_module;
+pub(crate) use name::is_module_name;
 pub use name::package;
 pub use provider::Crate;
 #[doc(hidden)]

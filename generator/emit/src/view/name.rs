@@ -69,6 +69,10 @@ pub fn hook_module(model: &crate::model::Provider, type_name: &str) -> String {
         .unwrap_or_default()
 }
 
+pub(crate) fn is_module_name(name: &str) -> bool {
+    identifier(name) == name && !is_listed(KEYWORDS, name)
+}
+
 /// Maps each name to a module name.
 pub fn modules<'a>(names: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, String> {
     distinct(names, |name| {

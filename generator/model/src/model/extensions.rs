@@ -23,6 +23,9 @@ pub struct Extensions {
     /// The document's description of a credential's format, by its attribute.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub formats: BTreeMap<String, String>,
+    /// The first attribute of the scheme for the provider's first example, if that is not the first scheme.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub example_scheme: Option<String>,
     /// The resource types whose attribute at this dotted address takes the entries of the provider's `default_NAME`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub default_values: BTreeMap<String, Vec<String>>,

@@ -79,21 +79,50 @@ pub fn connect(input: &InputArguments, model: &Provider) {
             REGENERATE,
         );
     }
-    let credentials = model
-        .authentication
-        .iter()
-        .flat_map(|scheme| scheme.sources());
+
     let connected = CRATE.get_or_init(|| Crate {
         folder: folder.clone(),
         package: view::package(&model.name),
-        withheld: credentials
-            .map(|(_, variable)| variable.to_owned())
-            .collect(),
+        withheld: credential_variables(model),
         format: input.format,
         program: OnceLock::new(),
         process: Mutex::default(),
     });
     remote::connect(Box::new(|line| connected.call(line)));
+}
+
+/// The environment variables that may hold a credential, or the path of one. `before_request` gets its arguments with
+/// each request.
+fn credential_variables(model: &Provider) -> Vec<String> {
+    let extensions = &model.extensions;
+    let mut sources = Vec::from_iter(
+        model
+            .authentication
+            .iter()
+            .flat_map(|scheme| scheme.sources()),
+    );
+    sources.extend(
+        extensions
+            .schemes
+            .values()
+            .flat_map(|scheme| scheme.sources()),
+    );
+    if let Some(connection) = &model.connection {
+        let secrets = [
+            &connection.certificate,
+            &connection.certificate_key,
+            &connection.extra_headers,
+        ];
+        sources.extend(secrets.into_iter().flatten().map(|source| source.pair()));
+    }
+    let arguments = extensions
+        .arguments
+        .values()
+        .filter(|argument| argument.sensitive);
+    let variables = sources.into_iter().map(|(_, variable)| variable.to_owned());
+    variables
+        .chain(arguments.map(|argument| argument.environment.clone()))
+        .collect()
 }
 
 /// Why the crate, whose model is `generated`, cannot run the hooks of `model`, and the remedy.

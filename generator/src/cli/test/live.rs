@@ -151,6 +151,7 @@ pub fn run(
     let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
     let name = analysis.model.name.clone();
     let with_crate = hooks::command(input, &analysis.model);
+    let hand_written = untested_types(arguments, &analysis.model);
     let record = RecordFile::open(arguments, &mapping)?;
     let result = runtime.block_on(execute(
         arguments,
@@ -166,7 +167,7 @@ pub fn run(
         result.changes = changes(input, &name).unwrap_or_default();
     }
     let comparison = record.compare(&result);
-    publish(arguments, &result, comparison.as_ref())?;
+    publish(arguments, &result, comparison.as_ref(), &hand_written)?;
     hooks::print_unrun(&result.needing_crate(), &with_crate, input.format);
     let is_success = record.conclude(&result, comparison.as_ref())?;
     let code = if is_success { DONE } else { WRONG };
@@ -175,6 +176,26 @@ pub fn run(
     let is_all_tested =
         complete && result.skipped + result.incomplete() == 0 && result.unresolved.is_empty();
     Ok(report::enforce_strict(input, is_all_tested, code))
+}
+
+/// The hand-written resources and data sources, if the run claims to test the whole provider.
+fn untested_types(arguments: &Arguments, model: &Provider) -> Vec<String> {
+    let live = &arguments.live;
+    if live.cleanup || live.replay.is_some() || !arguments.resources.is_empty() {
+        return Vec::new();
+    }
+    let data_sources = model
+        .custom
+        .data_sources
+        .iter()
+        .map(|name| format!("data.{name}"));
+    model
+        .custom
+        .resources
+        .iter()
+        .cloned()
+        .chain(data_sources)
+        .collect()
 }
 
 /// Cleans up, replays or tests.
@@ -369,6 +390,7 @@ fn publish(
     arguments: &Arguments,
     result: &Report,
     record: Option<&Comparison>,
+    hand_written: &[String],
 ) -> Result<(), Problem> {
     #[derive(serde::Serialize)]
     struct Compared<'a> {
@@ -376,16 +398,28 @@ fn publish(
         result: &'a Report,
         #[serde(skip_serializing_if = "Option::is_none")]
         record: Option<&'a Comparison>,
+        #[serde(skip_serializing_if = "<[_]>::is_empty")]
+        not_tested: &'a [String],
     }
     let (live_arguments, input) = (&arguments.live, &arguments.input);
     match input.format {
-        Format::Json => report::json(&Compared { result, record }),
+        Format::Json => report::json(&Compared {
+            result,
+            record,
+            not_tested: hand_written,
+        }),
         _ if result.changes.is_empty() => report::out(&result.text(input.verbose)),
         _ => report::out(&format!(
             "{}\nchanges to the generated crate:\n{}",
             result.text(input.verbose),
             crate::cli::diff::text(&result.changes)
         )),
+    }
+    if !hand_written.is_empty() && input.format != Format::Json {
+        let names = hand_written.join(", ");
+        report::out(&harmless(&format!(
+            "not tested, because they are hand-written: {names}\n"
+        )));
     }
     if let Some(comparison) = record.filter(|_| input.format != Format::Json) {
         report::out(&harmless(&comparison.to_string()));

@@ -118,6 +118,7 @@ pub(super) fn first_credentials(provider: &Provider) -> Vec<Argument<'_>> {
             }
         )
     });
+    offered.sort_by_key(|one| provider.extensions.example_scheme.as_deref() != Some(one.name()));
     let group_of = |scheme: &&Authentication| {
         provider
             .signing

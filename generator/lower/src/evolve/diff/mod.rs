@@ -6,6 +6,7 @@ mod beside;
 mod block;
 mod consequences;
 mod credentials;
+mod keys;
 mod request;
 mod resource;
 mod structure;

@@ -24,16 +24,34 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         data_sources actions ephemeral pages docs tests custom objects candidates skipped mapping_version
         extensions
     });
+    name_schemes(old, new, &mut found);
     // The hook's arguments are compared with the other attributes of the provider block.
     let [old, new] = [old, new].map(|one| {
         let mut extensions = one.extensions.clone();
         extensions.arguments.clear();
         extensions.formats.clear();
+        extensions.example_scheme = None;
         extensions
     });
     found.extend(structure::compare("extensions", [&old, &new], &log.renames));
     report("", found, log, |path, one| {
         path[0] != "headers" || one.new.is_null()
+    });
+}
+
+/// Puts each scheme's name in place of its index, and drops the differences that `credentials` reports.
+fn name_schemes(old: &Provider, new: &Provider, found: &mut Vec<Difference>) {
+    found.retain_mut(|difference| {
+        let [field, index, rest @ ..] = &mut difference.path[..] else {
+            return true;
+        };
+        let Some(at) = index.parse::<usize>().ok().filter(|_| field == "authentication") else {
+            return true;
+        };
+        let (before, after) = (&old.authentication[at], &new.authentication[at]);
+        after.name().clone_into(index);
+        let is_format = matches!(rest, [key] if ["scheme", "location", "name", "prefix"].contains(&key.as_str()));
+        !(is_format && before.name() == after.name())
     });
 }
 
@@ -301,7 +319,13 @@ fn report(
 }
 
 fn describe(path: &[&str], difference: &Difference) -> String {
-    let field = code(&path.strip_prefix(&["operations"]).unwrap_or(path).join("."));
+    if path == ["hooks_of"] {
+        return match difference.new.as_str() {
+            Some(resource) => format!("now runs the `hooks` of {}", code(resource)),
+            None => "no longer runs the `hooks` of its resource".to_owned(),
+        };
+    }
+    let field = code(&super::keys::mapping_key(path));
     // Constants may be credentials, and whole operations or schemes may contain some.
     let is_secret = is_constant(path, difference)
         || matches!(

@@ -3,6 +3,7 @@
 //! flow.
 
 mod everywhere;
+mod example;
 mod keys;
 mod mapped;
 mod mechanism;

@@ -16,6 +16,8 @@ pub struct Access {
     pub(super) ways: Vec<Way>,
     /// The documented formats of tokens and keys, by attribute.
     pub formats: BTreeMap<String, String>,
+    /// See [`super::example::scheme`].
+    pub example_scheme: Option<String>,
     /// The schemes of documents with another host.
     elsewhere: BTreeSet<String>,
     /// Schemes that the connection or a hook satisfies.
@@ -38,6 +40,7 @@ impl Access {
         });
         Self {
             formats: formats.collect(),
+            example_scheme: super::example::scheme(api, &ways),
             ways,
             implicit: implicit.map(|(name, _)| name.clone()).collect(),
             elsewhere: api.scheme_origins.keys().cloned().collect(),
