@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::convergence::api::{Store, text_of};
+use generator::diagnostic::Code;
 use generator::model::{Presence, Sent};
 use tfsdk_testing::Action;
 
@@ -216,6 +217,24 @@ async fn the_id_in_a_link_is_its_last_segment() {
         let state = &api.core.state(WIDGET).unwrap().attributes;
         assert_eq!(serde_json::from_str::<Json>(state).unwrap()["id"], "w1");
     }
+}
+
+#[tokio::test]
+async fn a_self_link_identifies_a_new_object_without_a_warning() {
+    let document =
+        document("post /widgets size href\nget /widgets/{id} - id,size\ndelete /widgets/{id} - -");
+    let messages = lowered(&document, "version: 5").1;
+    assert!(
+        messages.iter().all(|one| one.code != Code::IdUntold),
+        "{messages:#?}"
+    );
+    let respond = |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
+        (201, _) => (201, json!({"href": "/widgets/w1"})),
+        other => other,
+    };
+    let mut api = api(&document, "version: 5", respond).await;
+    api.converges(&json!({"size": "a"})).await;
+    assert_eq!(api.ids(), ["w1"]);
 }
 
 #[test]

@@ -175,7 +175,10 @@ fn each_key_in_each_position_takes_effect_or_is_reported() {
                     .any(|one| one.severity != Severity::Note);
                 let is_same = messages.len() == known.len()
                     && model.is_some_and(|model| behaviour(&model) == without);
-                if is_same && !is_reported {
+                // An attribute that is so already has no other value of these keys to try.
+                let states_presence = ["required", "optional", "computed"].contains(&key.as_str())
+                    && value.as_bool() == Some(true);
+                if is_same && !is_reported && !states_presence {
                     restated.push(position.replace('@', &format!("{key}: {value}")));
                 }
                 let is_idle = messages

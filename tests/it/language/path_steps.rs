@@ -312,16 +312,10 @@ async fn a_list_is_searched_in_all_groups_on_all_pages() {
                 return by_name(|_| (405, Json::Null))(widget, line, &stored);
             };
             let others = json!({"widgets": [{"name": "b"}, {"name": "c"}, {"name": "d"}, {"name": "e"}, {"name": "f"}]});
-            let own =
-                json!({"widgets": Vec::from_iter(Some(&*widget).filter(|one| !one.is_null()))});
+            let widgets = Vec::from_iter(Some(&*widget).filter(|one| !one.is_null()));
+            let own = |id: u8| json!({"id": id, "widgets": widgets});
             // The pages have two groups each, and the widget is in two of them.
-            let groups = [
-                others,
-                json!({}),
-                json!({"widgets": null}),
-                own.clone(),
-                own,
-            ];
+            let groups = [others, json!({}), json!({"widgets": null}), own(1), own(2)];
             let offset = query
                 .strip_prefix("?after=")
                 .map_or(0, |at| at.parse().unwrap());

@@ -53,6 +53,10 @@ pub fn restore(
         let found = former.proposal(proposals, |one| {
             one.create.is_none_or(|create| !creates.contains(&create))
         });
+        // An inferred twin must not get the operations of a resource that only the mapping defines.
+        if former.is_defined_by_mapping() && found.is_some_and(|at| proposals[at].name != name) {
+            continue;
+        }
         // The variants of a split resource share one proposal.
         if found.is_some_and(|at| !taken.insert(at)) {
             continue;
@@ -176,6 +180,15 @@ impl Former<'_> {
             .or_else(|| free(&|one| is(one.read, read)))
             .or_else(|| free(&|one| is(one.delete, operations.delete.as_ref())))
             .or_else(|| free(&|one| one.create.is_none() && is(one.list, read)))
+    }
+
+    /// Whether the resource came from no inferred proposal, and its entry still names its operations.
+    fn is_defined_by_mapping(&self) -> bool {
+        let entry = self.context.mapping.resources.get(self.name);
+        self.resource.at.is_empty()
+            && entry.is_some_and(|entry| {
+                entry.at.is_none() && entry.create.is_some() && entry.read.is_some()
+            })
     }
 
     fn index(&self, call: &model::Operation, inferred: Option<usize>) -> Option<usize> {
