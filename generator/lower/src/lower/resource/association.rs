@@ -146,7 +146,7 @@ fn add_keys(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
         let call = operations.create.call();
         let message = format!("`{call}` does not send `{name}`, which identifies the link");
         let help = format!(
-            "under `create`, name the parameter that takes it: `query: {{PARAMETER: \"{{{name}}}\"}}`"
+            "in the `query` of the `create`, set the parameter that takes it to `\"{{{name}}}\"`"
         );
         let warning = Diagnostic::warning(Code::IdUntold, message).at(&entry.position, "");
         sink.push(warning.help(help));
