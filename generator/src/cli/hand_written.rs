@@ -4,7 +4,7 @@
 use super::arguments::Format;
 use super::{beside, report, rust_code};
 use crate::diagnostic::harmless;
-use crate::evolve::{Change, Rule};
+use crate::evolve::Change;
 use crate::model::{Custom, Provider};
 use crate::provider_schema::{self, ProviderSchema};
 use crate::view;
@@ -64,7 +64,7 @@ pub fn compare(
         .retain(|name| earlier.has("function", name));
     // The comparison with a schema has listed them as changes.
     changes.retain(|change| {
-        change.rule != Rule::Type
+        change.breaking
             || !change.attribute.is_empty()
             || !types(&common).any(|one| one == (change.kind, &change.name))
     });

@@ -1,6 +1,7 @@
 //! `gen test --live` against a loopback server that departs from its document in one way at a time.
 
 mod cases;
+mod claims;
 mod companions;
 mod controls;
 mod cost;
@@ -10,11 +11,13 @@ mod hooks;
 mod leftovers;
 mod nested_references;
 mod observed;
+mod own_code;
 mod proof;
 mod real;
 mod record;
 mod references;
 mod refresh;
+mod repeats;
 mod report;
 mod rounds;
 mod safety;

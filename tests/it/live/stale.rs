@@ -58,6 +58,14 @@ fn an_edit_marks_exactly_the_resources_whose_requests_or_comparisons_it_changes(
         ("resources: {shelf: {refresh: list}}".into(), "shop_shelf"),
         ("provider: {headers: {X-Version: '2'}}".into(), BOTH),
         (
+            "provider: {server: {url: 'https://shop.invalid/v2'}}".into(),
+            BOTH,
+        ),
+        (
+            "provider: {server: {url: 'https://other.invalid/'}}".into(),
+            "",
+        ),
+        (
             "provider: {auth: {token: {to: 'header:X-Key'}}}".into(),
             BOTH,
         ),
@@ -125,7 +133,11 @@ fn another_format_of_a_credential_reaches_the_changelog() {
     );
     assert_eq!(stale(&shop.project), BOTH);
     let line = "`token` is now sent without a prefix in the header `Authorization`, instead of with the prefix `token `";
-    assert!(run(&shop.project, "diff out", 0).contains(line));
+    let text = run(&shop.project, "diff out", 0);
+    assert!(
+        text.contains(line) && !text.contains("authentication."),
+        "{text}"
+    );
     run(&shop.project, "provider --out out", 0);
     assert!(
         shop.project
@@ -133,4 +145,52 @@ fn another_format_of_a_credential_reaches_the_changelog() {
             .unwrap()
             .contains(line)
     );
+}
+
+#[test]
+fn a_record_without_base_paths_stays_fresh() {
+    let shop = proven("");
+    let record = shop.project.read("live.record.yaml").unwrap();
+    let earlier = record
+        .lines()
+        .map(|line| match line.split_once(", base_path") {
+            Some((start, _)) => format!("{start}}}\n"),
+            None => format!("{line}\n"),
+        });
+    shop.project
+        .write("live.record.yaml", &String::from_iter(earlier));
+    set_mapping(
+        &shop.project,
+        "provider: {server: {url: 'https://shop.invalid/v2'}}",
+    );
+    assert_eq!(stale(&shop.project), "");
+}
+
+#[test]
+fn the_command_for_a_stale_proof_has_the_files_of_the_recorded_run() {
+    let shop = proven("");
+    let project = &shop.project;
+    project.write("values.yaml", "fixtures: [shelf]");
+    project.json("van --overrides values.yaml --record", 0);
+    set_mapping(project, "resources: {van: {update: {body: full}}}");
+    run(project, "provider --out out", 0);
+    let command = |words: &str| {
+        let mut command = std::process::Command::new(tests::build::program("gen"));
+        command
+            .args(words.split(' ').skip(1))
+            .envs(project.environment.clone());
+        command
+            .env("SHOP_ENDPOINT", &project.url)
+            .current_dir(project.folder.path());
+        command.output().unwrap()
+    };
+    let text = printed(&command("gen diff out out"));
+    let renewal = text
+        .split('`')
+        .find(|part| part.starts_with("gen test"))
+        .expect(&text);
+    assert!(renewal.contains("--overrides values.yaml"), "{renewal}");
+    let output = command(&format!("{renewal} --yes"));
+    assert!(output.status.success(), "{}", printed(&output));
+    assert_eq!(stale(project), "");
 }

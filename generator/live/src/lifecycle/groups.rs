@@ -128,7 +128,13 @@ impl Lifecycle<'_> {
     async fn change_groups(&mut self, mut groups: Groups) -> bool {
         while let Some(group) = groups.pop_front().filter(|_| !self.is_over()) {
             let (config, samples) = (self.subject.config.clone(), self.samples(&group).await);
+            let id = self.id();
             let result = self.check_group(&samples, &config).await;
+            // The name comes last, and the destroy does not need the old one.
+            let is_renamed = group == self.test_plan.name.as_slice() && self.id() == id;
+            if result.is_ok() && is_renamed && groups.is_empty() && self.can_recreate() {
+                break;
+            }
             if let Err(failure) = &result {
                 self.split(&samples, failure, &mut groups);
             }

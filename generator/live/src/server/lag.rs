@@ -47,6 +47,7 @@ impl Server {
     pub(super) fn read_pause(&self, usual: Duration) -> Duration {
         let has_lagged = self.state().has_lagged;
         let worker = &mut *self.worker();
+        worker.repeats.note_pause();
         let last = worker.traffic.last();
         let Some(read) = last.filter(|one| one.is_success()) else {
             return usual;
@@ -79,7 +80,9 @@ impl Server {
         } else if wait.has_helped() {
             self.state().has_lagged = true;
         } else if is_whole {
-            self.worker().has_waited_without_change = true;
+            let mut worker = self.worker();
+            worker.has_waited_without_change = true;
+            worker.repeats.note_wait_without_change();
         }
     }
 }

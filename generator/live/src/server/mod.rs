@@ -209,6 +209,11 @@ impl Server {
             });
             own.map(|one| Route::of(one, &[])).collect::<Vec<_>>()
         };
+        let polls = |resource: &Resource| {
+            let waiting = &resource.waiting;
+            !waiting.waits.is_empty() || waiting.consistency != Default::default()
+        };
+        self.worker().repeats.polls = model.resources.values().any(polls);
         self.worker().searches = model.resources.values().flat_map(reads).collect();
     }
 

@@ -3,7 +3,7 @@
 //! That needs three things.
 //!
 //! - The worker has sent no write since, to any object. The first read after a write always reaches the server.
-//! - It is the first such read of a Terraform command, so that a poll sees changes.
+//! - It is no poll. So a response serves each Terraform command once, and a wait only after the same has once been in vain.
 //! - The server is *steady*: after each value that the latest write had, two reads have once returned the same. If
 //!   two ever differ, as with a lag or a background job, the worker sends all its reads.
 //!
@@ -27,13 +27,17 @@ pub(super) struct Repeats {
     written: BTreeSet<WrittenValue>,
     /// The values after which two reads were equal.
     steady: BTreeSet<WrittenValue>,
+    /// The values after which the provider has waited, and no read has changed.
+    unchanged: BTreeSet<WrittenValue>,
     is_unsteady: bool,
+    /// Whether the provider has a resource that polls after a write.
+    pub polls: bool,
 }
 
 struct Read {
     request: HttpRequest,
     response: HttpResponse,
-    /// Whether the current command may take it.
+    /// Whether the current command may still take it.
     is_offered: bool,
 }
 
@@ -52,6 +56,7 @@ impl Repeats {
 
     /// `is_own` means that it reads a test object. A list also changes through the objects of others.
     fn note_read(&mut self, request: &HttpRequest, response: &HttpResponse, is_own: bool) {
+        let is_first = self.reads.is_empty();
         if let Some(at) = self
             .reads
             .iter()
@@ -66,11 +71,25 @@ impl Repeats {
             }
         }
 
+        // An update may read its object twice, to check different things.
+        let is_offered = is_own && is_first && !self.polls;
         self.reads.push(Read {
             request: request.clone(),
             response: response.clone(),
-            is_offered: false,
+            is_offered,
         });
+    }
+
+    pub fn note_wait_without_change(&mut self) {
+        self.unchanged.extend(self.written.iter().cloned());
+    }
+
+    /// The provider is about to repeat a read that may have lagged.
+    pub fn note_pause(&mut self) {
+        let is_in_vain = !self.written.is_empty() && self.written.is_subset(&self.unchanged);
+        for read in &mut self.reads {
+            read.is_offered = is_in_vain && read.response.status == 200;
+        }
     }
 
     fn take(&mut self, request: &HttpRequest) -> Option<HttpResponse> {
@@ -82,7 +101,7 @@ impl Repeats {
                 && has_headers(&read.request, request)
                 && has_headers(request, &read.request)
         })?;
-        (std::mem::take(&mut read.is_offered) && read.response.status == 200)
+        (std::mem::take(&mut read.is_offered) && matches!(read.response.status, 200 | 404))
             .then(|| read.response.clone())
     }
 }
@@ -142,9 +161,10 @@ impl Server {
             return None;
         }
         let response = worker.repeats.take(request)?;
-        worker
-            .traffic
-            .push(Exchange::new(request, Ok(&response), false));
+        let exchange = Exchange::new(request, Ok(&response), false);
+        worker.traffic.push(exchange.clone());
+        drop(worker);
+        self.follow_wait(&exchange);
         Some(response)
     }
 }

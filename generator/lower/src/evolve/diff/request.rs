@@ -17,14 +17,17 @@ use std::collections::BTreeMap;
 const REVIEW: &str = "An unchanged configuration may have another effect: try it on a test object and review the first plan.";
 
 pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
-    let mut found = differences!(old, new, log, Provider {
-        headers authentication signing connection
-    } except {
-        name registry version title description endpoint variables parameters servers resources
+    let mut found = differences!(old, new, log, Provider { headers authentication signing } except { connection name registry version title description endpoint variables parameters servers resources
         data_sources actions ephemeral pages docs tests custom objects candidates skipped mapping_version
         extensions
     });
     name_schemes(old, new, &mut found);
+    let connections = [old, new].map(|one| one.connection.clone().unwrap_or_default());
+    found.extend(structure::compare(
+        "connection",
+        connections.each_ref(),
+        &log.renames,
+    ));
     // The hook's arguments are compared with the other attributes of the provider block.
     let [old, new] = [old, new].map(|one| {
         let mut extensions = one.extensions.clone();
