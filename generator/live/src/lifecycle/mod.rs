@@ -39,6 +39,7 @@ use tfsdk_testing::changes::Summary;
 pub use cleanup::clean_up;
 
 /// How much of a lifecycle is run.
+#[derive(Clone)]
 pub enum Scope {
     Whole,
     /// Only the create and the destroy.

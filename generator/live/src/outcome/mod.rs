@@ -171,6 +171,12 @@ impl Outcome {
         self.failures().next().is_some()
     }
 
+    /// Whether a failed check has a request without a response.
+    pub fn has_lost_response(&self) -> bool {
+        let mut traffic = self.failures().flat_map(|(_, failure)| &failure.traffic);
+        traffic.any(|exchange| exchange.status == 0)
+    }
+
     pub fn has_timed_out(&self) -> bool {
         self.failures().any(|(_, one)| one.cause == Cause::Timeout)
     }

@@ -313,7 +313,14 @@ impl Repair<'_, '_> {
             .filter(|_| !self.is_stopped() && self.may_try())?;
         self.context.set_purpose(purpose);
         let adjustments = self.context.adjustments(self.type_name);
-        let outcome = self.run_lifecycle(&analysis, scope).await;
+        let mut outcome = self.run_lifecycle(&analysis, scope.clone()).await;
+        // A lost connection says nothing about a line.
+        if outcome.as_ref().is_ok_and(Outcome::has_lost_response)
+            && !self.is_stopped()
+            && self.may_try()
+        {
+            outcome = self.run_lifecycle(&analysis, scope).await;
+        }
         // A line on trial may have sent the null.
         self.context
             .readjust(self.type_name, |now| now.forget_nulls_since(&adjustments));
