@@ -15,6 +15,7 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
     ("Attribute::sent_back", "see `sweep::inferred`"),
     ("Extensions::read_only", "it needs mapping version 5"),
+    ("Extensions::expressions", "see `sweep::expressions`"),
     ("Extensions::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     (

@@ -4,6 +4,7 @@ use super::settings::source;
 use super::{leak, pairs, slice, text, texts};
 use gen_model::model::{self, Fact, Nesting, Predecessor, Resource};
 use tfsdk_rest::declaration as declared;
+use tfsdk_rest::observe::Codec;
 
 /// The extensions of the crate of `model`, without hooks.
 pub fn extensions(model: &model::Provider) -> declared::Extensions {
@@ -44,8 +45,11 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
             slice(all.iter().map(super::operation::poll)),
         )
     });
+    let expressions = model.expressions().into_iter();
+    let expressions = expressions.map(|(address, all)| (text(&address), pairs(&all)));
     declared::Extensions::new()
         .controls()
+        .expressions(slice(expressions))
         .read_only(slice(read_only))
         .polls(slice(polls))
         .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
@@ -66,6 +70,18 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
             deactivations.map(|(name, call)| (text(name), text(&call))),
         ))
         .arguments(slice(model.extensions.arguments.iter().map(argument)))
+}
+
+/// The codec of one resource, with its expressions.
+#[doc(hidden)]
+pub fn codec(type_name: &str, resource: &Resource) -> Codec {
+    Codec::new(super::resource(type_name, resource)).extended(&expressions(type_name, resource))
+}
+
+/// Extensions with nothing but the expressions of one resource.
+pub(crate) fn expressions(type_name: &str, resource: &Resource) -> declared::Extensions {
+    let own = (text(type_name), pairs(&resource.expressions()));
+    declared::Extensions::new().expressions(slice([own]))
 }
 
 /// The old provider to which this one forwards the types that it lacks, if the model names one.

@@ -22,6 +22,8 @@ mod state;
 mod types;
 mod waiting;
 
+#[doc(hidden)]
+pub use extensions::codec;
 pub use extensions::{beside, extensions};
 #[doc(hidden)]
 pub use hooks::{hook_layouts, lacks_hooks};

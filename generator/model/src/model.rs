@@ -17,6 +17,7 @@ mod custom;
 mod data_source;
 mod destroy;
 mod element;
+mod expressions;
 mod extensions;
 mod facts;
 mod format;
@@ -63,6 +64,8 @@ pub use custom::Custom;
 pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
+#[doc(hidden)]
+pub use expressions::Expressions;
 pub use extensions::{
     BEFORE_REQUEST, Discovery, Extensions, HookArgument, Oidc, OidcFlow, SchemeExtension,
 };

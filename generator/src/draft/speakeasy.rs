@@ -2,6 +2,7 @@
 //! keep their effect through `extensions: [x-speakeasy]`; those about behaviour become entries.
 
 mod effect;
+mod transforms;
 
 use super::Draft;
 use super::annotations::{self, Annotations, number};
@@ -26,7 +27,7 @@ const EQUIVALENTS: &[(&str, &str)] = &[
     ("globals", "provider.parameters"),
     ("validators", "validate"),
     ("modifiers", "hooks"),
-    ("transform", "hooks"),
+    ("transform", "jq"),
     ("custom-default", "default"),
     ("custom-type", "equal"),
     ("alias-to", "from"),
@@ -86,6 +87,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
                 entry.entry("at").text(&resource.at);
                 operations(entry, analysis, resource);
                 behaviour(entry, analysis, resource, &mut annotations);
+                transforms::offer(entry, analysis, resource);
             }
             // An empty entry confirms the resource, or makes the pipeline report why it cannot be one.
             None => entry.raw("{}"),

@@ -6,6 +6,7 @@
 #![deny(missing_docs)]
 
 mod driver;
+mod expressions;
 #[doc(hidden)]
 pub mod hook_process;
 mod lifecycle;

@@ -74,7 +74,8 @@ impl<'a> Test<'a> {
 
     /// Runs it on a mock of its own.
     pub fn on_mock(self, document: &Document, target: Target<'_>) -> Report {
-        self.block_on(async |case| self.with_mock(case, document, target).await)
+        let report = self.block_on(async |case| self.with_mock(case, document, target).await);
+        crate::expressions::judge(report, self.checks.resources.get(self.type_name))
     }
 
     /// Runs it on the server that the provider's environment variables select, and destroys what it creates.

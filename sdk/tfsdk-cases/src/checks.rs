@@ -72,6 +72,9 @@ pub struct ResourceChecks {
     /// Checks that do not apply, with the reason.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub not_applicable: BTreeMap<Check, String>,
+    /// The keys of its jq expressions, which the mock cannot follow.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub expressions: Vec<String>,
     /// Absent if a test on a real server could change objects that it did not create.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub live: Option<Live>,

@@ -117,7 +117,7 @@ fn from_speakeasy() {
     assert_eq!(
         result["not_carried_over"],
         json!([
-            "`x-speakeasy-transform-to-api` (1 of 1 uses): see `hooks` in the mapping reference; at openapi.yaml:7"
+            "`x-speakeasy-transform-to-api` (1 of 1 uses): see `jq` in the mapping reference; at openapi.yaml:7"
         ])
     );
     let bed = &project.decided()["resources"]["garden_raised_bed"];

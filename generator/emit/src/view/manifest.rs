@@ -66,7 +66,7 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
         inherited.test_sdk.as_deref().unwrap_or(sdk),
         "",
     );
-    let features = Vec::from_iter(provider.extensions.features().map(prose::quoted));
+    let features = Vec::from_iter(provider.features().map(prose::quoted));
     let features = &match features.is_empty() {
         true => String::new(),
         false => format!(", features = [{}]", features.join(", ")),

@@ -6,6 +6,7 @@
 
 mod attribute;
 mod calls;
+mod expression;
 mod help;
 mod keys;
 mod operation;

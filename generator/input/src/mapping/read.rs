@@ -171,10 +171,12 @@ impl Reader<'_> {
                 "attributes" => resource.attributes = self.attributes(value, &place),
                 "relations" => resource.relations = self.relations(value, &place),
                 "deprecated" => resource.deprecated = self.text(value, &place),
+                "from" | "to" => self.transform(value, &place),
                 // Read above, several at a time.
                 _ => {}
             }
         }
+        resource.collect_expressions(tree);
         resource
     }
 
@@ -193,7 +195,7 @@ impl Reader<'_> {
     }
 
     pub(super) fn operation(&mut self, tree: &Tree, at: &Position) -> OperationMapping {
-        let tree = &placeholders::with_dots(tree);
+        let (written, tree) = (tree, &placeholders::with_dots(tree));
         let mut operation = OperationMapping::at(at);
         if let Some(call) = tree.as_str() {
             operation.call = Some(ordinary_spaces(call));
@@ -232,6 +234,8 @@ impl Reader<'_> {
                 "undocumented" => operation.undocumented = self.flag(value, &place),
                 "pagination" => operation.pagination = self.pagination(value, &place),
                 "gone" => operation.gone = self.gone(value, &place),
+                // The braces of jq are no placeholders.
+                "from" | "to" => self.transform(written.get(key).unwrap_or(value), &place),
                 "mask" => operation.mask = self.text(value, &place),
                 _ => operation.body = self.body(value, &place),
             }

@@ -126,7 +126,7 @@ impl<'a> Requests<'a> {
             return *codec;
         }
         let resource = variant.applied_to(&self.test_plan.resource);
-        let codec = Codec::new(declared::resource(&self.test_plan.type_name, &resource));
+        let codec = declared::codec(&self.test_plan.type_name, &resource);
         codecs.push((variant.clone(), codec));
         codec
     }

@@ -6,6 +6,7 @@
 
 mod guard;
 mod raw;
+mod reads;
 
 pub use raw::observer;
 

@@ -1,7 +1,8 @@
 //! Runs `before_read`, `before_list` and `before_delete` on the live test's raw requests, because the server may need
-//! the headers and parameters that they add.
+//! the headers and parameters that they add. Also gives the test the responses of reads as their expressions leave them.
 
 use super::guard::keeps_values;
+use super::reads::{TransformedRead, transformed_reads};
 use crate::body;
 use crate::server::{Object, Parameters, Route, Server};
 use async_trait::async_trait;
@@ -24,6 +25,9 @@ pub fn observer(server: &Arc<Server>, model: &Provider) -> Arc<dyn Observer> {
         server: Arc::downgrade(server),
         routes: hooked
             .flat_map(|(name, resource)| hooked_routes(name, resource))
+            .collect(),
+        reads: (model.resources.iter())
+            .flat_map(|(name, resource)| transformed_reads(name, resource))
             .collect(),
     })
 }
@@ -132,6 +136,7 @@ struct Amending {
     inner: Arc<dyn Observer>,
     server: Weak<Server>,
     routes: Vec<HookedRoute>,
+    reads: Vec<TransformedRead>,
 }
 
 #[async_trait]
@@ -145,11 +150,25 @@ impl Observer for Amending {
     }
 
     fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>) {
-        self.inner.after(request, response);
+        let amended = response
+            .ok()
+            .and_then(|response| self.amend_response(request, response));
+        self.inner
+            .after(request, amended.as_ref().map_or(response, Ok));
     }
 
     fn lag_pause(&self, usual: Duration) -> Duration {
         self.inner.lag_pause(usual)
+    }
+
+    fn amend_response(
+        &self,
+        request: &HttpRequest,
+        response: &HttpResponse,
+    ) -> Option<HttpResponse> {
+        self.reads
+            .iter()
+            .find_map(|read| read.amend(request, response))
     }
 
     fn amend_raw(&self, request: &HttpRequest) -> Option<HttpRequest> {

@@ -45,7 +45,11 @@ impl Lifecycle<'_> {
     pub(super) fn decoded(&self, read: &Json, path: &str) -> Json {
         let object = read.pointer(&self.test_plan.envelope()).unwrap_or(read);
         match self.is_read(path) && !read.is_null() {
-            true => body::get(&self.test_plan.decoded(object), path).clone(),
+            true => body::get(
+                &self.test_plan.decoded_after(&self.subject.config, object),
+                path,
+            )
+            .clone(),
             false => Json::Null,
         }
     }

@@ -102,7 +102,7 @@ impl TestPlan {
     }
 
     pub fn codec(&self) -> Codec {
-        let codec = || Codec::new(gen_declared::resource(&self.type_name, &self.resource));
+        let codec = || gen_declared::codec(&self.type_name, &self.resource);
         *self.codec.get_or_init(codec)
     }
 
@@ -117,6 +117,17 @@ impl TestPlan {
         known.truncate(MOST_DECODED - 1);
         known.insert(0, (object.clone(), values.clone()));
         values
+    }
+
+    /// Like [`Self::decoded`], after a write of `config`. An expression may need that to recognize a value.
+    pub fn decoded_after(&self, config: &Json, object: &Json) -> Json {
+        if self.resource.expressions().is_empty() {
+            return self.decoded(object);
+        }
+        let reading = self
+            .codec()
+            .read_after(&config.to_string(), &object.to_string());
+        serde_json::from_str(&reading.values).unwrap_or_default()
     }
 
     /// The properties that lead to the attribute in responses.

@@ -124,6 +124,8 @@ facts! {
     ReadAs = "mapping.read_as",
     /// The explanation is the [`WireForm`](super::WireForm) in requests.
     SentAs = "mapping.sent_as",
+    /// The explanation has the key of a jq expression, and after a colon its source.
+    Expression = "mapping.expression",
     /// A property cannot have an attribute.
     Dropped = "attribute.dropped",
     /// A property has no attribute because it is noise.

@@ -3,6 +3,7 @@
 use super::{About, Decided, Managed, request};
 use crate::row::{Label, Row, Weight};
 use crate::spelling::{self, first_words, word, words};
+use gen_model::diagnostic::harmless;
 use gen_model::model::{
     Attribute, Body, Fact, LifeStep, OnConflict, OnDestroy, Operation, Presence, Resource,
     Returned, Sent, Sign, Then, Wait, When,
@@ -35,7 +36,17 @@ pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
     rows.extend(gone(resource).map(Decided::from));
     rows.push(import(resource).into());
     rows.extend(settings(managed).into_iter().map(Decided::from));
+    rows.extend(resource.expressions().into_iter().map(expression));
     rows
+}
+
+fn expression<'a>((key, source): (String, String)) -> Decided<'a> {
+    let one_line = Vec::from_iter(source.split_whitespace()).join(" ");
+    let text = format!("{key}: {}", harmless(&one_line));
+    Decided {
+        row: Row::new(Label::Expression, &key, &text).deciding(json!(source)),
+        about: About::Expression(key),
+    }
 }
 
 fn is_awaited(resource: &Resource, step: LifeStep) -> bool {

@@ -27,6 +27,8 @@ pub enum About<'a> {
     Task(&'a str),
     /// An attribute after those around it.
     Attribute(Vec<&'a Attribute>),
+    /// The key of an expression.
+    Expression(String),
     /// An argument of the provider that fills parameters.
     Scope,
     Nothing,

@@ -89,7 +89,7 @@ pub fn all(document: &Document<'_>, operation: &Operation) -> Vec<Quote> {
         .collect()
 }
 
-fn example(document: &Document<'_>, media: &MediaType) -> Option<Tree> {
+pub fn example(document: &Document<'_>, media: &MediaType) -> Option<Tree> {
     let beside = media
         .example
         .as_ref()

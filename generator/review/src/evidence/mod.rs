@@ -1,12 +1,13 @@
 //! Puts the document's text beside each decision, and adds the rows that only the document gives.
 //!
 //! `operation` quotes a request's operation, `attribute` a property in each body, and `examples` what examples have beyond
-//! their schemas. `nearby` finds the unused operations of a resource, `raw` prints operations that no resource uses, and
+//! their schemas. `expression` runs the mapping's expressions on them. `nearby` finds the unused operations of a resource, `raw` prints operations that no resource uses, and
 //! `provider` quotes the security schemes.
 
 mod attribute;
 mod bodies;
 mod examples;
+mod expression;
 mod nearby;
 mod operation;
 mod provider;
@@ -148,6 +149,10 @@ impl<'a> Document<'a> {
                 About::Attribute(chain) => {
                     attribute::add(self, managed, &bodies, &chain, &mut row);
                     attributes.push(row);
+                }
+                About::Expression(key) => {
+                    expression::add(self, managed.resource, &key, &mut row);
+                    rows.push(row);
                 }
                 About::Scope | About::Nothing => {
                     let is_gone = row.label == Label::Gone;

@@ -7,7 +7,9 @@ use crate::model::Provider;
 use crate::source::Pointer;
 use serde::Serialize;
 use std::fmt;
-use tfsdk_rest::declaration::{Attribute, Body, Kind, Lookup, Operation, Resource, Told, When};
+use tfsdk_rest::declaration::{
+    Attribute, Body, Extensions, Kind, Lookup, Operation, Resource, Told, When,
+};
 use tfsdk_rest::dry_run::{self, Purpose};
 use tfsdk_rest::observe::HttpRequest;
 
@@ -61,7 +63,7 @@ impl Walkthrough {
             .iter()
             .filter(|one| is("", one.type_name))
         {
-            all.add_resource(resource);
+            all.add_resource(resource, &declared::extensions(model));
         }
         for source in provider
             .data_sources
@@ -125,8 +127,8 @@ impl Walkthrough {
             .push(Step::new(step.to_owned(), operation, request));
     }
 
-    fn add_resource(&mut self, resource: &'static Resource) {
-        let samples = dry_run::of_resource(resource);
+    fn add_resource(&mut self, resource: &'static Resource, extensions: &Extensions) {
+        let samples = dry_run::of_extended_resource(resource, extensions);
         for sample in &samples {
             let mut step = Step::new(
                 title(sample.purpose),

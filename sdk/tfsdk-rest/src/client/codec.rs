@@ -1,10 +1,10 @@
 //! Builds a resource's requests and decodes its responses without a server or a state, for tools such as the live test.
 
 use super::observe::{HttpRequest, described, sendable};
-use crate::declaration::{Attribute, Kind, Operation, Resource};
-use crate::hooks::{self, Known, Owner};
+use crate::declaration::{Attribute, Extensions, Kind, Operation, Resource};
+use crate::hooks::{Draft, Expressions, Known, Owner, Transforms};
 use crate::value::{decode_quietly, untyped, with_defaults};
-use crate::wire::request::{Content, Decision, Others, Request, Source};
+use crate::wire::request::{Content, Decision, Others, Source};
 use crate::wire::response::decode;
 use tfsdk::value::json::Json;
 use tfsdk::{Step, Value};
@@ -12,7 +12,7 @@ use tfsdk::{Step, Value};
 /// Translates between a resource's values and HTTP, for tools that send requests of their own. Values are JSON objects
 /// by attribute name.
 #[derive(Clone, Copy, Debug)]
-pub struct Codec(pub(crate) &'static Resource);
+pub struct Codec(pub(crate) &'static Resource, Expressions);
 
 /// The result of decoding an object.
 #[derive(Clone, Debug, Default)]
@@ -39,7 +39,32 @@ pub struct Similarity {
 impl Codec {
     /// The codec of `resource`.
     pub fn new(resource: &'static Resource) -> Self {
-        Self(resource)
+        Self(resource, &[])
+    }
+
+    /// Adds the resource's expressions, which `extensions` has.
+    pub fn extended(self, extensions: &Extensions) -> Self {
+        Self(self.0, Owner::Resource(self.0).expressions(extensions))
+    }
+
+    /// Its declaration.
+    #[doc(hidden)]
+    pub fn resource(self) -> &'static Resource {
+        self.0
+    }
+
+    /// The JSON text `response` after the expression of `operation`, which is one of the resource's own; `None` if it
+    /// has none, or that fails.
+    #[doc(hidden)]
+    pub fn response(self, operation: &Operation, response: &[u8]) -> Option<String> {
+        let transforms = self.transforms(Known::nothing());
+        let transforms = transforms.filter(|transforms| transforms.takes_response(operation))?;
+        let json = transforms.response(operation, Json::parse_bytes(response).ok()?);
+        Some(json.ok()?.to_string())
+    }
+
+    pub(crate) fn transforms(self, known: Known<'_>) -> Option<Transforms<'_>> {
+        Transforms::new(Owner::Resource(self.0), self.1, known)
     }
 
     /// The request that creates an object with this configuration.
@@ -79,10 +104,25 @@ impl Codec {
 
     /// Decodes `object`, which is JSON without its envelope.
     pub fn read(self, object: &str) -> Reading {
+        self.read_after("null", object)
+    }
+
+    /// Like [`read`](Self::read), after a write of `config`, which hooks and expressions see.
+    #[doc(hidden)]
+    pub fn read_after(self, config: &str, object: &str) -> Reading {
+        let config = self
+            .values(config)
+            .ok()
+            .filter(|_| config != "null")
+            .unwrap_or_default();
+        let known = Known::nothing()
+            .config(&config)
+            .plan(&config)
+            .prior(&config);
         let Ok(object) = Json::parse(object) else {
             return Reading::default();
         };
-        let decoded = decode(self.0.attributes, &self.after_hooks(object), "");
+        let decoded = decode(self.0.attributes, &self.after_hooks(object, known), "");
         let misfits = decoded.misfits.into_iter().map(|misfit| {
             let names = misfit.path.steps().iter().filter_map(|step| match step {
                 Step::Attribute(name) => Some(name.as_str()),
@@ -107,34 +147,17 @@ impl Codec {
     ) -> Result<HttpRequest, String> {
         let prior = self.values(prior)?;
         let mut request = sendable(request, "");
-        self.run_hooks(
-            operation,
-            Known::nothing().config(&prior).prior(&prior),
-            &mut request,
-        )?;
+        if let Some(transforms) = self.transforms(Known::nothing().config(&prior).prior(&prior)) {
+            let done = transforms.run_before(operation, &mut request);
+            done.map_err(|failure| failure.to_string())?;
+        }
         Ok(described(&request, Some(&request.path)))
     }
 
-    fn run_hooks(
-        self,
-        operation: &Operation,
-        known: Known<'_>,
-        request: &mut Request,
-    ) -> Result<(), String> {
-        hooks::request(
-            Owner::Resource(self.0),
-            self.0.attributes,
-            operation,
-            known,
-            request,
-        )
-        .map_err(|failure| failure.to_string())
-    }
-
-    /// A response hook may fail only because there is no state here. The provider reports its real failures.
-    pub(crate) fn after_hooks(self, mut object: Json) -> Json {
-        let _ = hooks::response(Owner::Resource(self.0), Known::nothing(), &mut object);
-        object
+    /// A transform may fail only because there is no state here. The provider reports its real failures.
+    pub(crate) fn after_hooks(self, object: Json, known: Known<'_>) -> Json {
+        let transformed = self.transforms(known).map(|all| all.object(object.clone()));
+        transformed.and_then(Result::ok).unwrap_or(object)
     }
 
     pub(crate) fn values(self, text: &str) -> Result<Value, String> {
@@ -156,18 +179,29 @@ impl Codec {
             path_parameters: self.0.binding.path_parameters,
             arguments,
         };
-        let others = Others {
-            current,
-            ..Others::default()
-        };
-        let decision = Decision::of(source.attributes, content);
-        let mut request = Request::build_onto(operation, source, Some(&decision), others)
-            .map_err(|failure| failure.to_string())?;
         let known = Known::nothing()
             .config(content.config)
             .plan(content.plan)
             .prior(content.prior);
-        self.run_hooks(operation, known, &mut request)?;
+        let transforms = self.transforms(known);
+        let writable = current.map(|object| match transforms {
+            Some(all) => all.writable(object, self.after_hooks(object.clone(), known)),
+            None => object.clone(),
+        });
+        let decision = Decision::of(source.attributes, content);
+        let draft = Draft {
+            operation,
+            source,
+            decision: Some(&decision),
+            others: Others {
+                current: writable.as_ref(),
+                ..Others::default()
+            },
+            current: current.or(Some(&Json::Null)),
+        };
+        let request = draft
+            .build(transforms)
+            .map_err(|failure| failure.to_string())?;
         let mut seen = described(&request, Some(&request.path));
         let media_type = request.media_type.to_str().unwrap_or_default();
         seen.headers

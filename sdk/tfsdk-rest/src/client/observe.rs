@@ -39,6 +39,16 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
     fn amend_raw(&self, _request: &HttpRequest) -> Option<HttpRequest> {
         None
     }
+
+    /// What [`Client::send_raw`] returns in place of `response`.
+    #[doc(hidden)]
+    fn amend_response(
+        &self,
+        _request: &HttpRequest,
+        _response: &HttpResponse,
+    ) -> Option<HttpResponse> {
+        None
+    }
 }
 
 /// A request without its credentials.
@@ -146,6 +156,7 @@ pub(super) fn sendable(request: &HttpRequest, server: &'static str) -> Request {
         headers.partition(|(name, _)| name == http::header::CONTENT_TYPE);
     Request {
         keyed: Default::default(),
+        operation: None,
         method: request.method,
         path: request.path.clone(),
         fixed_query: None,
@@ -181,16 +192,17 @@ impl Client {
             .observer
             .as_ref()
             .and_then(|observer| observer.amend_raw(request));
-        let request = sendable(
+        let sent = sendable(
             amended.as_ref().unwrap_or(request),
             self.server_named(&request.server),
         );
         let secrets = self.secrets(&Secrets::default());
         let context = Context::default();
-        let response = self.send_unobserved(&context, &request, &secrets).await;
-        response
-            .map(|response| observed(&response))
-            .map_err(|failure| failure.to_string())
+        let response = self.send_unobserved(&context, &sent, &secrets).await;
+        let response = observed(&response.map_err(|failure| failure.to_string())?);
+        let observer = self.observer.as_ref();
+        let amended = observer.and_then(|observer| observer.amend_response(request, &response));
+        Ok(amended.unwrap_or(response))
     }
 
     /// `text` without the provider's credentials.

@@ -20,6 +20,7 @@ pub struct Extensions {
     max_properties: &'static [(&'static str, usize)],
     read_only: &'static [(&'static str, &'static [&'static str])],
     polls: &'static [(&'static str, &'static [Operation])],
+    expressions: &'static [(&'static str, &'static [(&'static str, &'static str)])],
     pub(crate) before_request: Option<BeforeRequest>,
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
@@ -43,6 +44,7 @@ impl Extensions {
             max_properties: &[],
             read_only: &[],
             polls: &[],
+            expressions: &[],
             before_request: None,
             arguments: &[],
             has_controls: false,
@@ -167,6 +169,20 @@ impl Extensions {
         self
     }
 
+    /// Declares jq expressions by resource type or `data.TYPE`. Needs the Cargo feature `jq`.
+    ///
+    /// The key of each ends in `from` for responses or `to` for requests. Alone, that is the object. After
+    /// `attributes.ADDRESS.` it is a value, and after `create.`, `read.`, `update.`, `delete.`, `list.`, `find.` or
+    /// `then.INDEX.` the whole body.
+    #[cfg(feature = "jq")]
+    pub const fn expressions(
+        mut self,
+        expressions: &'static [(&'static str, &'static [(&'static str, &'static str)])],
+    ) -> Self {
+        self.expressions = expressions;
+        self
+    }
+
     /// Sets the hook that runs before each attempt of each request.
     pub const fn before_request(mut self, hook: BeforeRequest) -> Self {
         self.before_request = Some(hook);
@@ -208,6 +224,10 @@ impl Extensions {
 
     pub(crate) fn polls_of(&self, address: &str) -> &'static [Operation] {
         entry(self.polls, address).unwrap_or_default()
+    }
+
+    pub(crate) fn expressions_of(&self, address: &str) -> &'static [(&'static str, &'static str)] {
+        entry(self.expressions, address).unwrap_or_default()
     }
 
     /// The arguments for the identity token of `scheme` and for its file.

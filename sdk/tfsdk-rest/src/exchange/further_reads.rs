@@ -34,15 +34,18 @@ pub(crate) async fn complete(
     for read in of(resource) {
         let arguments = arguments(resource, known, &object.value);
         let arguments = exchange.without_unset_scopes(&arguments).into_owned();
-        // Without hooks, which expect the main response.
         let plain = Exchange::new(
             exchange.client,
             exchange.context,
             resource.attributes,
             resource.binding.path_parameters,
             &[&arguments],
-        );
-        let json = fetch(&plain, read, &arguments).await?;
+        )
+        .with_hooks_of_parts(resource, exchange);
+        let mut json = fetch(&plain, read, &arguments).await?;
+        if let Some(transforms) = plain.transforms {
+            transforms.decode(&mut json, &|name| supplied(read).contains(&name))?;
+        }
         exchange.capture_part(&json, supplied(read));
         let part = response::decode(resource.attributes, &json, "");
         merge(object, part, supplied(read));

@@ -5,6 +5,7 @@ use super::{Exchange, Refusal, Reply};
 use crate::declaration::{Attribute, Operation};
 use crate::failure::Failure;
 use crate::wire::request::{Decision, Phase};
+use std::collections::BTreeSet;
 use tfsdk::Value;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,10 +64,17 @@ pub(crate) struct Ledger {
     entries: Vec<Entry>,
     /// The elements that a request of their own has added to a set, or may have added.
     added: Vec<(&'static Attribute, Value)>,
+    /// What the transforms have dropped from the request that was built last.
+    dropped: BTreeSet<String>,
 }
 
 impl Ledger {
-    pub(crate) fn add(&mut self, entry: Entry) {
+    pub(crate) fn expect_dropped(&mut self, addresses: BTreeSet<String>) {
+        self.dropped = addresses;
+    }
+
+    pub(crate) fn add(&mut self, mut entry: Entry) {
+        entry.decision.dropped = std::mem::take(&mut self.dropped);
         self.entries.push(entry);
     }
 

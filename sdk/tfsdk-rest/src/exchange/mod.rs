@@ -20,6 +20,7 @@ mod retries;
 mod scopes;
 pub(crate) mod shared_list;
 pub(crate) mod siblings;
+mod transforms;
 mod writes;
 
 pub(crate) use absence::gone_with;
@@ -30,7 +31,7 @@ pub(crate) use retries::Retries;
 use crate::client::Client;
 use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource, Whole};
 use crate::failure::{Failure, REPORT, RETRY};
-use crate::hooks::{self, Known, Owner};
+use crate::hooks::{Draft, Transforms};
 use crate::private_state::Private;
 use crate::schema::timeouts::LIMIT;
 use crate::value::secrets::{Learned, Secrets, Shown, is_sensitive, may_be_secret};
@@ -54,8 +55,8 @@ pub(crate) struct Exchange<'a> {
     secrets: Secrets,
     /// The secrets of others that a write sends back.
     foreign: Learned,
-    /// The resource or data source whose hooks run, and the values that they can see.
-    hooks_of: Option<(Owner, Known<'a>)>,
+    /// The hooks and expressions of the resource or data source, and the values that they can see.
+    pub transforms: Option<Transforms<'a>>,
     /// The pause that the last response asked for, in milliseconds; 0 for none.
     asked: Arc<AtomicU64>,
     /// Whether an earlier attempt of the last request may have been applied.
@@ -101,7 +102,7 @@ impl<'a> Exchange<'a> {
             attributes,
             path_parameters,
             secrets: client.secrets(&secrets),
-            hooks_of: None,
+            transforms: None,
             asked: Arc::default(),
             doubtful: Arc::default(),
             not_found: Arc::default(),
@@ -115,36 +116,10 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// Enables the hooks of a resource or data source.
-    pub(crate) fn with_hooks(mut self, owner: Owner, known: Known<'a>) -> Self {
-        self.hooks_of = owner.hooks().map(|_| (owner, known));
-        self
-    }
-
-    /// Runs the hooks that may change `request`.
-    fn run_hooks(
-        &self,
-        operation: &Operation,
-        arguments: &Value,
-        content: Option<Content<'_>>,
-        request: &mut Request,
-    ) -> Result<(), Failure> {
-        let Some((owner, known)) = self.hooks_of else {
-            return Ok(());
-        };
-        let is_planned = !known.plan.is_null();
-        let known = match &content {
-            Some(of) if is_planned => known.config(of.config).plan(of.plan).prior(of.prior),
-            None if is_planned || !known.prior.is_null() => known.prior(arguments),
-            _ => known,
-        };
-        hooks::request(owner, self.attributes, operation, known, request)
-    }
-
     /// Decodes `object`, which is at the pointer `base` in a response.
     ///
     /// # Errors
-    /// A response hook fails.
+    /// A hook or an expression fails.
     pub(crate) fn decoded(
         &self,
         attributes: &'static [Attribute],
@@ -166,16 +141,6 @@ impl<'a> Exchange<'a> {
             *last = Some((object.clone(), base.to_owned()));
         }
         Ok(decoded)
-    }
-
-    /// `object` after the response hooks; `None` if there are no hooks.
-    pub(crate) fn after_hooks(&self, object: &Json) -> Result<Option<Json>, Failure> {
-        let Some((owner, known)) = self.hooks_of else {
-            return Ok(None);
-        };
-        let mut object = object.clone();
-        hooks::response(owner, known, &mut object)?;
-        Ok(Some(object))
     }
 
     /// The pause that the last response asked for (`Retry-After`), unless it would use up the remaining time.
@@ -259,10 +224,16 @@ impl<'a> Exchange<'a> {
             kept: &kept,
             orders: &orders,
             blanks_omitted,
+            rewrite: None,
         };
-        let mut request = Request::build_onto(operation, source, decision, others)?;
-        let content = decision.map(Decision::content);
-        self.run_hooks(operation, arguments, content, &mut request)?;
+        let read = decision.and_then(|_| self.writes().current.take());
+        let request = self.build_to_send(Draft {
+            operation,
+            source,
+            decision,
+            others,
+            current: read.as_ref(),
+        })?;
         match operation.method {
             Method::Get => self.send_conditional(operation, request).await,
             _ => Box::pin(self.send_in_turn(operation, request)).await,
@@ -292,9 +263,15 @@ impl<'a> Exchange<'a> {
         content: Option<Content<'_>>,
     ) -> Result<Request, Failure> {
         let sent = self.without_unset_scopes(arguments);
-        let mut request = Request::build(operation, self.source(&sent), content)?;
-        self.run_hooks(operation, arguments, content, &mut request)?;
-        Ok(request)
+        let decision = content.map(|content| Decision::of(self.attributes, content));
+        let draft = Draft {
+            operation,
+            source: self.source(&sent),
+            decision: decision.as_ref(),
+            others: Others::default(),
+            current: Some(&Json::Null),
+        };
+        draft.build(self.transforms)
     }
 
     /// The request for `address`, a link in the response to `request`.
@@ -341,6 +318,7 @@ impl<'a> Exchange<'a> {
                 && response::is_empty_for_null(request.gone, &response)
             || self.names_missing_object(request, &response);
         if response.is_success() && !gone {
+            self.transform_response(request, &mut response);
             if let Some(body) = request.keyed.resolved(&response.body) {
                 response.body = body.into();
             }
@@ -414,6 +392,9 @@ impl<'a> Exchange<'a> {
         attributes: &[Attribute],
     ) -> Result<Option<Json>, Failure> {
         self.check_not_truncated(accepted)?;
+        if let Some(failure) = &accepted.response.unreadable {
+            return Err(failure.clone());
+        }
         if let Some(whole) = operation.answers {
             return self.whole(whole, accepted, attributes).map(Some);
         }
@@ -447,9 +428,9 @@ impl<'a> Exchange<'a> {
         match response::unwrap(json, operation.unwraps) {
             Some(object) if crate::value::projection::is_object(self.attributes, object) => {
                 let base = pointer::of(operation.unwraps);
-                // A hook may already unwrap it.
+                let is_left = self.transforms.is_some_and(Transforms::may_unwrap);
                 let envelope = response::undocumented_envelope(self.attributes, object);
-                let (object, base) = match envelope.filter(|_| self.hooks_of.is_none()) {
+                let (object, base) = match envelope.filter(|_| !is_left) {
                     Some((name, inner)) => (inner, base + &pointer::of(name)),
                     None => (object, base),
                 };

@@ -61,6 +61,12 @@ pub(crate) struct Writes {
     pub patience: Option<Duration>,
     /// If `Some`, receives the JSON of the next object that is decoded.
     pub object: Option<Json>,
+    /// The objects that were transformed meanwhile, each before and after that.
+    pub originals: Vec<[Json; 2]>,
+    /// That object before it was transformed.
+    pub original: Option<Json>,
+    /// The value of `$current` for the next request.
+    pub current: Option<Json>,
     /// The edits of this run, which are applied to that object before it is decoded.
     pub edits: Vec<Recorded>,
     /// The last object that lacked some of these edits, before and after they were applied.
@@ -104,13 +110,6 @@ impl Exchange<'_> {
     /// Locks the shared state, so a statement must not call this twice.
     pub(crate) fn writes(&self) -> MutexGuard<'_, Writes> {
         self.writes.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    /// Keeps the JSON of a resource's object, if a write has asked for it.
-    pub(crate) fn capture_object(&self, object: &Json) {
-        if let Some(wanted) = &mut self.writes().object {
-            wanted.clone_from(object);
-        }
     }
 
     /// Records the edits of an accepted write, for the later writes of `object` in this run.

@@ -7,26 +7,32 @@
 mod apply;
 pub(crate) mod attempt;
 mod attribute;
+mod expression;
 mod known;
 mod outgoing;
 mod planning;
 #[doc(hidden)]
 pub mod remote;
+mod requests;
+mod responses;
 mod site;
 #[cfg(test)]
 mod tests;
+mod transforms;
 
-pub(crate) use apply::{Owner, deleted, planned, request, response};
+pub(crate) use apply::{deleted, planned};
 pub use attempt::Attempt;
 pub use attribute::AttributePlan;
 pub(crate) use attribute::{plan_attributes, validate_attributes};
 pub use known::{Key, Known, Nested, Object, key};
 pub use outgoing::Outgoing;
 pub use planning::{Change, Planning};
+pub(crate) use requests::Draft;
 pub use std::collections::BTreeMap;
 pub use tfsdk::model::{Maybe, Set};
 pub use tfsdk::value::json::Json;
 pub use tfsdk::{Number, Value};
+pub(crate) use transforms::{Expressions, Owner, Transforms};
 
 /// The result of a hook. An error stops the operation and is shown to the user, so it must not
 /// contain secrets.

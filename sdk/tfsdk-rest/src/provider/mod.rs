@@ -326,6 +326,7 @@ impl Provider for RestProvider {
         }
         let mut client = Client::new(settings);
         client.provider = Some(self.declaration);
+        client.extensions = self.extensions;
         client.default_values = default_values::configured(&self.extensions, request.config);
         Some(client.observed_by(self.observer.clone()))
     }

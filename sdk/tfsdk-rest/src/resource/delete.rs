@@ -64,11 +64,13 @@ impl RestResource {
                 Ok(())
             }
             (OnDestroy::Reset(values), _) => {
-                let exchange = self.exchange(self.client()?, request.context, known);
                 let mut values = values.to_vec();
                 if successor.is_some() {
                     values.retain(|(name, _)| binding.owns_listed.contains(name));
                 }
+                let plan = self.with_values(prior, &values);
+                let known = known.config(&plan).plan(&plan);
+                let exchange = self.exchange(self.client()?, request.context, known);
                 let _turn = self.take_turn_for_update(&exchange, prior).await?;
                 self.reset(&exchange, &request, &values, &mut response.diagnostics)
                     .await

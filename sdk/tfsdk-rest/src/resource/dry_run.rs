@@ -7,11 +7,13 @@
 use super::RestResource;
 use super::update::members::Edit;
 use crate::client::observe::{HttpRequest, described};
+use crate::declaration::Extensions;
 use crate::declaration::{Attribute, OnDestroy, Operation, Presence, Resource, When};
 use crate::exchange::further_reads;
+use crate::hooks::{Draft, Expressions, Known, Owner, Transforms};
 use crate::value::sample::{self, Version};
 use crate::value::{elements, member, put};
-use crate::wire::request::{Content, Decision, Others, Request, Source};
+use crate::wire::request::{Content, Decision, Others, Source};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -55,10 +57,19 @@ pub struct SampleRequest {
 
 /// The requests of a resource, in the order of its lifecycle.
 pub fn of_resource(declaration: &'static Resource) -> Vec<SampleRequest> {
+    of_extended_resource(declaration, &Extensions::new())
+}
+
+/// Like [`of_resource`], with the expressions that `extensions` has for it. `$current` is null.
+pub fn of_extended_resource(
+    declaration: &'static Resource,
+    extensions: &Extensions,
+) -> Vec<SampleRequest> {
     let resource = RestResource::new(declaration, None);
     let mut run = Run {
         state: sample::object(declaration.attributes, Version::First, &|_| false),
         resource: &resource,
+        expressions: Owner::Resource(declaration).expressions(extensions),
         requests: Vec::new(),
     };
     run.create();
@@ -84,11 +95,17 @@ pub fn of_operation(
         path_parameters,
         arguments,
     };
-    build(operation, source, Some(Content::of_arguments(arguments)))
+    build(
+        operation,
+        source,
+        Some(Content::of_arguments(arguments)),
+        None,
+    )
 }
 
 struct Run<'a> {
     resource: &'a RestResource,
+    expressions: Expressions,
     /// The object as created.
     state: Value,
     requests: Vec<SampleRequest>,
@@ -187,11 +204,19 @@ impl Run<'_> {
             path_parameters: declaration.binding.path_parameters,
             arguments,
         };
+        let known = content.map_or_else(Known::nothing, |of| {
+            Known::nothing()
+                .config(of.config)
+                .plan(of.plan)
+                .prior(of.prior)
+        });
+        let transforms = Transforms::new(Owner::Resource(declaration), self.expressions, known);
+        let transforms = transforms.map(Transforms::without_hooks);
         self.requests
             .extend(operation.map(|operation| SampleRequest {
                 purpose,
                 operation,
-                request: build(operation, source, content),
+                request: build(operation, source, content, transforms),
             }));
     }
 }
@@ -200,16 +225,20 @@ fn build(
     operation: &'static Operation,
     source: Source<'_>,
     content: Option<Content<'_>>,
+    transforms: Option<Transforms<'_>>,
 ) -> Result<HttpRequest, String> {
     let decision = content.map(|content| Decision::of(source.attributes, content));
     let current = Json::object();
-    let request = Request::build_onto(
+    let draft = Draft {
         operation,
         source,
-        decision.as_ref(),
-        Others::echoing(&current),
-    );
-    let request = request.map_err(|failure| failure.to_string())?;
+        decision: decision.as_ref(),
+        others: Others::echoing(&current),
+        current: Some(&Json::Null),
+    };
+    let request = draft
+        .build(transforms)
+        .map_err(|failure| failure.to_string())?;
     let mut shown = described(&request, Some(&request.path));
     for (name, value) in &mut shown.headers {
         if name.eq_ignore_ascii_case(operation.idempotency_key) {

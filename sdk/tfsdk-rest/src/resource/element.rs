@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::value::{decode_quietly, entries, look_up, pointer};
 use crate::wire::edit::{Edit, Matcher};
 use crate::wire::request::{
-    Content, Masks, Phase, Request, argument, element_body, is_merge_patch, unseen_secrets,
+    Content, Masks, Phase, Request, argument, is_merge_patch, unseen_secrets,
 };
 use crate::wire::response::parse_quietly;
 use std::sync::Arc;
@@ -237,7 +237,7 @@ impl RestResource {
                 "An element with {which} already exists in the response to {call}. Import it \
                  instead of creating it."
             ))),
-            Intent::Put => element_body(decision, current).map(Some),
+            Intent::Put => exchange.element_body(decision, current).map(Some),
             Intent::Remove => Ok(None),
         };
         match (parent.pointer_mut(&at), read.entries, read.among) {
@@ -295,7 +295,7 @@ impl RestResource {
                     && update.is_some_and(is_merge_patch)
                 {
                     let unchanged = Content::unchanged(decision.content().prior);
-                    let before = element_body(&self.decision(unchanged), None)?;
+                    let before = exchange.element_body(&self.decision(unchanged), None)?;
                     entries::mark_removed(now, &before);
                 }
                 match element.and_then(|one| one.pointer(&pointer::of(place)).cloned()) {
@@ -318,7 +318,7 @@ impl RestResource {
     /// Sends the request or, for an element, applies `intent` to its parent.
     pub(super) async fn send_as(&self, write: Write<'_>, intent: Intent) -> Result<Reply, Failure> {
         match self.declaration.binding.element {
-            None => write.call().await,
+            None => self.send_onto(write, None).await,
             Some(element) => self.write_element(write, element, intent).await,
         }
     }

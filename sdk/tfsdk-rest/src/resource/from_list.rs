@@ -9,6 +9,7 @@ use crate::convergence::compare_read;
 use crate::declaration::{Attribute, Method, Operation};
 use crate::exchange::shared_list::SharedList;
 use crate::exchange::{Exchange, etag};
+use crate::hooks::Transforms;
 use crate::value::{at, untyped};
 use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
@@ -31,13 +32,13 @@ impl RestResource {
         }
     }
 
-    /// The list operation, unless reads involve hooks, ETags or further reads, or follow an import.
+    /// The list operation, unless reads depend on the state, involve ETags or further reads, or follow an import.
     fn list_for_reads(&self, exchange: &Exchange<'_>) -> Option<&'static Operation> {
         let binding = self.declaration.binding;
         let is_plain = self.refreshes_from_list
             && exchange.client.list_bytes() > 0
             && binding.read?.method == Method::Get
-            && self.declaration.hooks.is_none()
+            && exchange.transforms.is_none_or(Transforms::reads_alike)
             && !etag::is_used(binding)
             && !self.has_further_reads()
             && !self.memory().is_imported();

@@ -28,6 +28,7 @@
 mod absence;
 mod applied;
 mod create;
+mod current;
 pub(crate) mod default_values;
 mod delete;
 pub mod dry_run;

@@ -119,9 +119,11 @@ impl RestResource {
         let [before, after] =
             [&unchanged, decision].map(|one| element_body(one, None).unwrap_or_default());
         let (sent, mut edits) = (decision.sent_by(write.operation), Vec::new());
+        // An edit is applied to the API's JSON.
+        let is_reshaped = |name| exchange.transforms.is_some_and(|all| all.reshapes(name));
         for attribute in decision
             .changes()
-            .filter(|one| sent.contains(&one.name) && !one.inline)
+            .filter(|one| sent.contains(&one.name) && !one.inline && !is_reshaped(one.name))
         {
             let place = pointer::in_request(attribute);
             let [before, after] =

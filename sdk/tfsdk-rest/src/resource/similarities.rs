@@ -5,6 +5,7 @@ use crate::client::observe::{Codec, Similarity};
 use crate::convergence::observations::{address, chain, is_masked};
 use crate::convergence::{Difference, compare_first};
 use crate::declaration::{Attribute, Equality, Form, Kind};
+use crate::hooks::Known;
 use crate::value::equality::json_text;
 use crate::value::{View, equal, untyped};
 use crate::wire::response::decode;
@@ -19,7 +20,8 @@ impl Codec {
             return Vec::new();
         };
         let prior = prior.and_then(|prior| self.values(prior).ok());
-        let stored = decode(self.0.attributes, &self.after_hooks(object), "").value;
+        let known = Known::nothing().config(&config).plan(&config);
+        let stored = decode(self.0.attributes, &self.after_hooks(object, known), "").value;
         let compared = compare_first(
             self.0.attributes,
             [&config, &config, &prior.unwrap_or_default(), &stored],

@@ -53,7 +53,7 @@ impl RestResource {
             let accepted = reply.accepted_write().map_err(undone)?;
             // A secret is renewed also if the wait fails.
             for state in [&mut complete, &mut *state] {
-                let outdated = self.take_secrets(operation, &accepted, content.config, state);
+                let outdated = self.take_secrets(write, &accepted, state);
                 exchange.writes().outdated.extend(outdated);
             }
             let is_main = exchange.is_main(operation);
@@ -94,16 +94,20 @@ impl RestResource {
     /// Puts the secrets that the response to a follow-up request shows into `state`. No read may show them again.
     fn take_secrets(
         &self,
-        then: &Operation,
+        write: Write<'_>,
         accepted: &Accepted,
-        config: &Value,
         state: &mut Value,
     ) -> Vec<String> {
+        let (then, config) = (write.operation, write.decision.content().config);
         let json = response::parse_quietly(&accepted.response.body).unwrap_or_default();
         let (attributes, read) = (self.declaration.attributes, &self.declaration.binding.read);
         let places = read.iter().map(|read| read.unwraps).chain([then.unwraps]);
         let objects = places.filter_map(|place| response::unwrap(&json, place));
-        let shown = objects.map(|object| response::decode(attributes, object, "").value);
+        let shown = objects.map(|object| {
+            // The response need not be the object that the transforms expect.
+            let transformed = write.exchange.after_hooks(object).ok().flatten();
+            response::decode(attributes, transformed.as_ref().unwrap_or(object), "").value
+        });
         Vec::from_iter(shown.flat_map(|one| renew_secrets(self.declaration, [config, &one], state)))
     }
 
@@ -140,7 +144,9 @@ impl RestResource {
         known: &Value,
         content: Content<'_>,
     ) -> Result<(), Failure> {
-        let accepted = match exchange.call(then, known, Some(content)).await? {
+        let decision = self.decision(content);
+        let write = Write::new(exchange, then, known, &decision);
+        let accepted = match self.send_onto(write, None).await? {
             Reply::Gone(_) => return Ok(()),
             reply => reply.accepted()?,
         };

@@ -12,6 +12,7 @@ pub(crate) mod followers;
 pub(crate) mod format;
 pub(crate) mod pairing;
 mod parse;
+pub(crate) mod places;
 pub(crate) mod plain_text;
 pub(crate) mod pointer;
 pub(crate) mod projection;

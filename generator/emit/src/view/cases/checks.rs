@@ -37,6 +37,7 @@ pub fn checks(provider: &Provider, cases: &Cases) -> Checks {
                 || !provider.resources.contains_key(source)
                 || provider.entry_of(source) != provider.entry_of(name)
         });
+        own.expressions = resource.expressions().into_keys().collect();
         own.live = live(name, resource, case, &parents);
         checks.resources.insert(name.clone(), own);
     }

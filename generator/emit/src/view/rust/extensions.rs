@@ -90,6 +90,13 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         ])
     });
     all = with_list(all, "polls", polls.collect());
+    let expressions = provider.expressions().into_iter().map(|(address, all)| {
+        let all = all
+            .iter()
+            .map(|(key, source)| tuple([string(key), string(source)]));
+        tuple([string(&address), slice(all.collect())])
+    });
+    all = with_list(all, "expressions", expressions.collect());
     let defaults = model.default_values.iter();
     let defaults = defaults.map(|(name, types)| {
         tuple([

@@ -16,6 +16,10 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::WIRE) {
             match key {
                 "at" => path = self.text(value, &place),
+                "jq" if tree.get("as").is_some() => {
+                    self.reject(at, tree, "an object with either `as` or `jq`");
+                }
+                "jq" => self.expression(value, &place),
                 _ if wire_form(value).is_some() => {}
                 _ => self.reject(
                     &place,

@@ -48,6 +48,10 @@ blocks! {
     WIRE: "Where the API has a value, and how it spells it." {
         "at": Text => "The property path.";
         "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "The API's spelling, or its values by Terraform's: `{\"true\": Y, \"false\": N}`. `null` is an omitted property.";
+        "jq": Text => "A jq expression that converts the value; `type` is then Terraform's type. It gets null only if it begins with `. //`.";
+    }
+    TRANSFORM ["jq"]: "A change of the API's JSON." {
+        "jq": Text => "A jq expression with exactly one result, and without access to the environment, files or the clock. `$plan` and `$prior` are the resource's values by attribute name. In a request, `$current` is the object as a fresh read returns it.";
     }
     VALIDATE: "Validators of a value, or of each element. Each replaces the document's validator of the same kind." {
         "min": Number => "The minimum value.";

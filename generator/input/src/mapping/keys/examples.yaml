@@ -218,6 +218,28 @@ resources:
       enabled: {to: {as: number}, from: {at: status.power, as: {"true": "on", "false": "off"}}}
       tier: {from: {as: {free: null}}}
 ---
+# A jq expression converts a value: Terraform has a list, and the API a string with commas.
+resources:
+  widget:
+    attributes:
+      hosts: {type: list(string), to: {jq: 'join(",")'}, from: {jq: 'split(",")'}}
+---
+# Terraform has `host` and `port`, and the API one `address`.
+resources:
+  widget:
+    to: {jq: '.address = "\(.host):\(.port)" | del(.host, .port)'}
+    from: {jq: '. + (.address | capture("(?<host>.*):(?<port>.*)")) | del(.address)'}
+    attributes:
+      address: {ignore: true}
+      host: {undocumented: true, required: true}
+      port: {undocumented: true, required: true, type: integer}
+---
+# The update names the revision that it replaces, and the read has the owner beside the object.
+resources:
+  widget:
+    update: {to: {jq: '.based_on = $current.revision'}}
+    read: {from: {jq: '.data.owner = .included[0].name'}}
+---
 # Other names, a description, a deprecation and an attribute that is left out.
 resources:
   widget:

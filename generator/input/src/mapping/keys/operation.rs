@@ -1,7 +1,7 @@
 //! The keys of operations: requests, pagination and polling.
 
 use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
-use super::{Block, CONSTANTS, COUNT, Key, OPERATION, STATUSES, Value};
+use super::{Block, CONSTANTS, COUNT, Key, OPERATION, STATUSES, TRANSFORM, Value};
 
 pub(super) const READS: Value = Either(&[
     Text,
@@ -22,6 +22,8 @@ blocks! {
         "unwrap": Text => "The property path of the object in the response; an empty string for no envelope. The step `{ATTRIBUTE}` is the member of that name, and `*` the only object.";
         "undocumented": Flag => "The document lacks the operation, or describes its bodies without `wrap` and `unwrap`, or without the property that `id` or `soft_delete` names.";
         "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), Value::Placeholder, List(&Any), Map(&Any)]) => "What is sent: a style, a list of attribute names, or a template in which `\"{ATTRIBUTE}\"` is a value and `\"{*}\"` the object of all other arguments. The key `...` merges an object into its own.";
+        "to": Object(&TRANSFORM) => "Changes the whole body, after `wrap`.";
+        "from": Object(&TRANSFORM) => "Changes the whole response, before `unwrap` and all else that reads it.";
         "pagination": Either(&[Words(&["none", "link_header"]), Object(&PAGINATION)]) => "For lists: how to get the next page.";
         "gone": STATUSES => "Responses to this operation that mean the object does not exist.";
         "mask": Text => "For `update`: the query parameter or property that lists the changed properties.";

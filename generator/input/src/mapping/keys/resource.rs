@@ -3,7 +3,7 @@
 use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
 use super::{
     ATTRIBUTES, Block, CALL, COUNT, Key, MEMBERS, OPERATION, READS, RELATION, STATUSES, TEXTS,
-    THEN, Value, WAITS,
+    THEN, TRANSFORM, Value, WAITS,
 };
 
 blocks! {
@@ -32,6 +32,8 @@ blocks! {
         "element": Object(&ELEMENT) => "The object is an element of another one and has no operations of its own.";
         "unwrap": Text => "The property path of the object in its responses, or `auto`.";
         "undocumented": Flag => "Its responses have the `unwrap` envelope although the document omits it.";
+        "to": Object(&TRANSFORM) => "Changes the object in the bodies of the create and the update.";
+        "from": Object(&TRANSFORM) => "Changes the object in each response, also for its data sources.";
         "etag": Either(&[Words(&["auto", "never", "required"]), Object(&ETAG)]) => "Whether writes send the object's version. Default: `auto`, where the document declares `If-Match`.";
         "lock": Text => "Writes with the same key run one at a time. Attributes go in braces: `stand/{stand}`.";
         "parameters": TEXTS => "Optional query, header and cookie parameters that become attributes.";

@@ -53,6 +53,7 @@ impl Reader<'_> {
         }
         source.page = self.page(tree, at);
         (source.read, source.list) = (Some(call.clone()), Some(call));
+        source.collect_expressions(tree);
         source
     }
 

@@ -65,7 +65,7 @@ impl fmt::Display for Digests {
 }
 
 fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
-    json!({
+    let mut all = json!({
         "attributes": Objects::default().digest(&resource.attributes),
         "operations": resource.operations,
         "import": [resource.import, resource.state.import_formats],
@@ -80,7 +80,12 @@ fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
         "from_list": model.refreshed_from_list().any(|name| name == type_name),
         "keeps_omitted": Fact::KeepsOmitted.is_among(&resource.reasons),
         "max_properties": resource.max_properties(),
-    })
+    });
+    let expressions = resource.expressions();
+    if !expressions.is_empty() {
+        all["expressions"] = json!(expressions);
+    }
+    all
 }
 
 /// How credentials reach the server. The arguments and variables that supply them do not count.

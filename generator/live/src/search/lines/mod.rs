@@ -11,7 +11,6 @@ use gen_model::model::{Body, Operation, Presence, Resource};
 use gen_search::{Absence, BODY, Entries, Key, Origin, PATH, Step, Structure, tree};
 use names::{key_attribute, takes_id};
 use serde_json::{Value as Json, json};
-use tfsdk_rest::observe::Codec;
 
 pub struct Lines<'a> {
     structure: &'a Structure,
@@ -258,7 +257,7 @@ impl<'a> Lines<'a> {
     }
 
     fn decoded(&self, resource: &Resource, object: &Json) -> Json {
-        let codec = Codec::new(declared::resource(self.type_name, resource));
+        let codec = declared::codec(self.type_name, resource);
         serde_json::from_str(&codec.read(&object.to_string()).values).unwrap_or_default()
     }
 

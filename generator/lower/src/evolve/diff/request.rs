@@ -8,11 +8,11 @@ use super::{ChangeLog, Rule, code};
 use crate::evolve::pairs;
 use crate::evolve::simulate::MOVED;
 use crate::model::{
-    Action, Attribute, AttributeMap, DataSource, Ephemeral, Kind, Presence, Provider, Reset,
-    Resource, Sent, Then, When,
+    Action, Attribute, AttributeMap, DataSource, Ephemeral, Expressions, Kind, Presence, Provider,
+    Reset, Resource, Sent, Then, When,
 };
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const REVIEW: &str = "An unchanged configuration may have another effect: try it on a test object and review the first plan.";
 
@@ -44,6 +44,7 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
     } except {
         at description deprecated attributes import on_destroy protected_by schema_version state doubts reasons
     });
+    expressions([old, new].map(Resource::expressions), log);
     report("", found, log, |path, one| match path {
         ["operations", _, "path"] if is_relocated => true,
         // `Rule::Replace` and `Rule::Destroy` already report an added or removed update or delete.
@@ -93,7 +94,49 @@ pub(super) fn data_source(old: &DataSource, new: &DataSource, log: &mut ChangeLo
     let found = differences!(old, new, log, DataSource {
         read from_provider search soft_delete hooks_of
     } except { description lookup arguments attributes reasons });
+    expressions([old, new].map(DataSource::expressions), log);
     report("", found, log, keeps_result);
+}
+
+/// Nothing shows what a change of an expression does to the values, so it counts as breaking. That of an attribute which
+/// is added or removed is part of that change. A source is not quoted, because it may have a constant that is a secret.
+fn expressions([old, new]: [Expressions; 2], log: &mut ChangeLog) {
+    let renamed = |key: String| {
+        let steps = key.split('.');
+        let steps = steps.scan(String::new(), |address, step| {
+            *address += step;
+            let new = address
+                .strip_prefix("attributes.")
+                .and_then(|own| log.renames.get(own));
+            *address += ".";
+            Some(
+                new.and_then(|new| new.rsplit('.').next())
+                    .unwrap_or(step)
+                    .to_owned(),
+            )
+        });
+        Vec::from_iter(steps).join(".")
+    };
+    let old = Expressions::from_iter(old.into_iter().map(|(key, source)| (renamed(key), source)));
+    for key in BTreeSet::from_iter(old.keys().chain(new.keys())) {
+        let of_attribute = key
+            .strip_prefix("attributes.")
+            .and_then(|rest| rest.rsplit_once('.'));
+        let (at, key_in_owner) = of_attribute.unwrap_or(("", key));
+        let what = match (old.get(key), new.get(key)) {
+            (before, after) if before == after => continue,
+            _ if of_attribute.is_some() && log.is_added_or_removed(at) => continue,
+            (None, _) => "now has an expression",
+            (_, None) => "no longer has an expression",
+            _ => "has another expression",
+        };
+        log.breaking(
+            at,
+            Rule::Request,
+            &format!("{what} in `{key_in_owner}`"),
+            REVIEW,
+        );
+    }
 }
 
 pub(super) fn ephemeral(old: &Ephemeral, new: &Ephemeral, log: &mut ChangeLog) {

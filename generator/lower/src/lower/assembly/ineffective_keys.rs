@@ -251,7 +251,7 @@ impl Trial<'_> {
             );
         }
         let named = named_sources::claim(context, &mut self.proposals.to_vec(), &mut sink);
-        named_sources::add(context, &mut provider, &named, used, &mut sink);
+        super::add_named_sources(context, &mut provider, &named, used, &mut sink);
         ephemeral::add(context, &mut provider, used, &mut sink);
         action::add(context, &mut provider, used, |_| false, &mut sink);
         without_delete.report(&provider, &mut sink);
@@ -349,7 +349,8 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 9] = [
+    const FACTS: [Fact; 10] = [
+        Fact::Expression,
         Fact::Key,
         Fact::MaybeReturned,
         Fact::SurvivesRenames,

@@ -5,6 +5,7 @@
 //! mapping keys without effect and the unused operations.
 
 pub mod custom;
+mod expressions;
 pub mod import_lists;
 mod ineffective_keys;
 mod overruled;
@@ -85,7 +86,7 @@ pub(super) fn add_types(
         documentation::add(provider, name, entry);
     }
     extent::free_names(provider, mapping, &split_names);
-    named_sources::add(context, provider, &named, &mut used, sink);
+    add_named_sources(context, provider, &named, &mut used, sink);
     let is_open = |index: usize| !locked::is_ignored(context, index) && decided[index].is_none();
     ephemeral::add(context, provider, &mut used, sink);
     sessions::add(context, provider, &mut used, is_open, sink);
@@ -103,6 +104,7 @@ pub(super) fn add_types(
     locked::invocation::keep(context, locked, provider);
     needed_parameters::add_polls(context, provider);
     locked::record(context, &proposals, provider);
+    expressions::report(context, provider, sink);
     if !sink.has_errors() {
         ineffective_keys::report(context, locked, &proposals, &empty, sink);
     }
@@ -118,6 +120,23 @@ pub(super) fn add_types(
         called: &called,
     };
     unused_operations::report(context, provider, before);
+}
+
+/// Adds the entries of `data_sources`, each with its expressions.
+fn add_named_sources(
+    context: Context<'_>,
+    provider: &mut Provider,
+    named: &[named_sources::Named<'_>],
+    used: &mut [bool],
+    sink: &mut Sink,
+) {
+    for source @ (_, entry) in named {
+        let earlier = expressions::Earlier::of(provider, entry);
+        named_sources::add(context, provider, std::slice::from_ref(source), used, sink);
+        if let Some(earlier) = earlier {
+            expressions::add(context, entry, &earlier, provider, sink);
+        }
+    }
 }
 
 fn propose(context: Context<'_>, provider: &str) -> Vec<Proposal> {

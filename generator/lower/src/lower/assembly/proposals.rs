@@ -1,5 +1,6 @@
 //! Turns each proposal (an inferred group of operations) into a resource and its data sources, or only the latter.
 
+use super::expressions;
 use super::{pairing, split, unworkable};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
@@ -86,19 +87,24 @@ pub fn add(
     } else {
         &mut discarded
     };
-    if let Some(names) = split::lower(subject, locked, provider, sink) {
-        return names;
-    }
-    match lower_if_confident(subject, locked, provider, sink) {
-        Ok(mut resource) => {
-            if let Some(Update::Fits(released)) = &update {
-                same_schema::conform(&mut resource.attributes, released);
+    let stated = context.mapping.resources.get(&proposal.name);
+    let earlier = stated.and_then(|entry| expressions::Earlier::of(provider, entry));
+    let split_names = split::lower(subject, locked, provider, sink).unwrap_or_else(|| {
+        match lower_if_confident(subject, locked, provider, sink) {
+            Ok(mut resource) => {
+                if let Some(Update::Fits(released)) = &update {
+                    same_schema::conform(&mut resource.attributes, released);
+                }
+                add_resource(subject, resource, provider, sink);
             }
-            add_resource(subject, resource, provider, sink);
+            Err(because) => add_read_only(subject, &because, provider, sink),
         }
-        Err(because) => add_read_only(subject, &because, provider, sink),
+        Vec::new()
+    });
+    if let Some((entry, earlier)) = stated.zip(earlier) {
+        expressions::add(context, entry, &earlier, provider, sink);
     }
-    Vec::new()
+    split_names
 }
 
 /// Whether the mapping's `generate` setting allows the subject's types.

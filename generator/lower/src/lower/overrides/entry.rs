@@ -136,6 +136,7 @@ fn change(
     entry: &AttributeMapping,
     around: Around,
 ) -> Result<(), Refusal> {
+    super::expression::forget_documented_values(attribute, entry);
     // Validators go first, because the value of `const` must pass the mapping's validators and not the replaced ones.
     constraints::validate(attribute, entry);
     super::settings::set(attribute, entry);
@@ -144,6 +145,7 @@ fn change(
         constraints::validate(attribute, entry);
     }
     super::wire_form::apply(attribute, entry).map_err(|(key, why)| Refusal::Misfit(key, why))?;
+    super::expression::apply(attribute, entry).map_err(|(key, why)| Refusal::Misfit(key, why))?;
     if let Some(equality) = &entry.equality {
         equality::set(attribute, equality);
     }

@@ -6,6 +6,7 @@ mod constraints;
 pub mod documentation;
 pub mod entry;
 mod example;
+mod expression;
 pub mod inapplicable;
 pub mod layout;
 pub mod ownership;

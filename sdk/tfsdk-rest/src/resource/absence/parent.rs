@@ -1,7 +1,7 @@
 //! Checks whether the parent of an object is gone, after the object's read returned 403. Many APIs deny `GET
 //! /projects/7/keys/1` once project 7 is deleted, because they check permissions first.
 
-use crate::declaration::{Lookup, Method, Operation, Resource, SoftDelete};
+use crate::declaration::{Hooks, Lookup, Method, Operation, Resource, SoftDelete};
 use crate::exchange::{Exchange, Reply};
 use crate::hooks::Known;
 use crate::resource::RestResource;
@@ -77,18 +77,19 @@ impl RestResource {
         };
         let resource = Self::new(declaration, self.client.clone());
         let mut known = nothing(declaration.attributes);
-        resource.take_ids_from_results(&mut known, &[probe.path.as_str().into()]);
+        resource.take_ids_from_results(exchange, &mut known, &[probe.path.as_str().into()]);
         let prior = Known::nothing().prior(&known);
         let exchange = resource.exchange(exchange.client, exchange.context, prior);
         resource.listed(&exchange, &known).await == Listed::Yes
     }
 }
 
-/// The declared read of one object at `template`. Skips those with hooks, which may change the URL.
+/// The declared read of one object at `template`. Skips those with a hook that may change the request.
 fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> Option<Parent> {
     template.last().filter(|last| last.contains('{'))?;
     let provider = exchange.client.provider?;
-    let resources = provider.resources.iter().filter(|one| one.hooks.is_none());
+    let is_plain = |hooks: Option<&Hooks>| hooks.is_none_or(|hooks| hooks.before_read.is_none());
+    let resources = provider.resources.iter().filter(|one| is_plain(one.hooks));
     let resources = resources.filter_map(|one| {
         Some(Parent {
             read: one.binding.read.as_ref()?,
@@ -97,7 +98,7 @@ fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> O
         })
     });
     let sources = provider.data_sources.iter();
-    let sources = sources.filter(|one| one.hooks.is_none() && matches!(one.lookup, Lookup::One));
+    let sources = sources.filter(|one| is_plain(one.hooks) && matches!(one.lookup, Lookup::One));
     let sources = sources.map(|one| Parent {
         read: &one.read,
         soft_delete: one.soft_delete,

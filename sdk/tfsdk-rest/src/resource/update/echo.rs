@@ -34,7 +34,7 @@ impl RestResource {
             (Body::Echo, Some(read)) => read,
             _ => {
                 let decision = self.keeping_changes_of_others(write);
-                let reply = write.with(&decision).call().await?;
+                let reply = self.send_onto(write.with(&decision), None).await?;
                 return Ok(explain_version_conflict(reply, update));
             }
         };
@@ -56,6 +56,7 @@ impl RestResource {
         };
         let mut current = current.clone();
         exchange.catch_up(&self.recent_edits(write), &mut current);
+        let current = exchange.writable(&current)?;
         let current = &self.without_secrets_of_elements(write, current);
         let stored = response::decode(attributes, current, "").value;
         exchange.mask_secrets_of(&stored);
@@ -63,8 +64,8 @@ impl RestResource {
         let decision = self.keeping_changes_of_others(write);
         let masks = Masks::of(attributes, decision.content(), &stored);
         let current = self.unmasked(exchange, &masks, current);
-        let reply = exchange
-            .call_onto(update, arguments, Some(&decision), Some(&current))
+        let reply = self
+            .send_onto(write.with(&decision), Some(&current))
             .await?;
         Ok(explain_version_conflict(reply, update))
     }

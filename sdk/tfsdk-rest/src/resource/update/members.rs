@@ -211,7 +211,7 @@ impl RestResource {
         let decision = decision.of_element(known, attribute, element);
         let request = async {
             let write = Write::new(exchange, operation, &arguments, &decision);
-            let reply = write.call().await;
+            let reply = self.send_onto(write, None).await;
             if edit == Edit::Add && Outcome::of(exchange, &reply).is_some() {
                 (exchange.writes().ledger).add_element(attribute, element.clone());
             }

@@ -155,7 +155,7 @@ impl RestResource {
     ) -> Result<Done, WaitFailure> {
         let mut known = known.clone();
         let mut done = self.wait_for_operations(exchange, underway, &known).await?;
-        self.take_ids_from_results(&mut known, &done.results);
+        self.take_ids_from_results(exchange, &mut known, &done.results);
         // Without an id the object cannot be polled. The caller searches for it, or reports an error.
         if underway.has_operations() && !self.missing_identity(&known).is_empty() {
             return Ok(done);
@@ -284,7 +284,12 @@ impl RestResource {
     }
 
     /// Fills the missing ids of `known` from the results of operations.
-    pub(super) fn take_ids_from_results(&self, known: &mut Value, results: &[Json]) {
+    pub(super) fn take_ids_from_results(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &mut Value,
+        results: &[Json],
+    ) {
         let binding = self.declaration.binding;
         let attributes = self.declaration.attributes;
         for result in results {
@@ -299,7 +304,10 @@ impl RestResource {
                     }
                 }
             } else {
-                let object = response::decode(attributes, result, "").value;
+                // A result need not be the object that the transforms expect.
+                let transformed = exchange.after_hooks(result).ok().flatten();
+                let object = transformed.as_ref().unwrap_or(result);
+                let object = response::decode(attributes, object, "").value;
                 let identity = self.identity();
                 for name in &identity {
                     if is_missing(known, name) {

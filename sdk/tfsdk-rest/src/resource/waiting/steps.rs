@@ -40,7 +40,7 @@ impl RestResource {
         let confirming = exchange.confirming();
         match self.wait_for_operations(&confirming, underway, first).await {
             Ok(done) => {
-                self.take_ids_from_results(first, &done.results);
+                self.take_ids_from_results(exchange, first, &done.results);
                 underway.operations.clear();
                 underway.has_finished = true;
                 Ok(done.finished)
@@ -167,7 +167,7 @@ impl RestResource {
         let failed = matches!(resumed, Err(WaitFailure::Failed(..)));
         match resumed {
             Ok(done) => {
-                self.take_ids_from_results(&mut known, &done.results);
+                self.take_ids_from_results(exchange, &mut known, &done.results);
                 self.take_from_finished(exchange, &done, &mut known).await;
             }
             Err(error) if underway.step == Step::Create && error.is_conflict() => {
@@ -287,7 +287,7 @@ impl RestResource {
         };
         match self.wait_for_operations(exchange, &underway, &known).await {
             Ok(done) => {
-                self.take_ids_from_results(&mut known, &done.results);
+                self.take_ids_from_results(exchange, &mut known, &done.results);
                 self.take_from_finished(exchange, &done, &mut known).await;
             }
             Err(WaitFailure::Failed(..)) => return Ok(None),

@@ -7,12 +7,11 @@ pub(super) use check::warn_of_fixed;
 
 use super::RestResource;
 use crate::declaration::{Attribute, Body, Kind, Operation, Sent, When};
+use crate::exchange::Exchange;
 use crate::exchange::ledger::Entry;
-use crate::exchange::{Exchange, Reply};
-use crate::failure::Failure;
 use crate::value::{at, configured, put};
 use crate::wire::request::{Content, Decision, Phase, carries, carries_nested, kind};
-use crate::wire::request::{parameter_attribute, path};
+use crate::wire::request::{address, parameter_attribute, path};
 use tfsdk::Value;
 
 /// One request that changes an object, before it is built.
@@ -42,15 +41,6 @@ impl<'a> Write<'a> {
 
     pub(super) fn with(self, decision: &'a Decision) -> Self {
         Self { decision, ..self }
-    }
-
-    /// Sends the request as it is decided.
-    pub(super) async fn call(self) -> Result<Reply, Failure> {
-        let decision = Some(self.decision);
-        (self
-            .exchange
-            .call_onto(self.operation, self.arguments, decision, None))
-        .await
     }
 }
 
@@ -135,7 +125,10 @@ impl RestResource {
 
     /// Whether the request of `entry` had the last of `chain`.
     pub(super) fn had(&self, entry: &Entry, chain: &[&Attribute]) -> bool {
-        self.takes(entry.operation, chain, entry.decision.phase) && entry.has(chain[0])
+        let is_dropped = |depth| entry.decision.dropped.contains(&address(&chain[..=depth]));
+        self.takes(entry.operation, chain, entry.decision.phase)
+            && entry.has(chain[0])
+            && !(0..chain.len()).any(is_dropped)
             || self.is_parameter(entry.operation, chain)
     }
 

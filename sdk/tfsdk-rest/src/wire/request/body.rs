@@ -3,6 +3,7 @@
 use super::decision::Decision;
 use super::exclusive::without_rivals;
 use super::json_patch::commands;
+use super::rewrite::{self, Fillers};
 use super::view::{View, kind};
 use super::{Content, Others, Source, echo, encode, form, mask, multipart, stated, version, whole};
 use crate::declaration::{Body, Method, Operation};
@@ -79,7 +80,12 @@ pub(super) fn build(
     let is_stated = matches!(operation.body, Body::Only(_) | Body::Fixed(_));
     let of_read;
     let decision = match decision {
-        _ if kind(operation) == Body::None => return Ok(None),
+        _ if kind(operation) == Body::None => {
+            let body = rewrite::body(operation, others, Fillers::default(), Json::Null)?;
+            return (!body.is_null())
+                .then(|| encoded(operation, body))
+                .transpose();
+        }
         Some(decision) => decision.seen_by(operation),
         None if is_stated => {
             of_read = Decision::of(attributes, Content::unchanged(source.arguments));
@@ -98,11 +104,13 @@ pub(super) fn build(
         let around = pointer::of(operation.wraps);
         let mut commands = commands(&decision, others, &around)?;
         version::put(&mut commands, operation, attributes, content, &around)?;
+        let commands = rewrite::body(operation, others, Fillers::default(), commands)?;
         let body = commands.to_string().into();
         return Ok(Some((body, operation.media_type.to_owned())));
     }
     let mut json = without_rivals(unwrapped(operation, &decision, others)?, &decision);
     version::put(&mut json, operation, attributes, content, "")?;
+    let fillers = rewrite::object(operation, &decision, others, &mut json)?;
     keyed::name_members(&mut json, keyed::of_requests(attributes), &known)?;
     let mut body = match stated::frame(operation) {
         Some(text) => template(operation, &decision, others, Some(&json)).filled(text)?,
@@ -115,20 +123,24 @@ pub(super) fn build(
         }
     };
     mask::put(&mut body, operation, &decision);
+    encoded(operation, rewrite::body(operation, others, fillers, body)?).map(Some)
+}
+
+/// The bytes of `body` in the encoding of `operation`, and their media type.
+fn encoded(operation: &Operation, mut body: Json) -> Result<(Bytes, String), Failure> {
     form::flatten(&mut body, operation.parts);
     let stated = match operation.media_type {
         "" => "application/json",
         media_type => media_type,
     };
-    let (bytes, media_type) = match form {
+    Ok(match Encoding::of(operation) {
         Encoding::UrlEncoded => (
             form::url_encoded(&body, operation.brackets).into(),
             stated.to_owned(),
         ),
         Encoding::Multipart => multipart::write(&body, operation.parts)?,
         _ => (body.to_string().into(), stated.to_owned()),
-    };
-    Ok(Some((bytes, media_type)))
+    })
 }
 
 /// The JSON inside the envelope, or in the place of `"{*}"`.

@@ -163,6 +163,11 @@ pub(super) fn json(kind: &Kind, value: &Value, phase: Phase) -> Result<Json, Str
     inside(kind, step, false)
 }
 
+/// The JSON of a known `value` in an update.
+pub(crate) fn encoded(kind: &Kind, value: &Value) -> Option<Json> {
+    json(kind, value, Phase::Update).ok()
+}
+
 /// The whole wanted value or, if it `is_merged` into the prior one, the merge patch (RFC 7396) between both.
 fn inside(kind: &Kind, step: Transition<'_>, is_merged: bool) -> Result<Json, String> {
     let is_merged = is_merged && !step.prior.is_null();

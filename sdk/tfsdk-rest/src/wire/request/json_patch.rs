@@ -42,6 +42,9 @@ pub(super) fn commands(
             value
                 .iter_mut()
                 .for_each(|json| others.add_to(json, &place));
+            let value = value
+                .map(|json| others.converted(json, &place))
+                .transpose()?;
             let path = format!("{around}{place}");
             let mut missing = decision.missing_parents.iter();
             let exists = !step.of(attribute.name).prior.is_null()

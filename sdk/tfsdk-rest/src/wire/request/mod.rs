@@ -2,7 +2,7 @@
 //!
 //! `decision` says what a write does to each attribute, and `view` which part of that a request has. `encode`,
 //! `json_patch`, `echo` and `stated` only print it. What belongs to others comes from a read: `kept` finds what must be
-//! sent back, and `masked_secrets` what must not.
+//! sent back, and `masked_secrets` what must not. Hooks and expressions then `rewrite` the result.
 
 mod arguments;
 mod body;
@@ -21,6 +21,7 @@ mod order;
 mod part;
 pub(crate) mod path;
 mod removed;
+pub(crate) mod rewrite;
 mod scopes;
 mod sent_secrets;
 mod stated;
@@ -34,6 +35,7 @@ pub(crate) use body::{
     element_body, is_form, is_further_read, is_json_object, is_json_patch, is_merge_patch,
 };
 pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
+pub(crate) use encode::encoded;
 pub(crate) use masked_secrets::{Masks, unseen_secrets};
 pub(crate) use order::Order;
 pub(crate) use part::misses_change;
@@ -81,6 +83,8 @@ pub(crate) struct Request {
     pub repeatable: bool,
     /// The members of its response whose names are values.
     pub keyed: Keyed,
+    /// The operation whose response it gets; `None` for a request that is made up, such as a poll.
+    pub operation: Option<&'static Operation>,
 }
 
 /// The base of a request's path.
@@ -110,6 +114,8 @@ pub(crate) struct Others<'a> {
     pub orders: &'a [Order],
     /// Whether the server erases what a partial body lacks.
     pub blanks_omitted: bool,
+    /// The hooks and expressions that change the body.
+    pub rewrite: Option<&'a dyn rewrite::Rewrite>,
 }
 
 impl<'a> Others<'a> {
@@ -135,6 +141,7 @@ impl<'a> Others<'a> {
 
 impl Request {
     /// Builds the request for `operation`. `content` has the values for its body.
+    #[cfg(test)]
     pub(crate) fn build(
         operation: &'static Operation,
         source: Source<'_>,
@@ -172,6 +179,7 @@ impl Request {
         let planned = decision.map_or(&Value::Null, |one| one.content().plan);
         Ok(Self {
             repeatable,
+            operation: Some(operation),
             keyed: Keyed::of(operation, source.attributes, &[planned, source.arguments]),
             method: operation.method,
             path,
@@ -197,6 +205,7 @@ impl Request {
     pub(crate) fn get(operation: &Operation) -> Self {
         Self {
             repeatable: true,
+            operation: None,
             keyed: Keyed::default(),
             method: Method::Get,
             path: "/".to_owned(),

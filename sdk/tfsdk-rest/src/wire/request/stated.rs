@@ -102,14 +102,22 @@ impl Values<'_> {
             let mut json = encode::defaulted(attribute, part.known(), view)?;
             json.iter_mut()
                 .for_each(|json| self.others.add_to(json, &place));
-            return Ok(json);
+            return json
+                .map(|json| self.others.converted(json, &place))
+                .transpose();
         }
         Ok(match (edited(&text, attributes), self.rest) {
             // The plan of such a request has only the element that it adds or removes.
-            (Some(set), _) => match encode::member(set, step.of(set.name), View::Whole)? {
-                Some(Json::Array(mut elements)) => elements.pop(),
-                _ => None,
-            },
+            (Some(set), _) => {
+                let json = encode::member(set, step.of(set.name), View::Whole)?;
+                match self
+                    .others
+                    .converted(json.unwrap_or_default(), &pointer::in_request(set))?
+                {
+                    Json::Array(mut elements) => elements.pop(),
+                    other => Some(other).filter(|json| !json.is_null()),
+                }
+            }
             (None, Some(rest)) if text == OTHERS => Some(rest.clone()),
             (None, _) => Some(Json::String(text)),
         })

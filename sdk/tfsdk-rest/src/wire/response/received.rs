@@ -20,6 +20,8 @@ pub(crate) struct Response {
     pub total: Option<String>,
     /// Why the body is truncated. The truncated body of a successful write is dropped.
     pub cut_off: Option<Shown>,
+    /// Why its expression has left it without a body.
+    pub unreadable: Option<crate::failure::Failure>,
     /// Whether an earlier attempt of the same request may have been applied.
     pub doubtful: bool,
     /// A sentence on why the request was not retried although the server named a time.

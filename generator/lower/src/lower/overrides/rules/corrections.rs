@@ -21,7 +21,10 @@ fn may_correct(entry: &AttributeMapping) -> bool {
 
 /// Whether the rule corrects schemas. A simple `type` does not: it only converts the attributes that it fits.
 fn may_correct_all(rule: &Rule) -> bool {
-    may_correct(&rule.settings) && (rule.settings.of.is_none() || rule.settings.is_undocumented())
+    may_correct(&rule.settings)
+        && (rule.settings.of.is_none()
+            || rule.settings.is_undocumented()
+            || rule.settings.has_expression())
 }
 
 impl Settings<'_> {
@@ -87,6 +90,7 @@ impl Settings<'_> {
         let found = plain.find(address);
         let is_replaced = entry.of.is_none()
             || entry.is_undocumented()
+            || entry.has_expression()
             || match (resource, self.entry) {
                 // A list may well have another type than the resource.
                 (Some(resource), Some(type_entry)) => resource

@@ -5,6 +5,7 @@ use super::Owner;
 use crate::lower::attribute::relocated;
 use crate::lower::overrides::constraints::{self};
 use crate::lower::overrides::example;
+use crate::lower::overrides::expression;
 use crate::lower::overrides::retype::{self, Around};
 use crate::lower::overrides::wire_form;
 use crate::mapping::{AttributeMapping, Container, Order, Typed};
@@ -40,6 +41,16 @@ pub fn keys<'r>(
         "sensitive" | "description" | "deprecated" => true,
         "from" | "to" if has_form && !wire_form::fits(attribute) => false,
         "to" if has_form && !is_input => false,
+        "from" | "to" | "type" if rule.has_expression() && owner == Owner::Call => false,
+        "to" if rule.expression("to").is_some() && !is_input => false,
+        "from" | "to"
+            if rule
+                .expression(key)
+                .and(expression::misfit(attribute, rule, key))
+                .is_some() =>
+        {
+            false
+        }
         "from" | "rename_from" | "to" => relocated::unresolved_key(rule, Some(attribute)).is_none(),
         "variants" | "max_depth" => attribute.kind.object().is_some() && owner != Owner::Call,
         "extra" => false,

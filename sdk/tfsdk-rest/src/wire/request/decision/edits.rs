@@ -97,6 +97,16 @@ impl Decision {
         part
     }
 
+    /// A copy in which the attribute at `address` neither has nor had a value.
+    pub(crate) fn without(&self, address: &str) -> Self {
+        let mut copy = self.clone();
+        for config in copy.aligned.iter_mut().chain([&mut copy.config]) {
+            put(Arc::make_mut(config), address, Value::Null);
+        }
+        copy.adjust(|object| put(object, address, Value::Null));
+        copy
+    }
+
     /// The update that takes `object`, which this write has created, to the plan.
     pub(crate) fn completing(&self, object: Value) -> Self {
         Self {

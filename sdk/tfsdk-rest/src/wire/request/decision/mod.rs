@@ -42,6 +42,8 @@ pub(crate) struct Decision {
     ignored: Arc<BTreeSet<String>>,
     /// The pointers of the objects and arrays around changed values that the object lacks.
     pub(super) missing_parents: BTreeSet<String>,
+    /// The addresses of the values that a hook or an expression has kept out of the request.
+    pub(crate) dropped: BTreeSet<String>,
     sides: Arc<OnceLock<Sides>>,
 }
 
@@ -70,6 +72,7 @@ impl Decision {
             unchanged: content.unchanged.to_vec(),
             ignored: Arc::default(),
             missing_parents: BTreeSet::new(),
+            dropped: BTreeSet::new(),
             sides: Arc::default(),
         }
     }
@@ -92,6 +95,7 @@ impl Decision {
             ignored: Arc::new(ignored),
             unchanged: content.unchanged.to_vec(),
             missing_parents: BTreeSet::new(),
+            dropped: BTreeSet::new(),
             sides: Arc::default(),
         }
     }
@@ -132,6 +136,11 @@ impl Decision {
             let wanted = wanted(self.attributes, config, &self.plan);
             Sides { wanted, held }
         })
+    }
+
+    /// The plan with the write-only values.
+    pub(crate) fn wanted(&self) -> &Value {
+        &self.sides().wanted
     }
 
     pub(super) fn root(&self) -> Transition<'_> {

@@ -1,0 +1,385 @@
+//! Gives finished types the jq expressions of their entry and of its operations, and reports those that cannot run.
+//! The attributes have their own already. The lock keeps no expression, so this runs after it.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::lower::context::Context;
+use crate::lower::reference::lookup;
+use crate::mapping::{OperationMapping, Placed, ResourceMapping};
+use crate::model::{
+    Attribute, AttributeMap, Body, DataSource, Fact, Lookup, Method, Operation, Presence, Provider,
+    Reason, Resource, Sent, Then,
+};
+use crate::source::Position;
+use std::collections::BTreeSet;
+use tfsdk_jq::Program;
+
+/// The names of the types that a provider had before those of an entry were added.
+pub struct Earlier([BTreeSet<String>; 2]);
+
+impl Earlier {
+    /// `None` if the entry has no expressions of its own.
+    pub fn of(provider: &Provider, entry: &ResourceMapping) -> Option<Self> {
+        (!entry.parts.expressions.is_empty()).then(|| {
+            Self([
+                provider.resources.keys().cloned().collect(),
+                provider.data_sources.keys().cloned().collect(),
+            ])
+        })
+    }
+}
+
+/// One expression of an entry.
+struct Stated<'a> {
+    source: &'a Placed<String>,
+    /// `from` or `to`.
+    direction: String,
+    /// `create`, `read`, `update`, `delete`, `list`, `find`, `then`, or empty for the object.
+    step: &'static str,
+    operation: Option<&'a OperationMapping>,
+}
+
+/// Adds the expressions of `entry` to the types that `provider` has gained.
+pub fn add(
+    context: Context<'_>,
+    entry: &ResourceMapping,
+    Earlier([resources, sources]): &Earlier,
+    provider: &mut Provider,
+    sink: &mut Sink,
+) {
+    let mut all = Vec::from_iter(
+        entry
+            .parts
+            .expressions
+            .iter()
+            .map(|source| stated(entry, source)),
+    );
+    // The read's expression, and then the list's, also serve other requests of the same operation that have none.
+    all.sort_by_key(|stated| stated.step == "read");
+    let mut used = BTreeSet::new();
+    for (name, resource) in &mut provider.resources {
+        if !resources.contains(name) {
+            for stated in &all {
+                match add_to_resource(context, entry, stated, resource) {
+                    Ok(false) => continue,
+                    Ok(true) => {}
+                    Err(why) => sink.push(misfit(&stated.source.position, why)),
+                }
+                used.insert(&stated.source.position);
+            }
+        }
+    }
+    for (name, source) in &mut provider.data_sources {
+        if !sources.contains(name) {
+            for stated in &all {
+                match add_to_data_source(entry, stated, source) {
+                    Ok(false) => continue,
+                    Ok(true) => {}
+                    Err(why) => sink.push(misfit(&stated.source.position, why)),
+                }
+                used.insert(&stated.source.position);
+            }
+        }
+    }
+    if !sink.has_errors() {
+        for unused in all
+            .iter()
+            .filter(|stated| !used.contains(&stated.source.position))
+        {
+            sink.push(misfit(
+                &unused.source.position,
+                "the provider sends no such request",
+            ));
+        }
+    }
+}
+
+fn stated<'a>(entry: &'a ResourceMapping, source: &'a Placed<String>) -> Stated<'a> {
+    let owner = source.position.pointer.parent();
+    let is_owner = |call: &&OperationMapping| call.position.pointer == owner;
+    let steps = [
+        ("create", &entry.create),
+        ("read", &entry.read),
+        ("update", &entry.update),
+        ("delete", &entry.delete),
+        ("list", &entry.list),
+        ("find", &entry.identity.find),
+    ];
+    let step = steps
+        .into_iter()
+        .find(|(_, call)| call.iter().any(|call| is_owner(&call)));
+    let operation = entry.calls().find(is_owner);
+    Stated {
+        source,
+        direction: source.position.pointer.last(),
+        step: step.map_or(
+            if operation.is_some() { "then" } else { "" },
+            |(step, _)| step,
+        ),
+        operation,
+    }
+}
+
+/// Returns whether the resource has a place for the expression.
+fn add_to_resource(
+    context: Context<'_>,
+    entry: &ResourceMapping,
+    stated: &Stated<'_>,
+    resource: &mut Resource,
+) -> Result<bool, &'static str> {
+    let (operations, is_request) = (&resource.operations, stated.direction == "to");
+    let reads = [
+        ("read", operations.read.as_ref()),
+        ("list", operations.list.as_ref()),
+        ("find", resource.find.as_ref()),
+    ];
+    let (owner, call) = match stated.step {
+        "" => {
+            let mut writes = operations.update.iter().chain([&operations.create]);
+            if is_request && resource.element.is_none() && !writes.all(sends_object) {
+                return Err(
+                    "the create or the update sends no object; move it under that operation",
+                );
+            }
+            (String::new(), None)
+        }
+        "then" => match follow_up(context, entry, stated, resource) {
+            Some(index) => (format!("then.{index}."), Some(&operations.then[index].call)),
+            None => return Ok(false),
+        },
+        // `gen import` may add the list later.
+        "list" => ("list.".to_owned(), operations.list.as_ref()),
+        step => {
+            let writes = [
+                ("create", Some(&operations.create)),
+                ("update", operations.update.as_ref()),
+                ("delete", operations.delete.as_ref()),
+            ];
+            match writes.iter().chain(&reads).find(|(name, _)| *name == step) {
+                Some((_, Some(call))) => (format!("{step}."), Some(*call)),
+                _ => return Ok(false),
+            }
+        }
+    };
+    let is_read = matches!(stated.step, "read" | "list" | "find");
+    check(stated, call, !is_read && operations.read.is_some())?;
+    let mut keys = vec![format!("{owner}{}", stated.direction)];
+    if let (true, Some(call)) = (is_read && !is_request, call) {
+        let alike = reads.iter().filter(|(step, other)| {
+            other.is_some_and(|other| other.call() == call.call()) && !has_own(entry, step)
+        });
+        keys.extend(alike.map(|(step, _)| format!("{step}.from")));
+    }
+    for key in keys {
+        record(&mut resource.reasons, &key, stated);
+    }
+    Ok(true)
+}
+
+/// Whether the entry has an expression for the responses of `step`.
+fn has_own(entry: &ResourceMapping, step: &str) -> bool {
+    let mut all = entry
+        .parts
+        .expressions
+        .iter()
+        .map(|source| stated(entry, source));
+    all.any(|stated| stated.step == step && stated.direction == "from")
+}
+
+fn add_to_data_source(
+    entry: &ResourceMapping,
+    stated: &Stated<'_>,
+    source: &mut DataSource,
+) -> Result<bool, &'static str> {
+    let is_list = source.lookup != Lookup::One;
+    let reads_list = stated.operation.is_some_and(|call| call.list.is_some());
+    let (owner, call) = match (stated.step, is_list) {
+        ("", _) if stated.direction == "from" => ("", None),
+        ("read", false) => ("read.", Some(&source.read)),
+        ("read", true) if entry.is_data_source || reads_list && !has_own(entry, "list") => {
+            ("list.", Some(&source.read))
+        }
+        ("list", true) => ("list.", Some(&source.read)),
+        ("list", false) => match &source.search {
+            Some(search) => ("list.", Some(&search.list)),
+            None if !source.read.among.is_empty() => ("read.", Some(&source.read)),
+            None => return Ok(false),
+        },
+        _ => return Ok(false),
+    };
+    if call.is_some() && entry.is_data_source {
+        check(stated, call, false)?;
+    }
+    record(
+        &mut source.reasons,
+        &format!("{owner}{}", stated.direction),
+        stated,
+    );
+    Ok(true)
+}
+
+fn record(reasons: &mut Vec<Reason>, key: &str, stated: &Stated<'_>) {
+    reasons.retain(|reason| reason.expression().is_none_or(|(other, _)| other != key));
+    reasons.push(Reason::of_expression(key, &stated.source.value));
+}
+
+fn check(
+    stated: &Stated<'_>,
+    call: Option<&Operation>,
+    can_read: bool,
+) -> Result<(), &'static str> {
+    let is_request = stated.direction == "to";
+    match call {
+        Some(call) if is_request && call.method == Method::Get => Err("a `GET` has no body"),
+        Some(call) if is_request && call.content.is_some() => Err("the body is not JSON"),
+        Some(call) if !is_request && call.answers.is_some() => Err("the response is not JSON"),
+        _ if !can_read && names(&stated.source.value, "$current") => {
+            Err("`$current` needs a write, and a read of the object")
+        }
+        _ => Ok(()),
+    }
+}
+
+fn names(source: &str, variable: &str) -> bool {
+    Program::compile(source).is_ok_and(|program| program.names(variable))
+}
+
+fn sends_object(call: &Operation) -> bool {
+    let is_patch = call.body == Body::JsonPatch || call.media_type.contains("json-patch");
+    !is_patch
+        && call.content.is_none()
+        && (call.sends_object() || matches!(call.body, Body::Only(_)))
+}
+
+/// The index among the resource's follow-up requests of the one that has the expression. Those of one operation are in
+/// the mapping's order.
+fn follow_up(
+    context: Context<'_>,
+    entry: &ResourceMapping,
+    stated: &Stated<'_>,
+    resource: &Resource,
+) -> Option<usize> {
+    let api = context.api;
+    let own = stated.operation?;
+    let index = |call: &OperationMapping| lookup::index(api, call.named()?);
+    let is_plain = |call: &OperationMapping| {
+        (entry.then.iter()).any(|then| then.operation.position == call.position)
+    };
+    let steps = [
+        &entry.create,
+        &entry.read,
+        &entry.update,
+        &entry.delete,
+        &entry.list,
+        &entry.identity.find,
+    ];
+    let is_step = |call: &OperationMapping| {
+        (steps.iter().copied().flatten()).any(|step| step.position == call.position)
+    };
+    let rank = (entry.calls())
+        .filter(|call| {
+            !is_step(call) && index(call) == index(own) && is_plain(call) == is_plain(own)
+        })
+        .position(|call| call.position == own.position)?;
+    let documented = &api.operations[index(own)?];
+    let is_alike = |then: &Then| {
+        let found = context.calls.of(api, &then.call);
+        found.is_some_and(|found| found.call() == documented.call())
+            && (then.supplied().is_empty() && then.edited().is_none()) == is_plain(own)
+    };
+    let all = resource.operations.then.iter().enumerate();
+    let (found, _) = all.filter(|(_, then)| is_alike(then)).nth(rank)?;
+    Some(found)
+}
+
+fn misfit(at: &Position, why: &str) -> Diagnostic {
+    let (why, help) = why.split_once("; ").unwrap_or((why, "remove it"));
+    Diagnostic::error(
+        Code::ModelInvariant,
+        format!("this expression cannot run: {why}"),
+    )
+    .at(at, "")
+    .help(help)
+}
+
+/// Reports the expressions of attributes that the finished types cannot run.
+pub fn report(context: Context<'_>, provider: &Provider, sink: &mut Sink) {
+    let mapping = context.mapping;
+    let rule = mapping
+        .rules
+        .iter()
+        .find(|rule| rule.settings.has_expression());
+    for (name, resource) in &provider.resources {
+        let entry = mapping.resources.get(provider.entry_of(name));
+        let Some(at) = entry
+            .map(|entry| &entry.position)
+            .or(rule.map(|rule| &rule.position))
+        else {
+            continue;
+        };
+        for (key, source) in resource.expressions() {
+            let own = entry.and_then(|entry| {
+                let (address, direction) = key.strip_prefix("attributes.")?.rsplit_once('.')?;
+                Some(entry.attributes.get(address)?.position.child(direction))
+            });
+            let at = own.as_ref().unwrap_or(at);
+            if let Some(why) = conflict(resource, &key, &source) {
+                sink.push(misfit(at, &why));
+            }
+            let needs_state = key.ends_with("from")
+                && ["$plan", "$prior"]
+                    .iter()
+                    .any(|variable| names(&source, variable));
+            if needs_state && Fact::RefreshesFromList.is_among(&resource.reasons) {
+                let message = format!(
+                    "`refresh: list` has no effect on `{name}`: the expression at `{key}` needs each object's state"
+                );
+                let warning = Diagnostic::warning(Code::RuleUnmatched, message);
+                sink.push(warning.at(at, "").help("set `refresh: read` in its entry"));
+            }
+        }
+    }
+}
+
+/// Why the expression at `key` cannot run, if it is an attribute's.
+fn conflict(resource: &Resource, key: &str, source: &str) -> Option<String> {
+    let (address, direction) = key.strip_prefix("attributes.")?.rsplit_once('.')?;
+    if resource.operations.read.is_none() && names(source, "$current") {
+        return Some("`$current` needs a read of the object".to_owned());
+    }
+    let mut keys = resource
+        .operations
+        .read
+        .iter()
+        .flat_map(|read| read.among.values());
+    if resource.element.is_some() && keys.any(|name| name == address) {
+        return Some(format!("`{address}` identifies the element in its parent"));
+    }
+    let (siblings, name): (&AttributeMap, _) = match address.rsplit_once('.') {
+        Some((outer, name)) => (resource.attributes.find(outer)?.kind.object()?, name),
+        None => (&resource.attributes, address),
+    };
+    let own = property(siblings.get(name)?, direction)?;
+    let (other, _) = siblings.iter().find(|(other, sibling)| {
+        let overlaps = |path: Vec<String>| path.iter().zip(&own).all(|(left, right)| left == right);
+        *other != name && property(sibling, direction).is_some_and(overlaps)
+    })?;
+    Some(format!(
+        "`{other}` has the same property as `{address}`; set both in the resource's `{direction}`, and declare them `undocumented`"
+    ))
+}
+
+/// The path of the attribute's property in responses (`from`) or requests (`to`), if those have it.
+fn property(attribute: &Attribute, direction: &str) -> Option<Vec<String>> {
+    match direction {
+        _ if attribute.inline => None,
+        "from" => attribute.is_readable().then(|| {
+            let read = Attribute {
+                wire: attribute.wire.clone(),
+                ..Attribute::default()
+            };
+            read.request_path()
+        }),
+        _ => (attribute.sent != Sent::Never && attribute.presence != Presence::Computed)
+            .then(|| attribute.request_path()),
+    }
+}

@@ -1,0 +1,60 @@
+//! Applies the jq expressions of an attribute's entry, which convert its value for requests and from responses.
+
+use super::constraints;
+use crate::mapping::AttributeMapping;
+use crate::model::{Attribute, Presence, Reason, Reset, Returned, Sent};
+
+/// Drops what the document says of the API's values, which are not the configured ones. Precedes the entry's own keys.
+pub fn forget_documented_values(attribute: &mut Attribute, entry: &AttributeMapping) {
+    if entry.expression("to").is_none() || attribute.presence == Presence::Constant {
+        return;
+    }
+    (attribute.default, attribute.example) = (None, None);
+    attribute
+        .validators
+        .retain(|check| !constraints::is_of_value(check));
+    if matches!(attribute.reset, Some(Reset::To(_))) {
+        attribute.reset = Some(Reset::Server);
+    }
+}
+
+/// Records the entry's expressions. The error is the key that does not fit, and why.
+pub fn apply(
+    attribute: &mut Attribute,
+    entry: &AttributeMapping,
+) -> Result<(), (&'static str, &'static str)> {
+    for direction in ["from", "to"] {
+        let Some(source) = entry.expression(direction) else {
+            continue;
+        };
+        if let Some(why) = misfit(attribute, entry, direction) {
+            return Err((direction, why));
+        }
+        if direction == "from" {
+            attribute.returned = Returned::Always;
+        }
+        let is_former =
+            |reason: &Reason| reason.expression().is_some_and(|(key, _)| key == direction);
+        attribute.reasons.retain(|reason| !is_former(reason));
+        (attribute.reasons).push(Reason::of_expression(direction, source));
+    }
+    Ok(())
+}
+
+/// Why the attribute cannot have an expression for `direction`.
+pub fn misfit(
+    attribute: &Attribute,
+    entry: &AttributeMapping,
+    direction: &str,
+) -> Option<&'static str> {
+    let is_parameter = attribute.sent == Sent::Never && attribute.presence == Presence::Required;
+    match direction {
+        _ if attribute.inline => {
+            Some("it has no property of its own; give the expression to the object around it")
+        }
+        "from" if attribute.write_only || entry.returned == Some(false) => Some("it is never read"),
+        "to" if attribute.presence == Presence::Computed => Some("no request has it"),
+        "to" if is_parameter => Some("an expression converts only the values in a body"),
+        _ => None,
+    }
+}

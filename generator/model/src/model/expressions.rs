@@ -1,0 +1,117 @@
+//! The jq expressions of a type, which its reasons and those of its attributes store.
+//!
+//! The keys are those of the SDK's `Extensions::expressions`: `from`, `update.to`, `attributes.size.from`, `then.0.to`.
+
+use super::{Attribute, AttributeMap, DataSource, Fact, Provider, Reason, Resource};
+use std::collections::{BTreeMap, HashMap};
+
+/// Sources by their keys.
+#[doc(hidden)]
+pub type Expressions = BTreeMap<String, String>;
+
+#[doc(hidden)]
+impl Reason {
+    /// An attribute's reason has the key `from` or `to`.
+    pub fn of_expression(key: &str, source: &str) -> Self {
+        Fact::Expression.because(format!("{key}: {source}"))
+    }
+
+    /// The key and the source.
+    pub fn expression(&self) -> Option<(&str, &str)> {
+        self.because
+            .split_once(": ")
+            .filter(|_| self.is(Fact::Expression))
+    }
+}
+
+#[doc(hidden)]
+impl Attribute {
+    /// The source of its expression `from` or `to`.
+    pub fn expression(&self, direction: &str) -> Option<&str> {
+        let mut all = self.reasons.iter().filter_map(Reason::expression);
+        all.rfind(|(key, _)| *key == direction)
+            .map(|(_, source)| source)
+    }
+}
+
+#[doc(hidden)]
+impl Resource {
+    pub fn expressions(&self) -> Expressions {
+        Finder::default().of_type(&self.reasons, &self.attributes)
+    }
+}
+
+#[doc(hidden)]
+impl DataSource {
+    pub fn expressions(&self) -> Expressions {
+        Finder::default().of_data_source(self)
+    }
+}
+
+#[doc(hidden)]
+impl Provider {
+    /// Those of each resource type or `data.TYPE` that has any.
+    pub fn expressions(&self) -> BTreeMap<String, Expressions> {
+        let (mut finder, mut all) = (Finder::default(), BTreeMap::new());
+        for (name, resource) in &self.resources {
+            all.insert(
+                name.clone(),
+                finder.of_type(&resource.reasons, &resource.attributes),
+            );
+        }
+        for (name, source) in &self.data_sources {
+            all.insert(format!("data.{name}"), finder.of_data_source(source));
+        }
+        all.retain(|_, expressions| !expressions.is_empty());
+        all
+    }
+
+    /// The Cargo features of `tfsdk-rest` that the crate needs.
+    pub fn features(&self) -> impl Iterator<Item = &'static str> {
+        let jq = (!self.expressions().is_empty()).then_some("jq");
+        self.extensions.features().chain(jq)
+    }
+}
+
+/// Remembers the result for each nested object, which many attributes may share.
+#[derive(Default)]
+struct Finder(HashMap<*const AttributeMap, Expressions>);
+
+impl Finder {
+    fn of_type(&mut self, reasons: &[Reason], attributes: &AttributeMap) -> Expressions {
+        let nested = self.of_object(attributes).into_iter();
+        let nested = nested.map(|(key, source)| (format!("attributes.{key}"), source));
+        stored(reasons, "").chain(nested).collect()
+    }
+
+    /// A data source may share the attributes of a resource, but sends none of them.
+    fn of_data_source(&mut self, source: &DataSource) -> Expressions {
+        let mut all = self.of_type(&source.reasons, &source.attributes);
+        all.retain(|key, _| !key.starts_with("attributes.") || key.ends_with(".from"));
+        all
+    }
+
+    fn of_object(&mut self, attributes: &AttributeMap) -> Expressions {
+        let identity = std::ptr::from_ref(attributes);
+        if let Some(known) = self.0.get(&identity) {
+            return known.clone();
+        }
+        let mut all = Expressions::new();
+        for (name, attribute) in attributes.iter() {
+            if attribute.is(Fact::Expression) {
+                all.extend(stored(&attribute.reasons, &format!("{name}.")));
+            }
+            if let Some(members) = attribute.kind.object() {
+                let inner = self.of_object(members).into_iter();
+                all.extend(inner.map(|(key, source)| (format!("{name}.{key}"), source)));
+            }
+        }
+        self.0.insert(identity, all.clone());
+        all
+    }
+}
+
+fn stored(reasons: &[Reason], prefix: &str) -> impl Iterator<Item = (String, String)> {
+    let all = reasons.iter().filter_map(Reason::expression);
+    all.map(move |(key, source)| (format!("{prefix}{key}"), source.to_owned()))
+}

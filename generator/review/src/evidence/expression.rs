@@ -1,0 +1,248 @@
+//! Runs a resource's expressions on the document's examples, in the order in which the provider runs them.
+
+use super::{Document, examples};
+use crate::row::Row;
+use gen_input::openapi::{MediaType, Shape};
+use gen_model::diagnostic::harmless;
+use gen_model::model::{Expressions, Kind, Literal, Operation, Resource};
+use gen_model::source::{Pointer, Position, Tree};
+use serde_json::{Value as Json, json};
+use tfsdk_jq::Program;
+
+/// The most characters of a value.
+const LONGEST: usize = 300;
+/// The most levels of a sample.
+const DEEPEST: usize = 6;
+const MOST_VALUES: usize = 2000;
+
+/// JSON text, and whether any of it is an example of the document. The rest is made up from the schema.
+#[derive(Clone)]
+struct Sample {
+    json: String,
+    is_documented: bool,
+}
+
+/// Adds the result of the expression at `key` to its row.
+pub fn add(document: &Document<'_>, resource: &Resource, key: &str, row: &mut Row) {
+    let trial = Trial {
+        document,
+        resource,
+        expressions: resource.expressions(),
+    };
+    let input = trial.input(key);
+    let result = input.as_ref().map(|input| (input, trial.run(key, input)));
+    row.add_details([match result {
+        Some((input, Ok(output))) => {
+            let noun = if input.is_documented {
+                "the example"
+            } else {
+                "the sample"
+            };
+            format!(
+                "{noun} {} gives {}",
+                shown(&input.json),
+                shown(&output.json)
+            )
+        }
+        Some((input, Err(why))) if input.is_documented => {
+            format!(
+                "fails on the example {}: {}",
+                shown(&input.json),
+                shown(&why)
+            )
+        }
+        _ => "the document has no example for it".to_owned(),
+    }]);
+}
+
+/// On one line, and shortened.
+fn shown(text: &str) -> String {
+    let text = harmless(text).replace('\n', " ");
+    match text.char_indices().nth(LONGEST) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
+    }
+}
+
+struct Trial<'a> {
+    document: &'a Document<'a>,
+    resource: &'a Resource,
+    expressions: Expressions,
+}
+
+impl Trial<'_> {
+    /// Without a plan or a state. `$current` is the example of the read.
+    fn run(&self, key: &str, input: &Sample) -> Result<Sample, String> {
+        let Some(source) = self.expressions.get(key) else {
+            return Ok(input.clone());
+        };
+        let program = Program::compile(source).map_err(|mistake| mistake.message)?;
+        let current = program.names("$current").then(|| self.input("from"));
+        let current = current
+            .flatten()
+            .map_or("null".to_owned(), |sample| sample.json);
+        let variables = ["null".to_owned(), "null".to_owned(), current];
+        Ok(Sample {
+            json: program.run(input.json.clone(), variables)?.json,
+            ..input.clone()
+        })
+    }
+
+    fn output(&self, key: &str) -> Option<Sample> {
+        self.run(key, &self.input(key)?).ok()
+    }
+
+    fn input(&self, key: &str) -> Option<Sample> {
+        let (owner, direction) = key.rsplit_once('.').unwrap_or(("", key));
+        let operations = &self.resource.operations;
+        match (owner.strip_prefix("attributes."), owner, direction) {
+            (Some(address), _, "from") => self.returned_value(address),
+            (Some(address), ..) => self.configured_value(address),
+            (None, "", "from") => {
+                let read = operations.read.as_ref()?;
+                let mut steps = steps(&read.unwraps);
+                steps.extend((!read.among.is_empty()).then_some(Json::Null));
+                select(&self.output("read.from")?, steps)
+            }
+            (None, "", _) if self.expressions.contains_key("from") => self.output("from"),
+            (None, "", _) => select(&self.input("create.to")?, steps(&operations.create.wraps)),
+            (None, _, "from") => {
+                self.sample(self.document.operation(self.operation(owner)?)?.answer()?)
+            }
+            (None, ..) => {
+                let documented = self.document.operation(self.operation(owner)?)?;
+                self.sample(documented.body().or(documented.commands())?)
+            }
+        }
+    }
+
+    fn operation(&self, step: &str) -> Option<&Operation> {
+        let operations = &self.resource.operations;
+        match step {
+            "create" => Some(&operations.create),
+            "read" => operations.read.as_ref(),
+            "update" => operations.update.as_ref(),
+            "delete" => operations.delete.as_ref(),
+            "list" => operations.list.as_ref(),
+            "find" => self.resource.find.as_ref(),
+            _ => {
+                let index: usize = step.strip_prefix("then.")?.parse().ok()?;
+                Some(&operations.then.get(index)?.call)
+            }
+        }
+    }
+
+    /// The attribute's value in the read, after the expressions around it.
+    fn returned_value(&self, address: &str) -> Option<Sample> {
+        let attributes = &self.resource.attributes;
+        let (around, mut path) = match address.rsplit_once('.') {
+            None => (self.output("from")?, Vec::new()),
+            Some((outer, _)) => {
+                let (mut kind, mut path) = (&attributes.find(outer)?.kind, Vec::new());
+                while let Kind::List(element) | Kind::Set(element) | Kind::Map(element) = kind {
+                    path.push(Json::Null);
+                    kind = element;
+                }
+                (self.output(&format!("attributes.{outer}.from"))?, path)
+            }
+        };
+        let attribute = attributes.find(address)?;
+        if !attribute.inline {
+            let own = steps(&attribute.wire).into_iter();
+            path.extend(own.take_while(|step| !step.is_null()));
+        }
+        select(&around, path)
+    }
+
+    /// The mapping's `example`, or else the value that a read gives the attribute.
+    fn configured_value(&self, address: &str) -> Option<Sample> {
+        let json = match &self.resource.attributes.find(address)?.example {
+            None => return self.output(&format!("attributes.{address}.from")),
+            Some(Literal::String(text)) => json!(text).to_string(),
+            Some(Literal::Boolean(value)) => value.to_string(),
+            Some(Literal::Number(text) | Literal::Json(text)) => text.clone(),
+        };
+        Some(Sample {
+            json,
+            is_documented: true,
+        })
+    }
+
+    fn sample(&self, media: &MediaType) -> Option<Sample> {
+        let mut builder = Builder {
+            document: self.document,
+            is_documented: true,
+            values_left: MOST_VALUES,
+        };
+        let tree = examples::example(self.document, media).or_else(|| {
+            builder.is_documented = false;
+            builder.value(media.schema.as_ref()?, 0)
+        })?;
+        Some(Sample {
+            json: tree.in_order().to_json(),
+            is_documented: builder.is_documented,
+        })
+    }
+}
+
+/// The steps of a property name or a JSON pointer. Null stands for any item of a collection.
+fn steps(place: &str) -> Vec<Json> {
+    let step = |step: String| match step.as_str() {
+        "*" | "0" => Json::Null,
+        name if name.starts_with('{') => Json::Null,
+        _ => step.into(),
+    };
+    match place {
+        "" => Vec::new(),
+        _ if place.starts_with('/') => Pointer::parse(place).segments().map(step).collect(),
+        name => vec![name.into()],
+    }
+}
+
+/// The part of `sample` at `steps`, unless it is null. jq keeps the digits of its numbers.
+fn select(sample: &Sample, steps: Vec<Json>) -> Option<Sample> {
+    const SELECT: &str =
+        "reduce $plan[] as $step (.; if $step then .[$step] else first(.[]) end) | values";
+    let variables = [json!(steps), Json::Null, Json::Null].map(|json| json.to_string());
+    let found = Program::compile(SELECT)
+        .ok()?
+        .run(sample.json.clone(), variables);
+    Some(Sample {
+        json: found.ok()?.json,
+        ..sample.clone()
+    })
+}
+
+/// Assembles a value from the examples in a schema.
+struct Builder<'a> {
+    document: &'a Document<'a>,
+    is_documented: bool,
+    values_left: usize,
+}
+
+impl Builder<'_> {
+    fn value(&mut self, position: &Position, depth: usize) -> Option<Tree> {
+        self.values_left = self.values_left.checked_sub(1)?;
+        let schema = self.document.api.schema(position);
+        if let Some(example) = &schema.example {
+            self.is_documented = true;
+            return Some(example.clone());
+        }
+        Some(match &schema.shape {
+            Shape::Boolean => Tree::Boolean(true),
+            Shape::Integer | Shape::Number => Tree::Number("1".into()),
+            Shape::String => Tree::String("text".into()),
+            Shape::Array(Some(element)) if depth < DEEPEST => {
+                Tree::Array(Vec::from_iter(self.value(element, depth + 1)))
+            }
+            Shape::Object(_) if depth < DEEPEST => {
+                let members = schema.properties().iter().filter_map(|property| {
+                    let value = self.value(&property.schema, depth + 1)?;
+                    Some((property.name.as_str().into(), value))
+                });
+                Tree::Object(members.collect())
+            }
+            _ => return None,
+        })
+    }
+}

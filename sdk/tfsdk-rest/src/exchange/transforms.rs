@@ -1,0 +1,121 @@
+//! Passes the requests and responses of an exchange through the hooks and expressions of its type.
+
+use super::Exchange;
+use crate::declaration::{Operation, Resource};
+use crate::failure::Failure;
+use crate::hooks::{Draft, Known, Owner, Transforms};
+use crate::wire::request::{Decision, Request, element_body};
+use crate::wire::response::{self, Response};
+use tfsdk::value::json::Json;
+
+impl<'a> Exchange<'a> {
+    /// Enables the hooks and expressions of a resource or data source.
+    pub(crate) fn with_hooks(mut self, owner: Owner, known: Known<'a>) -> Self {
+        let expressions = owner.expressions(&self.client.extensions);
+        self.transforms = Transforms::new(owner, expressions, known);
+        self
+    }
+
+    /// Enables those that apply to the further reads of `resource`, which follow the read of `main`.
+    pub(super) fn with_hooks_of_parts(self, resource: &'static Resource, main: &Self) -> Self {
+        let known = main
+            .transforms
+            .map_or_else(Known::nothing, Transforms::known);
+        let mut exchange = self.with_hooks(Owner::Resource(resource), known);
+        exchange.transforms = exchange.transforms.map(Transforms::for_parts);
+        exchange
+    }
+
+    /// Builds a request that is about to be sent, and notes the values that its transforms have dropped.
+    pub(super) fn build_to_send(&self, draft: Draft<'_>) -> Result<Request, Failure> {
+        let request = draft.build(self.transforms)?;
+        if let Some(transforms) = self.transforms.filter(|_| draft.decision.is_some()) {
+            let dropped = match transforms.rewrites(draft.operation) {
+                true => draft.dropped(transforms, &request),
+                false => Default::default(),
+            };
+            self.writes().ledger.expect_dropped(dropped);
+        }
+        Ok(request)
+    }
+
+    /// Whether the request of `operation` needs the object as it is now.
+    pub(crate) fn needs_current(&self, operation: &Operation, decision: &Decision) -> bool {
+        (self.transforms).is_some_and(|transforms| transforms.needs_current(operation, decision))
+    }
+
+    /// Replaces the body of a successful `response` by the result of its expression. After a failure it has no body, so
+    /// that nothing is concluded from it.
+    pub(super) fn transform_response(&self, request: &Request, response: &mut Response) {
+        let Some((transforms, operation)) = self.transforms.zip(request.operation) else {
+            return;
+        };
+        let body = (transforms.takes_response(operation)).then_some(&response.body);
+        let Some(json) = body.and_then(|body| response::parse_quietly(body)) else {
+            return;
+        };
+        let has_error = response::reports_error(&json);
+        match transforms.response(operation, json) {
+            Ok(json) => response.body = json.to_string().into(),
+            Err(failure) => {
+                let mut note = format!("Its input was the response to {}", self.describe(request));
+                if let Some(message) = self.explanation(response).filter(|_| has_error) {
+                    note += &format!(", which reports: {message}");
+                }
+                response.unreadable = Some(failure.and(&(note + ".")));
+                response.body.clear();
+            }
+        }
+    }
+
+    /// `object` after the hooks and expressions for responses; `None` if there are none.
+    pub(crate) fn after_hooks(&self, object: &Json) -> Result<Option<Json>, Failure> {
+        let Some(transforms) = self.transforms else {
+            return Ok(None);
+        };
+        let transformed = transforms.object(object.clone())?;
+        let mut writes = self.writes();
+        if writes.object.is_some() {
+            writes.originals.push([object.clone(), transformed.clone()]);
+        }
+        Ok(Some(transformed))
+    }
+
+    /// Keeps the JSON of a resource's transformed `object` and its original, if a write has asked for it.
+    pub(crate) fn capture_object(&self, object: &Json) {
+        let writes = &mut *self.writes();
+        let originals = std::mem::take(&mut writes.originals);
+        let Some(wanted) = &mut writes.object else {
+            return;
+        };
+        wanted.clone_from(object);
+        if let Some(transforms) = self.transforms
+            && let Some([original, _]) = originals.into_iter().rfind(|[_, own]| own == object)
+        {
+            *wanted = transforms.writable(&original, object.clone());
+            writes.original = Some(original);
+        }
+    }
+
+    /// The `object` of a response as a write starts from it, which the transforms for requests turn back.
+    pub(crate) fn writable(&self, object: &Json) -> Result<Json, Failure> {
+        Ok(match self.transforms {
+            Some(transforms) => transforms.writable(object, transforms.object(object.clone())?),
+            None => object.clone(),
+        })
+    }
+
+    /// The JSON of an element of a parent: a new one, or `current` with the changes applied.
+    pub(crate) fn element_body(
+        &self,
+        decision: &Decision,
+        current: Option<&Json>,
+    ) -> Result<Json, Failure> {
+        let writable = current.map(|json| self.writable(json)).transpose()?;
+        let json = element_body(decision, writable.as_ref())?;
+        match self.transforms {
+            Some(transforms) => transforms.element(decision, json, current.unwrap_or(&Json::Null)),
+            None => Ok(json),
+        }
+    }
+}

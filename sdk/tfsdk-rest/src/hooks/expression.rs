@@ -1,0 +1,162 @@
+//! One jq expression of the mapping, and the JSON of its variables. Only the feature `jq` can declare one.
+
+use super::{Json, Known};
+use crate::declaration::Attribute;
+use crate::failure::Failure;
+use crate::wire::request::{Content, Decision};
+use tfsdk::Value;
+
+pub(super) const PLAN: &str = "$plan";
+pub(super) const PRIOR: &str = "$prior";
+pub(super) const CURRENT: &str = "$current";
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Expression {
+    /// Where the mapping has it, such as `update.to`.
+    pub key: &'static str,
+    #[cfg_attr(not(feature = "jq"), expect(dead_code))]
+    pub source: &'static str,
+}
+
+/// What the variables of an expression stand for.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Variables<'a> {
+    pub attributes: &'static [Attribute],
+    pub known: Known<'a>,
+    /// The values of the request's parameters, which have the id of a new object before any plan has.
+    pub arguments: &'a Value,
+    /// `None` if the object was not read.
+    pub current: Option<&'a Json>,
+}
+
+pub(super) struct Evaluated {
+    pub json: Json,
+    /// Whether an empty result comes from a collection in the input.
+    pub has_found_collection: bool,
+}
+
+impl Expression {
+    pub fn is_pure_function(self) -> bool {
+        ![PLAN, PRIOR, CURRENT].iter().any(|name| self.names(name))
+    }
+
+    pub fn evaluate(self, input: &Json, variables: Variables<'_>) -> Result<Evaluated, Failure> {
+        let current = match variables.current {
+            None if self.names(CURRENT) => {
+                return Err(self.failure("`$current` is not available for this request"));
+            }
+            current => current.filter(|_| self.names(CURRENT)),
+        };
+        let plan = self.names(PLAN).then(|| variables.plan());
+        let prior = (self.names(PRIOR)).then(|| json(variables.known.prior.value()));
+        let texts = [plan.as_ref(), prior.as_ref(), current];
+        let texts = texts.map(|json| json.unwrap_or(&Json::Null).to_string());
+        let (text, has_found_collection) =
+            (self.run(input.to_string(), texts)).map_err(|why| self.failure(&why))?;
+        let json =
+            Json::parse(&text).map_err(|error| self.failure(&format!("its result is {error}")))?;
+        Ok(Evaluated {
+            json,
+            has_found_collection,
+        })
+    }
+
+    pub fn apply(self, input: &Json, variables: Variables<'_>) -> Result<Json, Failure> {
+        Ok(self.evaluate(input, variables)?.json)
+    }
+
+    /// Converts an attribute's value. Null and an absent property stay as they are, unless the expression has a default.
+    pub fn convert(
+        self,
+        value: Option<Json>,
+        variables: Variables<'_>,
+    ) -> Result<Option<Json>, Failure> {
+        let input = value.as_ref().unwrap_or(&Json::Null);
+        if input.is_null() && !self.has_default() {
+            return Ok(value);
+        }
+        let result = self.apply(input, variables)?;
+        Ok((value.is_some() || !result.is_null()).then_some(result))
+    }
+
+    pub fn failure(self, why: &str) -> Failure {
+        Failure::new(format!(
+            "The expression at `{}` in the provider's mapping failed: {why}.",
+            self.key
+        ))
+        .or_advise(
+            "If the configuration is not the cause, report this to the provider's maintainer.",
+        )
+    }
+}
+
+#[cfg(feature = "jq")]
+impl Expression {
+    pub fn names(self, variable: &str) -> bool {
+        tfsdk_jq::Program::compile(self.source).is_ok_and(|program| program.names(variable))
+    }
+
+    fn has_default(self) -> bool {
+        tfsdk_jq::Program::compile(self.source).is_ok_and(|program| program.has_default())
+    }
+
+    fn run(self, input: String, variables: [String; 3]) -> Result<(String, bool), String> {
+        let program = tfsdk_jq::Program::compile(self.source).map_err(|mistake| mistake.message)?;
+        let output = program.run(input, variables)?;
+        Ok((output.json, output.has_found_collection))
+    }
+}
+
+#[cfg(not(feature = "jq"))]
+impl Expression {
+    pub fn names(self, _: &str) -> bool {
+        false
+    }
+
+    fn has_default(self) -> bool {
+        false
+    }
+
+    fn run(self, _: String, _: [String; 3]) -> Result<(String, bool), String> {
+        Err("the provider was built without the feature `jq`".to_owned())
+    }
+}
+
+impl Variables<'_> {
+    /// The plan with the write-only values. A data source has only its arguments.
+    fn plan(self) -> Json {
+        let [config, plan, prior] = self.known.values();
+        if plan.is_null() {
+            return json(config);
+        }
+        let decision = Decision::of(self.attributes, Content::update(config, plan, prior));
+        let members = decision.wanted().as_object().into_iter().flatten();
+        let members = members.map(|(name, value)| {
+            let known = self
+                .arguments
+                .attribute(name)
+                .filter(|_| value.is_unknown());
+            (name.clone(), json(known.unwrap_or(value)))
+        });
+        members.collect()
+    }
+}
+
+/// As Terraform's `jsonencode` writes it. An unknown value is null.
+fn json(value: &Value) -> Json {
+    match value.undynamic() {
+        Value::Bool(value) => Json::Bool(*value),
+        Value::Number(number) => Json::Number(number.clone()),
+        Value::String(text) => Json::String(text.clone()),
+        all @ (Value::List(_) | Value::Set(_)) => {
+            Json::Array(crate::value::elements(all).iter().map(json).collect())
+        }
+        Value::Map(all) | Value::Object(all) => {
+            let members = all
+                .iter()
+                .map(|(name, member)| (name.clone(), json(member)));
+            members.collect()
+        }
+        _ => Json::Null,
+    }
+}
