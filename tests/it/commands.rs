@@ -3,6 +3,7 @@
 mod cookbook;
 mod coverage;
 mod explain;
+mod expressions;
 mod findings;
 mod guidance;
 mod import;

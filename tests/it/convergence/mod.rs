@@ -9,6 +9,7 @@ mod controls;
 mod default_shapes;
 mod default_values;
 mod denials;
+mod expressions;
 mod followers;
 mod identity;
 mod ignoring;

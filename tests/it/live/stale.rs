@@ -53,6 +53,7 @@ fn an_edit_marks_exactly_the_resources_whose_requests_or_comparisons_it_changes(
         (motto("default: fast"), VAN),
         (motto("replace: true"), VAN),
         (motto("equal: case_insensitive"), VAN),
+        (motto("to: {jq: ascii_downcase}"), VAN),
         (van("read: {gone: [400]}"), VAN),
         (van("update: {body: full}"), VAN),
         ("resources: {shelf: {refresh: list}}".into(), "shop_shelf"),

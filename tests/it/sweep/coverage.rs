@@ -2,6 +2,7 @@
 
 use super::mapping::mapping;
 use super::steps::scenario;
+use super::{Dice, expressions};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
@@ -120,6 +121,8 @@ fn every_key_is_drawn_or_has_a_reason() {
     for seed in 0..2000 {
         let mapping = mapping(&scenario(seed).0);
         note("resource", &mapping["resources"]["widget"], &mut drawn);
+        let converted = expressions::Draw::new(&mut Dice(seed)).resource();
+        note("resource", &converted, &mut drawn);
     }
     let listed = NOT_DRAWN.iter().flat_map(|one| one.0.split_whitespace());
     let listed = BTreeSet::from_iter(listed.map(str::to_owned));
