@@ -159,6 +159,41 @@ async fn further_requests_and_reads_convert_their_attributes() {
 }
 
 #[tokio::test]
+async fn the_request_for_one_object_of_a_list_converts_its_members() {
+    let part = json!({"type": "object", "required": ["name"],
+        "properties": {"name": {"type": "string"}, "size": {"type": "integer"}}});
+    let mut document = document(
+        "patch",
+        json!({"parts": {"type": "array", "items": part, "readOnly": true}}),
+    );
+    let write = json!({"requestBody": content(&part), "responses": {"200": content(&part)}});
+    let id = document["paths"]["/widgets/{id}"]["parameters"][0].clone();
+    let name =
+        json!({"name": "name", "in": "path", "required": true, "schema": {"type": "string"}});
+    document["paths"]["/widgets/{id}/parts"] = json!({"parameters": [id], "post": write});
+    document["paths"]["/widgets/{id}/parts/{name}"] = json!({"parameters": [id, name], "put": write,
+        "delete": {"responses": {"204": {"description": ""}}}});
+    let keys = format!(
+        "members: {{parts: {{key: name, add: 'POST /widgets/{{id}}/parts', update: 'PUT /widgets/{{id}}/parts/{{name}}', \
+         remove: 'DELETE /widgets/{{id}}/parts/{{name}}'}}}}, attributes: {{parts.size: {THOUSANDTHS}}}"
+    );
+    let respond = |store: &mut Store, line: &str, body: &Json| -> Response {
+        if !line.contains("/parts") {
+            return store.respond(line, body);
+        }
+        let part = json!({"name": "p", "size": body["size"]});
+        store.widgets.get_mut("w1").unwrap()["parts"] = json!([part]);
+        (200, part)
+    };
+    let mut api = api(&document, &mapping(&keys), respond).await;
+    for size in [1, 2] {
+        api.converges(&json!({"name": "a", "parts": [{"name": "p", "size": size}]}))
+            .await;
+        assert_eq!(api.first()["parts"][0]["size"], size * 1000);
+    }
+}
+
+#[tokio::test]
 async fn a_reset_has_its_values_as_the_plan() {
     let keys = "on_destroy: {reset: {size: 0}}, \
         update: {to: {jq: '.seen = [$plan.size, $prior.size, $current.name]'}}";

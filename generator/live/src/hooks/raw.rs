@@ -157,6 +157,10 @@ impl Observer for Amending {
             .after(request, amended.as_ref().map_or(response, Ok));
     }
 
+    fn known_response(&self, request: &HttpRequest) -> Option<HttpResponse> {
+        self.inner.known_response(request)
+    }
+
     fn lag_pause(&self, usual: Duration) -> Duration {
         self.inner.lag_pause(usual)
     }

@@ -62,12 +62,10 @@ impl Offer<'_> {
         if object.position != body.position {
             self.add(entry, &[step], &body.position);
         }
-        // The create and the update may have different ones.
-        let owner = [step];
-        let owner = if step == "read" { &[][..] } else { &owner[..] };
-        match (self.direction, envelope.is_empty()) {
-            ("to", false) => self.add(entry, &[], &object.position),
-            _ => self.add(entry, owner, &object.position),
+        // The create and the update may have different ones, but only the resource's `to` runs inside an envelope.
+        match self.direction == "to" && envelope.is_empty() {
+            true => self.add(entry, &[step], &object.position),
+            false => self.add(entry, &[], &object.position),
         }
         self.of_members(entry, &object, attributes, "");
         Some(())

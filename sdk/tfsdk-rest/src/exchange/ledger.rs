@@ -66,6 +66,8 @@ pub(crate) struct Ledger {
     added: Vec<(&'static Attribute, Value)>,
     /// What the transforms have dropped from the request that was built last.
     dropped: BTreeSet<String>,
+    /// The lists of objects for which such a request was accepted, or may have been applied.
+    lists: BTreeSet<&'static str>,
 }
 
 impl Ledger {
@@ -80,6 +82,16 @@ impl Ledger {
 
     pub(crate) fn add_element(&mut self, set: &'static Attribute, element: Value) {
         self.added.push((set, element));
+    }
+
+    pub(crate) fn add_list(&mut self, list: &Attribute) {
+        self.lists.insert(list.name);
+    }
+
+    /// The collections that have had a request for one of their elements, apart from the removal of a scalar.
+    pub(crate) fn edited_collections(&self) -> impl Iterator<Item = &'static str> {
+        let sets = self.added.iter().map(|(set, _)| set.name);
+        sets.chain(self.lists.iter().copied())
     }
 
     pub(crate) fn added_elements(&self) -> &[(&'static Attribute, Value)] {

@@ -1,9 +1,10 @@
 //! Passes the requests and responses of an exchange through the hooks and expressions of its type.
 
 use super::Exchange;
-use crate::declaration::{Operation, Resource};
+use crate::declaration::{Attribute, Operation, Resource};
 use crate::failure::Failure;
 use crate::hooks::{Draft, Known, Owner, Transforms};
+use crate::value::{places, pointer};
 use crate::wire::request::{Decision, Request, element_body};
 use crate::wire::response::{self, Response};
 use tfsdk::value::json::Json;
@@ -79,6 +80,19 @@ impl<'a> Exchange<'a> {
             writes.originals.push([object.clone(), transformed.clone()]);
         }
         Ok(Some(transformed))
+    }
+
+    /// One object of `list`, with its members converted; `None` if that fails.
+    pub(crate) fn decoded_element(&self, list: &Attribute, element: &Json) -> Option<Json> {
+        let Some(transforms) = self.transforms else {
+            return Some(element.clone());
+        };
+        let place = places::in_response(list);
+        let mut object = pointer::wrap(&place, Json::Array(vec![element.clone()]));
+        transforms
+            .decode(&mut object, &|name| name == list.name)
+            .ok()?;
+        object.pointer(&format!("{place}/0")).cloned()
     }
 
     /// Keeps the JSON of a resource's transformed `object` and its original, if a write has asked for it.

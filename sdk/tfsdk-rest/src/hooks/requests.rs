@@ -119,7 +119,8 @@ impl<'a> Transforms<'a> {
                 let chain = places::chain(self.attributes(), address);
                 let is_sent = kind(operation) != Body::None
                     && !chain.is_empty()
-                    && carries_nested(operation, &chain, decision.phase);
+                    && (carries_nested(operation, &chain, decision.phase)
+                        || chain.len() > 1 && decision.element.is_some());
                 self.of_attribute(address, Direction::To)
                     .filter(|_| is_sent)
             });

@@ -31,6 +31,8 @@ pub enum Purpose {
     Add(&'static str),
     /// Removes an element from the set of this name.
     Remove(&'static str),
+    /// Updates an object in the list of this name.
+    Change(&'static str),
     /// The main read.
     Read,
     /// A read of these attributes.
@@ -95,12 +97,8 @@ pub fn of_operation(
         path_parameters,
         arguments,
     };
-    build(
-        operation,
-        source,
-        Some(Content::of_arguments(arguments)),
-        None,
-    )
+    let decision = Decision::of(attributes, Content::of_arguments(arguments));
+    build(operation, source, Some(&decision), None)
 }
 
 struct Run<'a> {
@@ -125,6 +123,7 @@ impl Run<'_> {
         let created = Content::update(&state, &state, &Value::Null);
         self.then(When::Create, &state, created);
         for attribute in declaration.attributes {
+            self.objects(attribute);
             for element in elements(member(&state, attribute.name)) {
                 for (edit, purpose) in [
                     (Edit::Add, Purpose::Add(attribute.name)),
@@ -136,6 +135,38 @@ impl Run<'_> {
                     let decision = decision.of_element(&state, attribute, element);
                     self.push(purpose, operation, &arguments, Some(decision.content()));
                 }
+            }
+        }
+    }
+
+    /// The requests for one object of `attribute`, if it has its own.
+    fn objects(&mut self, attribute: &'static Attribute) {
+        let Some(list) = self.resource.object_list(attribute) else {
+            return;
+        };
+        let (name, members) = (attribute.name, list.members());
+        let created = sample::object(members, Version::First, &|_| false);
+        let planned = sample::object(members, Version::Changed, &|one| {
+            list.can_update(one) && one.name != list.key.name
+        });
+        let whole = list.whole(&created, &created);
+        let change = Decision::of(members, Content::update(&planned, &planned, &created));
+        let parent = self.resource.decision(Content::unchanged(&self.state));
+        for (purpose, request, decision) in [
+            (Purpose::Add(name), Some(&list.add), whole.clone()),
+            (Purpose::Change(name), list.update.as_ref(), change),
+            (Purpose::Remove(name), Some(&list.remove), whole),
+        ] {
+            if let Some(request) = request {
+                let element = request.element(decision);
+                let arguments = list.arguments(&self.state, request, &element);
+                let decision = parent.of_object(&self.state, element);
+                self.push_decided(
+                    purpose,
+                    Some(request.operation),
+                    &arguments,
+                    Some(&decision),
+                );
             }
         }
     }
@@ -198,12 +229,24 @@ impl Run<'_> {
         arguments: &Value,
         content: Option<Content<'_>>,
     ) {
+        let decision = content.map(|content| self.resource.decision(content));
+        self.push_decided(purpose, operation, arguments, decision.as_ref());
+    }
+
+    fn push_decided(
+        &mut self,
+        purpose: Purpose,
+        operation: Option<&'static Operation>,
+        arguments: &Value,
+        decision: Option<&Decision>,
+    ) {
         let declaration = self.resource.declaration;
         let source = Source {
             attributes: declaration.attributes,
             path_parameters: declaration.binding.path_parameters,
             arguments,
         };
+        let content = decision.map(Decision::content);
         let known = content.map_or_else(Known::nothing, |of| {
             Known::nothing()
                 .config(of.config)
@@ -216,7 +259,7 @@ impl Run<'_> {
             .extend(operation.map(|operation| SampleRequest {
                 purpose,
                 operation,
-                request: build(operation, source, content, transforms),
+                request: build(operation, source, decision, transforms),
             }));
     }
 }
@@ -224,15 +267,14 @@ impl Run<'_> {
 fn build(
     operation: &'static Operation,
     source: Source<'_>,
-    content: Option<Content<'_>>,
+    decision: Option<&Decision>,
     transforms: Option<Transforms<'_>>,
 ) -> Result<HttpRequest, String> {
-    let decision = content.map(|content| Decision::of(source.attributes, content));
     let current = Json::object();
     let draft = Draft {
         operation,
         source,
-        decision: decision.as_ref(),
+        decision,
         others: Others::echoing(&current),
         current: Some(&Json::Null),
     };

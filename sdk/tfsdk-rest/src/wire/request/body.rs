@@ -144,7 +144,7 @@ fn encoded(operation: &Operation, mut body: Json) -> Result<(Bytes, String), Fai
 }
 
 /// The JSON inside the envelope, or in the place of `"{*}"`.
-fn unwrapped(
+pub(super) fn unwrapped(
     operation: &Operation,
     decision: &Decision,
     mut others: Others<'_>,
@@ -196,6 +196,7 @@ fn template<'a>(
         view: View::of(operation),
         others,
         rest,
+        element: decision.element.as_deref(),
     }
 }
 

@@ -137,13 +137,35 @@ impl Others<'_> {
         let Some(rewrite) = self.rewrite else {
             return Ok(value);
         };
-        let mut object = pointer::wrap(place, value);
-        convert(rewrite, &mut object, place, &|_| false)?;
-        Ok(object
-            .pointer_mut(place)
-            .map(std::mem::take)
-            .unwrap_or_default())
+        converted_at(rewrite, pointer::wrap(place, value), place)
     }
+
+    /// Converts `value`, which is at the pointer `place` of one object of `list`.
+    pub(super) fn converted_in(
+        self,
+        list: &Attribute,
+        value: Json,
+        place: &str,
+    ) -> Result<Json, Failure> {
+        let Some(rewrite) = self.rewrite else {
+            return Ok(value);
+        };
+        let at = pointer::in_request(list);
+        let elements = Json::Array(vec![pointer::wrap(place, value)]);
+        converted_at(
+            rewrite,
+            pointer::wrap(&at, elements),
+            &format!("{at}/0{place}"),
+        )
+    }
+}
+
+fn converted_at(rewrite: &dyn Rewrite, mut object: Json, place: &str) -> Result<Json, Failure> {
+    convert(rewrite, &mut object, place, &|_| false)?;
+    Ok(object
+        .pointer_mut(place)
+        .map(std::mem::take)
+        .unwrap_or_default())
 }
 
 /// Converts the attributes at or below the pointer `within`. An absent one is converted too if it `is_replaced`, which

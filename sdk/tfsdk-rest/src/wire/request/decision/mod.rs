@@ -6,6 +6,7 @@ mod edits;
 
 pub(crate) use content::{Content, Phase, explicit_null, is_explicit_null, is_sendable};
 
+use super::Element;
 use super::path::argument;
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
@@ -44,6 +45,8 @@ pub(crate) struct Decision {
     pub(super) missing_parents: BTreeSet<String>,
     /// The addresses of the values that a hook or an expression has kept out of the request.
     pub(crate) dropped: BTreeSet<String>,
+    /// The object of a list, if the request is for that alone.
+    pub(crate) element: Option<Arc<Element>>,
     sides: Arc<OnceLock<Sides>>,
 }
 
@@ -73,6 +76,7 @@ impl Decision {
             ignored: Arc::default(),
             missing_parents: BTreeSet::new(),
             dropped: BTreeSet::new(),
+            element: None,
             sides: Arc::default(),
         }
     }
@@ -96,6 +100,7 @@ impl Decision {
             unchanged: content.unchanged.to_vec(),
             missing_parents: BTreeSet::new(),
             dropped: BTreeSet::new(),
+            element: None,
             sides: Arc::default(),
         }
     }
