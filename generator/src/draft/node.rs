@@ -54,6 +54,11 @@ impl Node {
         entries.any(|entry| entry.key == key && entry.is_active())
     }
 
+    /// Whether it has the entry `key`, also if that is commented out.
+    pub fn mentions(&self, key: &str) -> bool {
+        self.entries.iter().any(|entry| entry.key == key)
+    }
+
     pub fn raw(&mut self, yaml: &str) {
         self.value = Some(yaml.to_owned());
     }

@@ -120,6 +120,12 @@ fn from_speakeasy() {
             "`x-speakeasy-transform-to-api` (1 of 1 uses): see `jq` in the mapping reference; at openapi.yaml:7"
         ])
     );
+    let mapping = project.read("mapping.yaml");
+    let offer = mapping.lines().find(|line| line.contains("to: {jq: "));
+    assert!(
+        offer.is_some_and(|line| line.trim_start().starts_with('#')),
+        "{mapping}"
+    );
     let bed = &project.decided()["resources"]["garden_raised_bed"];
     assert_eq!(bed["operations"]["read"]["gone"][0]["status"], 403);
     assert_eq!(bed["waiting"]["waits"][0]["done"], json!(["dug"]));

@@ -98,7 +98,7 @@ impl Offer<'_> {
             return;
         };
         let owner = owner.iter().fold(entry, |node, key| node.entry(key));
-        if !owner.has(self.direction) {
+        if !owner.mentions(self.direction) {
             let line = owner.entry(self.direction).introduce(INTRODUCTION);
             (line.suggested()).raw(&format!("{{jq: {}}}", flow(source.trim())));
         }

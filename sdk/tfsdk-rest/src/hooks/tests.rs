@@ -215,6 +215,37 @@ async fn values_are_encoded_in_commands_too() {
 }
 
 #[tokio::test]
+async fn an_echo_encodes_an_untouched_value_once() {
+    fn mark(value: &mut Json) -> Outcome {
+        *value = Json::String(format!("{}!", value.as_str().unwrap_or_default()));
+        Ok(())
+    }
+    fn unmark(value: &mut Json) -> Outcome {
+        *value = Json::String(value.as_str().unwrap_or_default().replacen('!', "", 1));
+        Ok(())
+    }
+    static MARKS: Hooks = hooks()
+        .encode(&[("size", mark)])
+        .decode(&[("size", unmark)]);
+    static ECHOES: Binding = Binding::new()
+        .create(post("/drinks"))
+        .read(get("/drinks/{id}"))
+        .update(put("/drinks/{id}").body(Body::Echo));
+    static ECHOED: Resource = Resource::new("kiosk_drink", ATTRIBUTES, &ECHOES).hooks(&MARKS);
+
+    let mock =
+        Mock::start(|_| answer(200, r#"{"id": "7", "name": "Mate", "cupSize": "big!"}"#)).await;
+    let front = Front::new(&ECHOED, &mock).await;
+    let mut renamed = drink("big");
+    renamed[1].1 = "Mate".into();
+    let (prior, plan) = (front.object(&drink("big")), front.object(&renamed));
+    front.update(&prior, &renamed[1..], plan).await;
+    let lines = mock.lines();
+    let sent = lines.iter().find(|line| line.starts_with("PUT")).unwrap();
+    assert!(sent.contains(r#""cupSize":"big!""#), "{sent}");
+}
+
+#[tokio::test]
 async fn data_sources_show_what_the_resource_shows() {
     let mock = Mock::start(|call| match call.line.starts_with("GET /drinks?all") {
         true => answer(200, format!("[{TEA}]")),

@@ -5,7 +5,7 @@ use super::view::View;
 use super::{Element, Others, encode, part};
 use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::failure::Failure;
-use crate::value::{declared, pointer};
+use crate::value::pointer;
 use crate::wire::keyed;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::{self, ElementEdit, OTHERS, SPREAD};
@@ -84,7 +84,11 @@ impl Values<'_> {
     fn part(&self, text: &str) -> Option<Result<Option<Json>, Failure>> {
         let path = placeholder::address(text)?;
         if let Some(((list, _, member), element)) = ElementEdit::parse(path).zip(self.element) {
-            return Some(element.json(declared(self.attributes, list)?, member, self.others));
+            let list = self
+                .attributes
+                .iter()
+                .find(|attribute| attribute.name == list)?;
+            return Some(element.json(list, member, self.others));
         }
         let (address, steps) = part::split(self.attributes, path)?;
         let (attribute, change, _) = named(address, self.attributes, self.step)?;
