@@ -8,6 +8,7 @@ pub mod custom;
 mod expressions;
 pub mod import_lists;
 mod ineffective_keys;
+mod other_values;
 mod overruled;
 mod pairing;
 mod proposals;
