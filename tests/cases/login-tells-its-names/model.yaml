@@ -32,6 +32,8 @@ authentication:
     environment: GARDEN_VISITOR_PASSWORD
   default_address: /sessions
   token: header:X-Subject-Token
+extensions:
+  example_scheme: username
 data_sources:
   garden_beds:
     lookup:
