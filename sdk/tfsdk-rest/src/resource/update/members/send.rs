@@ -38,7 +38,7 @@ impl Session<'_> {
         let mut retries = Retries::new(exchange, has_written.then(|| resource.lag(exchange)));
         loop {
             let write = Write::new(exchange, request.operation, &arguments, &decision);
-            let reply = write.call().await;
+            let reply = resource.send_onto(write, None).await;
             let (outcome, is_retry) = (Outcome::of(exchange, &reply), exchange.is_doubtful());
             let is_done = |current: &Value| trace.is_shown(list, &Snapshot::of(list, current));
             let reply = match reply {

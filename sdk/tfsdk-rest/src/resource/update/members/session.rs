@@ -247,7 +247,8 @@ impl<'a> Session<'a> {
     fn returned(&self, accepted: &Accepted, planned: &Value) -> Value {
         let body = response::parse_quietly(&accepted.response.body).unwrap_or_default();
         let json = response::unwrap(&body, self.list.add.operation.unwraps);
-        let decoded = json.map(|json| response::decode(self.list.members(), json, "").value);
+        let json = json.and_then(|json| self.exchange.decoded_element(self.list.attribute, json));
+        let decoded = json.map(|json| response::decode(self.list.members(), &json, "").value);
         let element = decoded.filter(|one| self.list.have_like_keys(one, planned));
         let element = element.unwrap_or_default();
         let list = collection(&self.list.attribute.kind, vec![element.clone()]);
