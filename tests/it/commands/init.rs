@@ -117,8 +117,14 @@ fn from_speakeasy() {
     assert_eq!(
         result["not_carried_over"],
         json!([
-            "`x-speakeasy-transform-to-api` (1 of 1 uses): see `hooks` in the mapping reference; at openapi.yaml:7"
+            "`x-speakeasy-transform-to-api` (1 of 1 uses): see `jq` in the mapping reference; at openapi.yaml:7"
         ])
+    );
+    let mapping = project.read("mapping.yaml");
+    let offer = mapping.lines().find(|line| line.contains("to: {jq: "));
+    assert!(
+        offer.is_some_and(|line| line.trim_start().starts_with('#')),
+        "{mapping}"
     );
     let bed = &project.decided()["resources"]["garden_raised_bed"];
     assert_eq!(bed["operations"]["read"]["gone"][0]["status"], 403);

@@ -24,7 +24,13 @@ pub(crate) struct Element {
 
 impl Element {
     /// The JSON of the member at the dotted `address`. If that is empty, the object of all members that are not `named`.
-    pub(super) fn json(&self, address: &str) -> Result<Option<Json>, Failure> {
+    /// `outer` has the conversions of the object that has the `list`.
+    pub(super) fn json(
+        &self,
+        list: &Attribute,
+        address: &str,
+        outer: Others<'_>,
+    ) -> Result<Option<Json>, Failure> {
         let others = Others {
             kept: &self.kept,
             ..Others::default()
@@ -35,7 +41,7 @@ impl Element {
             for member in &self.named {
                 pointer::remove(&mut json, &pointer::in_request(member));
             }
-            return Ok(Some(json));
+            return outer.converted_in(list, json, "").map(Some);
         }
         let (members, root) = (self.decision.attributes, self.decision.root());
         let Some((member, part, place)) = stated::named(address, members, root) else {
@@ -47,7 +53,8 @@ impl Element {
         };
         let mut json = encode::defaulted(member, part.known(), view)?;
         json.iter_mut().for_each(|json| others.add_to(json, &place));
-        Ok(json)
+        json.map(|json| outer.converted_in(list, json, &place))
+            .transpose()
     }
 }
 
