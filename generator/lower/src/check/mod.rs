@@ -21,13 +21,22 @@ fn excuse_replacement(resource: &str, address: &str, findings: &mut Findings) {
     }
 }
 
+/// The same for the members of the list at `place`: a change of one replaces at most its element.
+fn excuse_members(place: &str, kind: &Kind, findings: &mut Findings) {
+    for (name, member) in kind.object().into_iter().flatten() {
+        let place = format!("{place}.{name}");
+        findings.excuse(&place, "replace");
+        excuse_members(&place, &member.kind, findings);
+    }
+}
+
 #[cfg(test)]
 mod tests;
 
 pub use findings::Origins;
 
 use crate::diagnostic::Sink;
-use crate::model::{Argument, Operation};
+use crate::model::{Argument, Fact, Operation};
 use crate::model::{AttributeMap, DataSource, Kind, Lookup, Presence, Provider, Resource, Sent};
 use crate::naming;
 use crate::source::Tree;
@@ -115,6 +124,11 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     }
     for then in &resource.operations.then {
         operation::check(name, "then", &then.call, &resource.attributes, findings);
+        if let Some((list, _)) = then.edited_object()
+            && let Some(attribute) = resource.attributes.get(list)
+        {
+            excuse_members(&format!("{name}.{list}"), &attribute.kind, findings);
+        }
         // These attributes are updated by a further request, not by the update.
         if then.when.is_after_update() {
             for carried in then.carried().into_iter().chain(then.edited()) {
@@ -167,7 +181,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     if operations.update.is_none() {
         for (attribute_name, attribute) in &resource.attributes {
             let configured = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
-            let in_body = attribute.sent != Sent::Never;
+            let in_body = attribute.sent != Sent::Never && !attribute.is(Fact::CreateOption);
             if configured && in_body && !attribute.replaces && !attribute.write_only {
                 let what = "the resource has no update operation, so a change must replace it";
                 findings.add(&format!("{name}.{attribute_name}"), "replace", what);

@@ -83,6 +83,10 @@ facts! {
     ReadOnlyProperties = "update.read_only",
     /// The explanation is a [`Poll`](super::Poll) as JSON.
     Polled = "wait.poll",
+    /// It is a member of a list whose objects have requests of their own, and a change of it replaces only its element.
+    ReplacesElement = "replace.element",
+    /// It identifies an object in such a list.
+    ElementKey = "identity.element",
     SentOnCreate = "sent.on_create",
     SentOnUpdate = "sent.on_update",
     Set = "collection.set",
@@ -124,6 +128,8 @@ facts! {
     ReadAs = "mapping.read_as",
     /// The explanation is the [`WireForm`](super::WireForm) in requests.
     SentAs = "mapping.sent_as",
+    /// The explanation has the key of a jq expression, and after a colon its source.
+    Expression = "mapping.expression",
     /// A property cannot have an attribute.
     Dropped = "attribute.dropped",
     /// A property has no attribute because it is noise.
@@ -184,6 +190,8 @@ facts! {
     RequestExample = "page.example",
     /// The explanation quotes an attribute's name, and goes on with the description for its page.
     PageText = "page.text",
+    /// Only the create sends it, and the mapping's `replace: false` lets a later change do nothing.
+    CreateOption = "mapping.create_option",
 }
 
 impl Fact {

@@ -3,12 +3,14 @@
 use super::{About, Decided, Managed, request};
 use crate::row::{Label, Row, Weight};
 use crate::spelling::{self, first_words, word, words};
+use gen_model::diagnostic::harmless;
 use gen_model::model::{
     Attribute, Body, Fact, LifeStep, OnConflict, OnDestroy, Operation, Presence, Resource,
     Returned, Sent, Sign, Then, Wait, When,
 };
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
+use tfsdk_conventions::placeholder::ElementEdit;
 
 /// The most names in a row that repeats what the attributes' rows state.
 const MOST_NAMES: usize = 20;
@@ -35,7 +37,17 @@ pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
     rows.extend(gone(resource).map(Decided::from));
     rows.push(import(resource).into());
     rows.extend(settings(managed).into_iter().map(Decided::from));
+    rows.extend(resource.expressions().into_iter().map(expression));
     rows
+}
+
+fn expression<'a>((key, source): (String, String)) -> Decided<'a> {
+    let one_line = Vec::from_iter(source.split_whitespace()).join(" ");
+    let text = format!("{key}: {}", harmless(&one_line));
+    Decided {
+        row: Row::new(Label::Expression, &key, &text).deciding(json!(source)),
+        about: About::Expression(key),
+    }
 }
 
 fn is_awaited(resource: &Resource, step: LifeStep) -> bool {
@@ -214,7 +226,15 @@ fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
     );
     let occasion = match (then.supplied(), then.edited(), then.when) {
         ([_, ..], _, _) => format!("after each read, for {}", words(then.supplied())),
-        (_, Some(set), _) => format!("for single elements of {set}"),
+        (_, Some(set), _) => match then.edited_object().map(|(_, edit)| edit) {
+            None => format!("for single elements of {set}"),
+            Some(ElementEdit::Add) => format!("adds an element to {set}"),
+            Some(ElementEdit::Remove) => format!("removes an element from {set}"),
+            Some(ElementEdit::Patch) => {
+                format!("updates an element of {set}, with its changed members")
+            }
+            Some(_) => format!("updates an element of {set}, with all its members"),
+        },
         (_, _, When::Create) => "after the create".to_owned(),
         (_, _, When::Update) => "in an update".to_owned(),
         (_, _, When::Either) => "after the create, and in an update".to_owned(),

@@ -30,6 +30,12 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
     /// Receives the response, or the reason why there is none.
     fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>);
 
+    /// A response that the provider takes without sending the request. [`Self::before`] and [`Self::after`] are then
+    /// not called.
+    fn known_response(&self, _request: &HttpRequest) -> Option<HttpResponse> {
+        None
+    }
+
     /// How long the provider pauses before it repeats a request whose response may lag behind a write.
     fn lag_pause(&self, usual: Duration) -> Duration {
         usual
@@ -37,6 +43,16 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
 
     /// The request that [`Client::send_raw`] sends in place of this one, if it differs.
     fn amend_raw(&self, _request: &HttpRequest) -> Option<HttpRequest> {
+        None
+    }
+
+    /// What [`Client::send_raw`] returns in place of `response`.
+    #[doc(hidden)]
+    fn amend_response(
+        &self,
+        _request: &HttpRequest,
+        _response: &HttpResponse,
+    ) -> Option<HttpResponse> {
         None
     }
 }
@@ -146,6 +162,7 @@ pub(super) fn sendable(request: &HttpRequest, server: &'static str) -> Request {
         headers.partition(|(name, _)| name == http::header::CONTENT_TYPE);
     Request {
         keyed: Default::default(),
+        operation: None,
         method: request.method,
         path: request.path.clone(),
         fixed_query: None,
@@ -181,16 +198,17 @@ impl Client {
             .observer
             .as_ref()
             .and_then(|observer| observer.amend_raw(request));
-        let request = sendable(
+        let sent = sendable(
             amended.as_ref().unwrap_or(request),
             self.server_named(&request.server),
         );
         let secrets = self.secrets(&Secrets::default());
         let context = Context::default();
-        let response = self.send_unobserved(&context, &request, &secrets).await;
-        response
-            .map(|response| observed(&response))
-            .map_err(|failure| failure.to_string())
+        let response = self.send_unobserved(&context, &sent, &secrets).await;
+        let response = observed(&response.map_err(|failure| failure.to_string())?);
+        let observer = self.observer.as_ref();
+        let amended = observer.and_then(|observer| observer.amend_response(request, &response));
+        Ok(amended.unwrap_or(response))
     }
 
     /// `text` without the provider's credentials.
@@ -216,6 +234,12 @@ impl Client {
             From::Host => self.below_endpoint(&request.path),
         };
         let seen = described(request, relative);
+        if let Some(known) = observer.known_response(&seen) {
+            return Ok(Response {
+                body: known.body,
+                ..Response::new(known.status, &known.headers)
+            });
+        }
         observer.before(&seen).await.map_err(Failure::new)?;
         let result = self.send_unobserved(context, request, secrets).await;
         match &result {

@@ -7,11 +7,13 @@
 use super::RestResource;
 use super::update::members::Edit;
 use crate::client::observe::{HttpRequest, described};
+use crate::declaration::Extensions;
 use crate::declaration::{Attribute, OnDestroy, Operation, Presence, Resource, When};
 use crate::exchange::further_reads;
+use crate::hooks::{Draft, Expressions, Known, Owner, Transforms};
 use crate::value::sample::{self, Version};
 use crate::value::{elements, member, put};
-use crate::wire::request::{Content, Decision, Others, Request, Source};
+use crate::wire::request::{Content, Decision, Others, Source};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -29,6 +31,8 @@ pub enum Purpose {
     Add(&'static str),
     /// Removes an element from the set of this name.
     Remove(&'static str),
+    /// Updates an object in the list of this name.
+    Change(&'static str),
     /// The main read.
     Read,
     /// A read of these attributes.
@@ -55,10 +59,19 @@ pub struct SampleRequest {
 
 /// The requests of a resource, in the order of its lifecycle.
 pub fn of_resource(declaration: &'static Resource) -> Vec<SampleRequest> {
+    of_extended_resource(declaration, &Extensions::new())
+}
+
+/// Like [`of_resource`], with the expressions that `extensions` has for it. `$current` is null.
+pub fn of_extended_resource(
+    declaration: &'static Resource,
+    extensions: &Extensions,
+) -> Vec<SampleRequest> {
     let resource = RestResource::new(declaration, None);
     let mut run = Run {
         state: sample::object(declaration.attributes, Version::First, &|_| false),
         resource: &resource,
+        expressions: Owner::Resource(declaration).expressions(extensions),
         requests: Vec::new(),
     };
     run.create();
@@ -84,11 +97,13 @@ pub fn of_operation(
         path_parameters,
         arguments,
     };
-    build(operation, source, Some(Content::of_arguments(arguments)))
+    let decision = Decision::of(attributes, Content::of_arguments(arguments));
+    build(operation, source, Some(&decision), None)
 }
 
 struct Run<'a> {
     resource: &'a RestResource,
+    expressions: Expressions,
     /// The object as created.
     state: Value,
     requests: Vec<SampleRequest>,
@@ -108,6 +123,7 @@ impl Run<'_> {
         let created = Content::update(&state, &state, &Value::Null);
         self.then(When::Create, &state, created);
         for attribute in declaration.attributes {
+            self.objects(attribute);
             for element in elements(member(&state, attribute.name)) {
                 for (edit, purpose) in [
                     (Edit::Add, Purpose::Add(attribute.name)),
@@ -119,6 +135,38 @@ impl Run<'_> {
                     let decision = decision.of_element(&state, attribute, element);
                     self.push(purpose, operation, &arguments, Some(decision.content()));
                 }
+            }
+        }
+    }
+
+    /// The requests for one object of `attribute`, if it has its own.
+    fn objects(&mut self, attribute: &'static Attribute) {
+        let Some(list) = self.resource.object_list(attribute) else {
+            return;
+        };
+        let (name, members) = (attribute.name, list.members());
+        let created = sample::object(members, Version::First, &|_| false);
+        let planned = sample::object(members, Version::Changed, &|one| {
+            list.can_update(one) && one.name != list.key.name
+        });
+        let whole = list.whole(&created, &created);
+        let change = Decision::of(members, Content::update(&planned, &planned, &created));
+        let parent = self.resource.decision(Content::unchanged(&self.state));
+        for (purpose, request, decision) in [
+            (Purpose::Add(name), Some(&list.add), whole.clone()),
+            (Purpose::Change(name), list.update.as_ref(), change),
+            (Purpose::Remove(name), Some(&list.remove), whole),
+        ] {
+            if let Some(request) = request {
+                let element = request.element(decision);
+                let arguments = list.arguments(&self.state, request, &element);
+                let decision = parent.of_object(&self.state, element);
+                self.push_decided(
+                    purpose,
+                    Some(request.operation),
+                    &arguments,
+                    Some(&decision),
+                );
             }
         }
     }
@@ -181,17 +229,37 @@ impl Run<'_> {
         arguments: &Value,
         content: Option<Content<'_>>,
     ) {
+        let decision = content.map(|content| self.resource.decision(content));
+        self.push_decided(purpose, operation, arguments, decision.as_ref());
+    }
+
+    fn push_decided(
+        &mut self,
+        purpose: Purpose,
+        operation: Option<&'static Operation>,
+        arguments: &Value,
+        decision: Option<&Decision>,
+    ) {
         let declaration = self.resource.declaration;
         let source = Source {
             attributes: declaration.attributes,
             path_parameters: declaration.binding.path_parameters,
             arguments,
         };
+        let content = decision.map(Decision::content);
+        let known = content.map_or_else(Known::nothing, |of| {
+            Known::nothing()
+                .config(of.config)
+                .plan(of.plan)
+                .prior(of.prior)
+        });
+        let transforms = Transforms::new(Owner::Resource(declaration), self.expressions, known);
+        let transforms = transforms.map(Transforms::without_hooks);
         self.requests
             .extend(operation.map(|operation| SampleRequest {
                 purpose,
                 operation,
-                request: build(operation, source, content),
+                request: build(operation, source, decision, transforms),
             }));
     }
 }
@@ -199,17 +267,20 @@ impl Run<'_> {
 fn build(
     operation: &'static Operation,
     source: Source<'_>,
-    content: Option<Content<'_>>,
+    decision: Option<&Decision>,
+    transforms: Option<Transforms<'_>>,
 ) -> Result<HttpRequest, String> {
-    let decision = content.map(|content| Decision::of(source.attributes, content));
     let current = Json::object();
-    let request = Request::build_onto(
+    let draft = Draft {
         operation,
         source,
-        decision.as_ref(),
-        Others::echoing(&current),
-    );
-    let request = request.map_err(|failure| failure.to_string())?;
+        decision,
+        others: Others::echoing(&current),
+        current: Some(&Json::Null),
+    };
+    let request = draft
+        .build(transforms)
+        .map_err(|failure| failure.to_string())?;
     let mut shown = described(&request, Some(&request.path));
     for (name, value) in &mut shown.headers {
         if name.eq_ignore_ascii_case(operation.idempotency_key) {

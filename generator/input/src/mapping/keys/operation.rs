@@ -1,7 +1,7 @@
 //! The keys of operations: requests, pagination and polling.
 
 use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
-use super::{Block, CONSTANTS, COUNT, Key, OPERATION, STATUSES, Value};
+use super::{Block, CONSTANTS, COUNT, Key, OPERATION, STATUSES, TRANSFORM, Value};
 
 pub(super) const READS: Value = Either(&[
     Text,
@@ -14,14 +14,16 @@ blocks! {
     CALL: "One operation." {
         "call": Text => "`METHOD /path` or an `operationId`. A path parameter may be replaced by `{ATTRIBUTE}` or, unless it ends the path, by a constant.";
         "list": Text => "For `read` and `find`: the list operation in which to look for the object.";
-        "where": CONSTANTS => "For `read` and `find`: property paths in the element, each with the attribute that it must equal. Several for one attribute are alternatives.";
+        "where": CONSTANTS => "For `read` and `find`: property paths in the element, each with the attribute that it must equal. `*` is any element of a list. Several for one attribute are alternatives.";
         "query": CONSTANTS => "Query parameters: constants, or `\"{ATTRIBUTE}\"`.";
         "headers": CONSTANTS => "Headers: constants, or `\"{ATTRIBUTE}\"`. `{Idempotency-Key: uuid}` sends a random key that retries keep.";
         "cookies": CONSTANTS => "Cookies: constants, or `\"{ATTRIBUTE}\"`.";
         "wrap": Text => "The property path of the object in the request. The step `0` is a list of one.";
-        "unwrap": Text => "The property path of the object in the response; an empty string for no envelope. The step `{ATTRIBUTE}` is the member of that name, and `*` the only object.";
+        "unwrap": Text => "The property path of the object in the response; an empty string for no envelope. The step `{ATTRIBUTE}` is the member of that name, and `*` the only object, or for a list operation each element.";
         "undocumented": Flag => "The document lacks the operation, or describes its bodies without `wrap` and `unwrap`, or without the property that `id` or `soft_delete` names.";
         "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), Value::Placeholder, List(&Any), Map(&Any)]) => "What is sent: a style, a list of attribute names, or a template in which `\"{ATTRIBUTE}\"` is a value and `\"{*}\"` the object of all other arguments. The key `...` merges an object into its own.";
+        "to": Object(&TRANSFORM) => "Changes the whole body, after `wrap`.";
+        "from": Object(&TRANSFORM) => "Changes the whole response, before `unwrap` and all else that reads it.";
         "pagination": Either(&[Words(&["none", "link_header"]), Object(&PAGINATION)]) => "For lists: how to get the next page.";
         "gone": STATUSES => "Responses to this operation that mean the object does not exist.";
         "mask": Text => "For `update`: the query parameter or property that lists the changed properties.";
@@ -32,10 +34,12 @@ blocks! {
     FURTHER_READ + CALL: "An entry of a list under `read`. Those after the first must be `GET`s or `POST`s." {
         "into": Text => "After the first: the property that holds the whole response. Default: an object is merged, and anything else is named after the path.";
     }
-    MEMBERS ["add", "remove"]: "A set with one request for each added or removed element." {
+    MEMBERS ["add", "remove"]: "A collection with one request for each added, changed or removed element. It is a list of objects with `update` or `id`, or if `add` needs more than the key; otherwise a set of keys." {
         "list": OPERATION => "The operation that lists the elements. Default: the read returns them under the attribute's name.";
-        "key": Text => "The property path of the value that identifies an element, if the elements are objects.";
-        "add": OPERATION => "The operation that adds one. `\"{NAME}\"` in `body` or `query` is the element. Default: the last path parameter, or the only property of the body.";
+        "key": Text => "The property path of the value that identifies an element, if the elements are objects. Users choose it.";
+        "id": Text => "For objects: the property path of the value that `update` and `remove` take, from a fresh read. Default: the property that their parameter is named after.";
+        "add": OPERATION => "The operation that adds one. `\"{NAME}\"` in `body` or `query` is the element, and `\"{NAME.MEMBER}\"` a member of an object. Default: an object is the body; a key is the last path parameter, or the only property of the body.";
+        "update": OPERATION => "For objects: the operation that changes one, in the same way. Any change that it does not take removes the element and adds it again.";
         "remove": OPERATION => "The operation that removes one, in the same way.";
     }
     PAGINATION: "How to get the next page. Parameters are in the query, or `body:PATH`; property paths use dots or are JSON pointers." {

@@ -3,7 +3,7 @@
 use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
 use super::{
     ATTRIBUTES, Block, CALL, COUNT, Key, MEMBERS, OPERATION, READS, RELATION, STATUSES, TEXTS,
-    THEN, Value, WAITS,
+    THEN, TRANSFORM, Value, WAITS,
 };
 
 blocks! {
@@ -18,7 +18,7 @@ blocks! {
         "refresh": Words(&["read", "list"]) => "With `list`, the reads of a Terraform run share the list, whose elements must equal the reads. Default: `read`.";
         "skip": List(&Words(&["update", "delete"])) => "Operations not to use.";
         "then": List(&Either(&[Text, Object(&THEN)])) => "Follow-up requests, in order.";
-        "members": Map(&Object(&MEMBERS)) => "Sets whose elements are added and removed by one request each, by attribute name.";
+        "members": Map(&Object(&MEMBERS)) => "Collections whose elements are added, changed and removed by one request each, by attribute name.";
         "data_sources": Either(&[Value::False, Words(&["auto"]), Object(&LOOKUPS)]) => "Its data sources; `false` drops both.";
         "on_destroy": Either(&[Words(&["delete", "forget", "error"]), Object(&RESET)]) => "Destroying deletes the object (the default), only removes it from the state, is refused, or resets attributes.";
         "protect": Flag => "Adds `deletion_protection`, which must be applied as `false` before the object is destroyed or replaced.";
@@ -32,6 +32,8 @@ blocks! {
         "element": Object(&ELEMENT) => "The object is an element of another one and has no operations of its own.";
         "unwrap": Text => "The property path of the object in its responses, or `auto`.";
         "undocumented": Flag => "Its responses have the `unwrap` envelope although the document omits it.";
+        "to": Object(&TRANSFORM) => "Changes the object in the bodies of the create and the update.";
+        "from": Object(&TRANSFORM) => "Changes the object in each response, also for its data sources.";
         "etag": Either(&[Words(&["auto", "never", "required"]), Object(&ETAG)]) => "Whether writes send the object's version. Default: `auto`, where the document declares `If-Match`.";
         "lock": Text => "Writes with the same key run one at a time. Attributes go in braces: `stand/{stand}`.";
         "parameters": TEXTS => "Optional query, header and cookie parameters that become attributes.";

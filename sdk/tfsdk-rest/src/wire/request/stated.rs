@@ -2,13 +2,13 @@
 
 use super::decision::Transition;
 use super::view::View;
-use super::{Others, encode, part};
+use super::{Element, Others, encode, part};
 use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::failure::Failure;
 use crate::value::pointer;
 use crate::wire::keyed;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
+use tfsdk_conventions::placeholder::{self, ElementEdit, OTHERS, SPREAD};
 
 /// The template around the usual body, if it has `"{*}"`.
 pub(super) fn frame(operation: &Operation) -> Option<&'static str> {
@@ -26,6 +26,8 @@ pub(super) struct Values<'a> {
     pub others: Others<'a>,
     /// What `"{*}"` stands for.
     pub rest: Option<&'a Json>,
+    /// What `"{pools.to-add}"` and its like stand for.
+    pub element: Option<&'a Element>,
 }
 
 impl Values<'_> {
@@ -80,7 +82,15 @@ impl Values<'_> {
 
     /// The value of `text`, if it is a placeholder for a part of a collection.
     fn part(&self, text: &str) -> Option<Result<Option<Json>, Failure>> {
-        let (address, steps) = part::split(self.attributes, placeholder::address(text)?)?;
+        let path = placeholder::address(text)?;
+        if let Some(((list, _, member), element)) = ElementEdit::parse(path).zip(self.element) {
+            let list = self
+                .attributes
+                .iter()
+                .find(|attribute| attribute.name == list)?;
+            return Some(element.json(list, member, self.others));
+        }
+        let (address, steps) = part::split(self.attributes, path)?;
         let (attribute, change, _) = named(address, self.attributes, self.step)?;
         Some(part::select(attribute, change.known().wanted, steps))
     }
@@ -102,14 +112,22 @@ impl Values<'_> {
             let mut json = encode::defaulted(attribute, part.known(), view)?;
             json.iter_mut()
                 .for_each(|json| self.others.add_to(json, &place));
-            return Ok(json);
+            return json
+                .map(|json| self.others.converted(json, &place))
+                .transpose();
         }
         Ok(match (edited(&text, attributes), self.rest) {
             // The plan of such a request has only the element that it adds or removes.
-            (Some(set), _) => match encode::member(set, step.of(set.name), View::Whole)? {
-                Some(Json::Array(mut elements)) => elements.pop(),
-                _ => None,
-            },
+            (Some(set), _) => {
+                let json = encode::member(set, step.of(set.name), View::Whole)?;
+                match self
+                    .others
+                    .converted(json.unwrap_or_default(), &pointer::in_request(set))?
+                {
+                    Json::Array(mut elements) => elements.pop(),
+                    other => Some(other).filter(|json| !json.is_null()),
+                }
+            }
             (None, Some(rest)) if text == OTHERS => Some(rest.clone()),
             (None, _) => Some(Json::String(text)),
         })
@@ -145,7 +163,8 @@ fn edited<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> 
 /// For each placeholder of `text` that selects the last of `chain`, a part of it or something around it: how many
 /// attributes of `chain` it names.
 pub(super) fn depths(text: &str, chain: &[&Attribute]) -> impl Iterator<Item = usize> {
-    placeholder::in_template(text).filter_map(move |address| {
+    let addresses = placeholder::in_template(text).filter(|one| ElementEdit::parse(one).is_none());
+    addresses.filter_map(move |address| {
         let mut steps = address.split('.');
         for (depth, attribute) in chain.iter().enumerate() {
             match steps.next() {

@@ -1,6 +1,6 @@
 //! The ways in which one attempt departs from what the plan has decided.
 
-use super::{Decision, Phase, Sides, is_explicit_null};
+use super::{Decision, Element, Phase, Sides, is_explicit_null};
 use crate::declaration::Attribute;
 use crate::value::{at, collection, member, put};
 use std::borrow::Cow;
@@ -97,6 +97,16 @@ impl Decision {
         part
     }
 
+    /// A copy in which the attribute at `address` neither has nor had a value.
+    pub(crate) fn without(&self, address: &str) -> Self {
+        let mut copy = self.clone();
+        for config in copy.aligned.iter_mut().chain([&mut copy.config]) {
+            put(Arc::make_mut(config), address, Value::Null);
+        }
+        copy.adjust(|object| put(object, address, Value::Null));
+        copy
+    }
+
     /// The update that takes `object`, which this write has created, to the plan.
     pub(crate) fn completing(&self, object: Value) -> Self {
         Self {
@@ -124,6 +134,14 @@ impl Decision {
         );
         let mut decision = self.completing(Value::Null);
         decision.plan = Arc::new(plan);
+        decision
+    }
+
+    /// The request for one `element` of a list of objects, which the object `known` has.
+    pub(crate) fn of_object(&self, known: &Value, element: Element) -> Self {
+        let mut decision = self.completing(Value::Null);
+        decision.plan = Arc::new(known.clone());
+        decision.element = Some(Arc::new(element));
         decision
     }
 

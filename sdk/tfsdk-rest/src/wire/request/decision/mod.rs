@@ -6,6 +6,7 @@ mod edits;
 
 pub(crate) use content::{Content, Phase, explicit_null, is_explicit_null, is_sendable};
 
+use super::Element;
 use super::path::argument;
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
@@ -42,6 +43,10 @@ pub(crate) struct Decision {
     ignored: Arc<BTreeSet<String>>,
     /// The pointers of the objects and arrays around changed values that the object lacks.
     pub(super) missing_parents: BTreeSet<String>,
+    /// The addresses of the values that a hook or an expression has kept out of the request.
+    pub(crate) dropped: BTreeSet<String>,
+    /// The object of a list, if the request is for that alone.
+    pub(crate) element: Option<Arc<Element>>,
     sides: Arc<OnceLock<Sides>>,
 }
 
@@ -70,6 +75,8 @@ impl Decision {
             unchanged: content.unchanged.to_vec(),
             ignored: Arc::default(),
             missing_parents: BTreeSet::new(),
+            dropped: BTreeSet::new(),
+            element: None,
             sides: Arc::default(),
         }
     }
@@ -92,6 +99,8 @@ impl Decision {
             ignored: Arc::new(ignored),
             unchanged: content.unchanged.to_vec(),
             missing_parents: BTreeSet::new(),
+            dropped: BTreeSet::new(),
+            element: None,
             sides: Arc::default(),
         }
     }
@@ -132,6 +141,11 @@ impl Decision {
             let wanted = wanted(self.attributes, config, &self.plan);
             Sides { wanted, held }
         })
+    }
+
+    /// The plan with the write-only values.
+    pub(crate) fn wanted(&self) -> &Value {
+        &self.sides().wanted
     }
 
     pub(super) fn root(&self) -> Transition<'_> {
