@@ -4,6 +4,7 @@ mod cases;
 mod companions;
 mod controls;
 mod cost;
+mod elements;
 mod fix;
 pub(crate) mod hazards;
 mod hooks;

@@ -62,7 +62,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
         "needs Rust that only a compiled provider has",
     ),
     (
-        "resource.derived attribute.stable attribute.volatile",
+        "resource.derived attribute.stable",
         "applies to computed values, which no request carries",
     ),
     (
@@ -120,6 +120,7 @@ fn every_key_is_drawn_or_has_a_reason() {
     for seed in 0..2000 {
         let mapping = mapping(&scenario(seed).0);
         note("resource", &mapping["resources"]["widget"], &mut drawn);
+        note("resource", &super::objects::entry(seed), &mut drawn);
     }
     let listed = NOT_DRAWN.iter().flat_map(|one| one.0.split_whitespace());
     let listed = BTreeSet::from_iter(listed.map(str::to_owned));

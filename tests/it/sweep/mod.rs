@@ -4,7 +4,7 @@
 //! which shares no code with the runtime. `run` applies each step, and `judge` compares what the server then stores.
 //! Only the steps in `excuses` may warn, and `coverage` lists the mapping keys that are not drawn.
 //! `pinned` has the combinations that are too rare for a short run, `whole` the draws that others disturb,
-//! and `inferred` the shapes on which mapping version 5 guesses.
+//! `inferred` the shapes on which mapping version 5 guesses, and `objects` the lists whose objects have their own requests.
 //!
 //! `SEED` sets the first seed and `DRAWS` their number. `DRAWS=1` prints the document, the mapping, and each request and
 //! diagnostic; `FAILURES=all` prints a line for each draw that fails. `KEYS=4` draws four or five keys in place of two
@@ -21,6 +21,7 @@ mod judge;
 mod key_lists;
 mod keys;
 mod mapping;
+mod objects;
 pub mod patch;
 mod pinned;
 mod report;

@@ -2,13 +2,13 @@
 //! that cannot affect other objects. Generated strings contain the object's unique *marker*.
 
 use super::generated::{generated, has_strict_format, settings};
-use super::risk::{OTHER_OBJECTS, is_harmless, is_safe};
+use super::risk::{OTHER_OBJECTS, is_harmless, is_safe, takes_any_value};
 use super::validators::{choices, has_form};
 use super::values::may_address;
 use super::{Sampler, TestPlan, arguments, is_in_create_path};
 use crate::body::{self, normalised};
 
-use gen_model::model::{Attribute, Form, Kind, Presence, Returned, Sent};
+use gen_model::model::{Attribute, Fact, Form, Kind, Presence, Returned, Sent};
 use serde_json::{Value as Json, json};
 
 /// The deepest nesting of an argument that is changed.
@@ -216,6 +216,38 @@ pub fn candidates(test_plan: &TestPlan) -> Vec<String> {
 }
 
 impl Sampler<'_> {
+    /// For a list whose objects have an update of their own: the `samples` together, with another value in the first
+    /// element. The samples alone differ in their keys, and would only be added and removed.
+    fn with_changed_element(&self, path: &str, list: &Attribute, samples: &[Json]) -> Option<Json> {
+        let members = list.kind.object()?;
+        let (key, _) = members.iter().find(|(_, one)| one.is(Fact::ElementKey))?;
+        let created = self.sample(path, list)?.get(0)?.clone();
+        let changed = members.iter().find_map(|(name, member)| {
+            let address = format!("{path}.{name}");
+            let class = Class::of(&address, member);
+            let is_plain = matches!(
+                class,
+                Class::Text | Class::Flag | Class::Choice | Class::Number
+            ) && matches!(member.sent, Sent::Always | Sent::OnUpdate)
+                && member.presence != Presence::Computed
+                && member.returned == Returned::Always
+                && name != key
+                && !may_address(name, member)
+                && takes_any_value(self.test_plan, &address, member);
+            let values = is_plain.then(|| generated(self, &address, member, class))?;
+            let mut values = values.into_iter().filter(|value| *value != created[name]);
+            let mut changed = created.clone();
+            changed[name] =
+                values.find(|value| self.check_sample(&address, member, value).is_ok())?;
+            Some(changed)
+        })?;
+        let mut others = samples.iter().filter_map(|sample| sample.get(0));
+        let other = others.find(|one| one[key] != changed[key]);
+        let lists = [json!([changed, other]), json!([changed])];
+        let mut lists = lists.into_iter().skip(usize::from(other.is_none()));
+        lists.find(|one| self.check_sample(path, list, one).is_ok())
+    }
+
     /// Chooses the values to try for an argument; `None` if the overrides have none, and none can safely be made up.
     pub fn probe(&self, path: &str) -> Option<Probe> {
         let attribute = self.test_plan.attribute(path);
@@ -270,6 +302,9 @@ impl Sampler<'_> {
                 self.test_plan.may_choose(path, one)
                     && self.check_sample(path, attribute, one).is_ok()
             }));
+            if let Some(changed) = self.with_changed_element(path, attribute, &values) {
+                values.insert(0, changed);
+            }
             if class == Class::Word {
                 alternatives = settings(path, attribute);
                 alternatives.retain(|value| self.check_sample(path, attribute, value).is_ok());

@@ -141,7 +141,7 @@ pub fn is_safe(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool 
         && takes_any_value(test_plan, path, attribute)
 }
 
-fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
+pub fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> bool {
     let is_given = !body::get(&test_plan.overrides["create"], path).is_null()
         || path.contains('.') && !body::get(&test_plan.overrides["update"], path).is_null();
     let selects_others = test_plan.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
@@ -165,7 +165,8 @@ fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) -> b
         && !test_plan.is_optional_scope(path)
         && !attribute.write_only
         && attribute.deprecated.is_empty()
-        && attribute.sent != Sent::Never
+        && (attribute.sent != Sent::Never
+            || attribute.kind.members().any(|one| one.is(Fact::ElementKey)))
         && !attribute.validators.iter().any(Validator::is_relation)
         && !has_word(path, &RISKY)
         && !(is_risky(path) && may_be_flag(path, attribute) && !ranks_own_children(test_plan, path))

@@ -12,6 +12,7 @@ mod collision;
 mod copies;
 mod create_response;
 mod creation;
+mod elements;
 mod exchange;
 mod existing_objects;
 mod failed_create;

@@ -2,6 +2,7 @@
 //! its *marker* (a unique text in its values), the collection before the create, and its earlier reads.
 
 use super::collision::PossibleKey;
+use super::elements::ElementWrite;
 use super::exchange::Exchange;
 use super::existing_objects::{self, ExistingObjects};
 use super::history::History;
@@ -58,6 +59,9 @@ pub struct Object {
     pub delete: Option<Route>,
     /// Every operation that changes it.
     pub writes: Vec<Route>,
+    /// The operations for single objects of its lists. No cleanup needs them.
+    #[serde(skip)]
+    pub(super) element_writes: Vec<ElementWrite>,
     pub soft_delete: Option<SoftDelete>,
     /// Whether its routes come from `gen-search` instead of the model.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -120,7 +124,11 @@ impl Object {
             .iter()
             .partition(|read| read.among.is_empty() && resource.element.is_none());
         let deletes = resource.on_destroy == OnDestroy::Delete && resource.element.is_none();
-        let follow_ups = operations.then.iter().map(|then| &then.call);
+        let follow_ups = operations
+            .then
+            .iter()
+            .filter(|then| then.edited_object().is_none());
+        let follow_ups = follow_ups.map(|then| &then.call);
         let writes = operations
             .update
             .iter()
@@ -166,6 +174,7 @@ impl Object {
             listed_keys,
             delete: operations.delete.as_ref().filter(|_| deletes).map(route),
             writes: writes.map(route).collect(),
+            element_writes: ElementWrite::all_of(resource),
             soft_delete: resource.soft_delete.clone(),
             is_searched: false,
             as_modelled: None,

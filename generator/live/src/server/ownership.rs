@@ -22,11 +22,28 @@ pub(super) struct Target {
 }
 
 impl Server {
-    /// The run's object that the write changes; `None` if the path has the run's token but is not in the journal.
+    /// The run's object that the write changes; `None` if it is for an element of a list, or if the path has the run's
+    /// token but is not in the journal.
     ///
     /// # Errors
     /// Nothing proves that the run created it.
     pub(super) async fn own_target(&self, request: &HttpRequest) -> Result<Option<Target>, String> {
+        match Box::pin(self.owns_element(request)).await {
+            Some(true) => return Ok(None),
+            // A resource of its own may have created the element.
+            Some(false)
+                if !self
+                    .state()
+                    .objects
+                    .iter()
+                    .any(|one| one.written_by(request).is_some()) =>
+            {
+                return Err(
+                    "nothing proves that the element belongs to an object of this run".to_owned(),
+                );
+            }
+            _ => {}
+        }
         let targets = self.targets(request, true);
         if targets.is_empty() && self.has_token(&request.path) {
             return Ok(None);

@@ -4,7 +4,7 @@
 use super::Repair;
 use super::subject::{Member, Subject, pointer};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Resource, Returned, Validator};
-use crate::naming::fold;
+use crate::naming::{fold, singular};
 use crate::openapi::{Method, Operation};
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
@@ -56,9 +56,11 @@ pub fn repairs(subject: &Subject<'_>, list: &Member<'_>, write: &Operation) -> V
             Value::object([(list.name, Value::object(settings))]),
         )
     };
-    // Without `update`, only `id` says that the elements are objects.
-    let plain = requests.update.map(|_| entry(None));
-    plain.into_iter().chain([entry(Some(id))]).collect()
+    match requests.update {
+        Some(_) => vec![entry(None), entry(Some(id))],
+        // Only `id` may say that the elements are objects.
+        None => vec![entry(Some(id)), entry(None)],
+    }
 }
 
 /// `path` without the names of its parameters.
@@ -118,8 +120,10 @@ fn is_managed(subject: &Subject<'_>, list: &Member<'_>, collection: &str) -> boo
         });
         is_element || writes.any(|one| shape(&one.path).trim_end_matches("/{}") == collection)
     };
+    // Inference also marks a list for a child that is not generated.
+    let facts = [Fact::ChangedByChildren, Fact::ManagedByChildren];
+    let has_children = facts.into_iter().any(|fact| list.attribute.is(fact));
+    let is_child = |name: &str| has_children && name.ends_with(&singular(list.name));
     let mut others = subject.audit.provider.resources.iter();
-    list.attribute.is(Fact::ChangedByChildren)
-        || list.attribute.is(Fact::ManagedByChildren)
-        || others.any(|(name, other)| name != subject.type_name && manages(other))
+    others.any(|(name, other)| name != subject.type_name && (manages(other) || is_child(name)))
 }

@@ -11,6 +11,7 @@ use gen_model::model::{self, Attribute, AttributeMap};
 use gen_model::source::Pointer;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
+use tfsdk_conventions::placeholder::ElementEdit;
 use tfsdk_conventions::{is_listed, status};
 
 /// The record stores these names.
@@ -49,6 +50,8 @@ pub struct Message<'a> {
     pub object: Body,
     /// For a template, the schemas of the whole body, and its placeholders with their JSON pointers.
     template: Option<(Body, Vec<(String, String)>)>,
+    /// The list whose objects have requests of their own, and the schemas of the one object or of each that it has.
+    element: Option<(&'a str, Body)>,
 }
 
 pub struct Bodies<'a> {
@@ -171,9 +174,17 @@ impl<'a> Message<'a> {
             call,
             object: Body::default(),
             template: None,
+            element: None,
         };
         if !role.is_request() {
             message.object = Body::response(api, operation, &call.unwraps);
+            let is_list = |name: &&String| {
+                let mut edits = managed.resource.operations.then.iter();
+                edits.any(|then| then.edited_object().is_some_and(|(list, _)| list == *name))
+            };
+            let list = call.always.first().filter(|_| call.wraps.ends_with("/*"));
+            message.element =
+                (list.filter(is_list)).map(|list| (list.as_str(), message.object.elements(api)));
             return message;
         }
         // A template is the whole body, with its envelope.
@@ -194,6 +205,12 @@ impl<'a> Message<'a> {
             );
             if let Some((_, place)) = places.iter().find(|(name, _)| name == "*") {
                 message.object = whole.at(api, place);
+            }
+            if let Some((list, edit, _)) = call.inputs().find_map(ElementEdit::parse) {
+                let own = places
+                    .iter()
+                    .find(|(name, _)| *name == edit.address(list, ""));
+                message.element = own.map(|(_, place)| (list, whole.at(api, place)));
             }
             message.template = Some((whole, places));
         } else if call.body != model::Body::JsonPatch {
@@ -219,8 +236,17 @@ impl<'a> Message<'a> {
         let Some((first, members)) = chain.split_first().filter(|_| is_carried) else {
             return Body::default();
         };
-        let mut body = placeholder.unwrap_or_else(|| self.step(api, &self.object, first));
-        for (outer, member) in chain.iter().zip(members) {
+        let (mut body, known) = match (&self.element, members.first()) {
+            (Some((list, element)), Some(member)) if *list == name => {
+                (self.step(api, element, member), 1)
+            }
+            (Some((list, _)), None) if *list == name => (self.object.clone(), 0),
+            _ => (
+                placeholder.unwrap_or_else(|| self.step(api, &self.object, first)),
+                0,
+            ),
+        };
+        for (outer, member) in chain.iter().zip(members).skip(known) {
             body = self.step(api, &body.inside(api, &outer.kind), member);
         }
         body
@@ -248,6 +274,18 @@ impl<'a> Message<'a> {
                 .into_iter()
                 .flat_map(|members| members.keys().cloned()),
         );
+        if let Some(((list, element), (_, places))) =
+            self.element.as_ref().zip(self.template.as_ref())
+        {
+            let members = attributes.get(*list).and_then(|list| list.kind.object());
+            names.extend(
+                members
+                    .into_iter()
+                    .flat_map(|all| first_steps(all, |one| Some(sent_place(one)))),
+            );
+            names.extend(places.iter().map(|(_, place)| Pointer::parse(place).last()));
+            return (element, names);
+        }
         if let Some((whole, _)) = &self.template
             && !self.object.exists()
         {

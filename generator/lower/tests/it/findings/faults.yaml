@@ -163,6 +163,35 @@ faults:
     repair: 'rules: [{match: "kiln:zone", replace: true}]'
     properties: {zone: {type: string, description: The zone. It cannot be changed.}}
   - properties: {zone: {type: string, description: It cannot be changed while the kiln is hot.}}
+  - id: update.unused/shelves
+    repair: 'resources: {kiln: {members: {shelves: {key: label, id: id, add: "POST /kilns/{id}/shelves", update: "PATCH /kilns/{id}/shelves/{shelf}", remove: "DELETE /kilns/{id}/shelves/{shelf}"}}}}'
+    properties:
+      shelves: {type: array, items: &shelf {type: object, required: [label], properties: {id: {type: string, readOnly: true}, label: *text, height: {type: integer}}}}
+    patch:
+      paths:
+        /kilns/{id}: {put: null}
+        /kilns/{id}/shelves:
+          parameters: [{name: id, in: path, required: true, schema: *text}]
+          post: &write_shelf {requestBody: {content: {application/json: {schema: *shelf}}}, responses: {"204": {description: Done}}}
+        /kilns/{id}/shelves/{shelf}:
+          parameters: [{name: id, in: path, required: true, schema: *text}, {name: shelf, in: path, required: true, schema: *text}]
+          patch: *write_shelf
+          delete: {responses: {"204": {description: Gone}}}
+  # Another resource manages the shelves.
+  - id: update.unused/shelves
+    mapping: {resources: {kiln: {attributes: {shelves: {read: always}}}}}
+    properties: {shelves: {type: array, items: *shelf}}
+    patch:
+      paths:
+        /kilns/{id}: {put: null}
+        /kilns/{id}/shelves:
+          parameters: [{name: id, in: path, required: true, schema: *text}]
+          post: {requestBody: {content: {application/json: {schema: *shelf}}}, responses: {"201": &one_shelf {description: Done, content: {application/json: {schema: *shelf}}}}}
+        /kilns/{id}/shelves/{shelf}:
+          parameters: [{name: id, in: path, required: true, schema: *text}, {name: shelf, in: path, required: true, schema: *text}]
+          get: {responses: {"200": *one_shelf}}
+          patch: *write_shelf
+          delete: {responses: {"204": {description: Gone}}}
   - id: update.refused
     repair: 'rules: [{match: "kiln:heat", replace: true}]'
     patch:

@@ -95,8 +95,9 @@ impl<'a> FollowUps<'a> {
         for call in [&add].into_iter().chain(&update).chain([&remove]) {
             requests.push(self.bind((call, &add), &names, &mut list, attributes, sink));
         }
+        let requests = requests.into_iter().collect::<Option<_>>()?;
         attributes.insert(name.to_owned(), list.into_attribute());
-        requests.into_iter().collect()
+        Some(requests)
     }
 
     fn element_call(

@@ -14,7 +14,7 @@ use crate::value::pairing::resembles;
 use crate::value::{collection, elements, member, pair, pointer, put};
 use crate::wire::request::{Content, Decision, Phase};
 use crate::wire::response;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::slice::from_ref;
 use tfsdk::Value;
 
@@ -36,6 +36,8 @@ pub(super) struct Session<'a> {
     pub is_processing: bool,
     /// How many elements the server has.
     count: usize,
+    /// The slots whose elements this session has added.
+    added: BTreeSet<usize>,
 }
 
 /// Why an element is not as planned.
@@ -94,6 +96,7 @@ impl RestResource {
             snapshot: None,
             is_processing: false,
             count: 0,
+            added: BTreeSet::new(),
         };
         session.begin(content, situation).await?;
         let outcome = Box::pin(session.run()).await;
@@ -234,6 +237,7 @@ impl<'a> Session<'a> {
         }
         self.slots[slot].stored = Value::Null;
         self.count += 1;
+        self.added.insert(slot);
         self.confirm(slot, accepted).await?;
         let mut missing = list.updated_members(planned, &self.slots[slot].state);
         missing.retain(|one| !member(config, one.name).is_null());
@@ -303,7 +307,11 @@ impl<'a> Session<'a> {
         position.map_or(&Value::Null, |at| &planned[at])
     }
 
+    /// The planned element as the update has decided it. One that was just added has none of the old one's secrets.
     fn decided_of(&self, slot: usize) -> &'a Value {
+        if self.added.contains(&slot) {
+            return self.planned_of(slot);
+        }
         let plan = self.decision.content().plan;
         let decided = elements(member(plan, self.list.attribute.name));
         let position = self.slots[slot].planned;
