@@ -29,6 +29,9 @@ impl Lifecycle<'_> {
             () if attribute.presence == Presence::Required || attribute.is(Fact::Needed) => {
                 Cell::not_applicable("it is required")
             }
+            () if attribute.presence == Presence::OptionalComputed && self.has_members(path) => {
+                Cell::not_applicable("an omitted collection of `members` is only read")
+            }
             () if attribute.sensitive && !self.test_plan.is_reference(path) => {
                 Cell::not_applicable("a secret is not removed")
             }
@@ -47,6 +50,11 @@ impl Lifecycle<'_> {
             }
             () => return self.ruled_out(Step::Remove),
         })
+    }
+
+    fn has_members(&self, path: &str) -> bool {
+        let mut follow_ups = self.test_plan.resource.operations.then.iter();
+        follow_ups.any(|then| then.edited() == Some(path))
     }
 
     fn has_assigned_id(&self) -> bool {

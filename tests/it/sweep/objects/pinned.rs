@@ -65,7 +65,7 @@ async fn a_wrapped_put_has_the_id_beside_all_properties() {
     };
     let mut run = created(draw, &[with(pool("a", 1), "note", "x"), pool("b", 1)]).await;
     let wanted = [
-        r#"PUT /clusters/c1/pools {"pool":{"affinity":"spread","note":"x","size":2},"poolId":"p1"}"#,
+        r#"PUT /clusters/c1/pools {"pool":{"note":"x","size":2,"affinity":"spread"},"poolId":"p1"}"#,
         r#"POST /clusters/c1/pools/remove {"poolId":"p2"}"#,
     ];
     assert_eq!(
@@ -175,4 +175,22 @@ async fn an_element_of_others_is_replaced_only_after_a_plan_has_shown_it() {
     );
     assert_eq!(run.api.take_writes(), [""; 0]);
     assert_eq!(writes(&mut run, &wanted).await.len(), 2);
+}
+
+#[tokio::test]
+async fn the_plan_shows_that_a_removed_argument_replaces_its_element() {
+    let draw = Draw {
+        version: 3,
+        update: Update::None,
+        ..Draw::default()
+    };
+    let started = Run::start(&draw).await;
+    let mut run = started.unwrap_or_else(|fault| panic!("{}", fault.detail));
+    writes(&mut run, &[with(pool("a", 1), "note", "x")]).await;
+    let config = run.config(&json!([pool("a", 1)]));
+    let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
+    let warnings = format!("{:?}", plan.warnings);
+    assert!(warnings.contains("`note` of `pools[0]`"), "{warnings}");
+    run.core.apply_plan(&plan, config).await.unwrap();
+    assert_eq!(run.state()[0]["id"], "p2");
 }

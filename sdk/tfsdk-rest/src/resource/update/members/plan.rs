@@ -2,6 +2,7 @@
 //! is shown as new.
 
 use super::list::List;
+use crate::convergence::removal;
 use crate::declaration::{Attribute, Kind};
 use crate::private_state::Record;
 use crate::resource::RestResource;
@@ -24,8 +25,11 @@ impl RestResource {
             let plan = member(&response.plan, name);
             let is_changed = plan != prior && !elements(config).is_empty();
             if is_changed && !prior.is_null() && response.requires_replace.is_empty() {
+                let (attributes, mut decided) =
+                    (self.declaration.attributes, response.plan.clone());
+                removal::mark(attributes, &record.memory, request.prior, &mut decided);
                 let planned = list.with_replacements(
-                    [config, prior, plan].map(elements),
+                    [config, prior, plan, member(&decided, name)].map(elements),
                     record.memory.is_imported(),
                     &mut response.diagnostics,
                 );
@@ -67,9 +71,10 @@ impl List {
     }
 
     /// The planned list, in which the elements that are removed and added again have lost their computed values.
+    /// `decided` is the plan as the apply sees it, with null for each removed argument.
     fn with_replacements(
         &self,
-        [config, prior, plan]: [&[Value]; 3],
+        [config, prior, plan, decided]: [&[Value]; 4],
         is_imported: bool,
         diagnostics: &mut Diagnostics,
     ) -> Value {
@@ -79,7 +84,7 @@ impl List {
                 continue;
             };
             let (element, config) = (&mut planned[index], configs[index]);
-            let certain = self.fixed_change(element, before, is_imported);
+            let certain = self.fixed_change(&decided[index], before, is_imported);
             let (address, condition) = match (certain, self.unknown_fixed_member(config)) {
                 (Some(address), _) => (address, ""),
                 (None, Some(name)) => (name.to_owned(), " if that value changes"),
