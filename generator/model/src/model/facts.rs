@@ -128,6 +128,8 @@ facts! {
     ReadAs = "mapping.read_as",
     /// The explanation is the [`WireForm`](super::WireForm) in requests.
     SentAs = "mapping.sent_as",
+    /// The explanation has the key of a jq expression, and after a colon its source.
+    Expression = "mapping.expression",
     /// A property cannot have an attribute.
     Dropped = "attribute.dropped",
     /// A property has no attribute because it is noise.
@@ -188,6 +190,8 @@ facts! {
     RequestExample = "page.example",
     /// The explanation quotes an attribute's name, and goes on with the description for its page.
     PageText = "page.text",
+    /// Only the create sends it, and the mapping's `replace: false` lets a later change do nothing.
+    CreateOption = "mapping.create_option",
 }
 
 impl Fact {

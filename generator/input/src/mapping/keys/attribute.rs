@@ -26,9 +26,9 @@ blocks! {
         "default": Any => "Its default value, or `server` for optional and computed. With `null`, full bodies have the property as null while it is unset.";
         "const": Any => "Its only value, sent with every full body.";
         "hide": Flag => "Keeps a `const` out of the Terraform schema.";
-        "sensitive": Flag => "Terraform hides the value. `false` confirms that it is not a secret.";
+        "sensitive": Flag => "Terraform hides the value. Removing it then keeps it on the server, unless `clear` is set. `false` confirms that it is not a secret.";
         "write_only": Flag => "Keeps the value out of plan and state (Terraform 1.11).";
-        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether a change replaces the object.";
+        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether a change replaces the object. With `false`, updates send it, unless it is an option that only the create takes, no read returns and that is no secret: a later change of that does nothing.";
         "stable": Flag => "A computed value survives updates, so plans keep it.";
         "volatile": Flag => "A computed value may change with every update.";
         "read": Words(&["never", "always"]) => "With `never`, responses are ignored and the configured value stays. With `always`, they are read although the document lacks the property.";
@@ -48,6 +48,10 @@ blocks! {
     WIRE: "Where the API has a value, and how it spells it." {
         "at": Text => "The property path.";
         "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "The API's spelling, or its values by Terraform's: `{\"true\": Y, \"false\": N}`. `null` is an omitted property.";
+        "jq": Text => "A jq expression that converts the value; `type` is then Terraform's type. It gets null only if it begins with `. //`.";
+    }
+    TRANSFORM ["jq"]: "A change of the API's JSON." {
+        "jq": Text => "A jq expression with exactly one result, and without access to the environment, files or the clock. `$plan` and `$prior` are the resource's values by attribute name. In a request, `$current` is the object as a fresh read returns it.";
     }
     VALIDATE: "Validators of a value, or of each element. Each replaces the document's validator of the same kind." {
         "min": Number => "The minimum value.";
