@@ -5,6 +5,7 @@ mod claims;
 mod companions;
 mod controls;
 mod cost;
+mod elements;
 mod expressions;
 mod fix;
 pub(crate) mod hazards;

@@ -63,7 +63,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
         "needs Rust that only a compiled provider has",
     ),
     (
-        "resource.derived attribute.stable attribute.volatile",
+        "resource.derived attribute.stable",
         "applies to computed values, which no request carries",
     ),
     (
@@ -121,6 +121,7 @@ fn every_key_is_drawn_or_has_a_reason() {
     for seed in 0..2000 {
         let mapping = mapping(&scenario(seed).0);
         note("resource", &mapping["resources"]["widget"], &mut drawn);
+        note("resource", &super::objects::entry(seed), &mut drawn);
         let converted = expressions::Draw::new(&mut Dice(seed)).resource();
         note("resource", &converted, &mut drawn);
     }
