@@ -9,6 +9,7 @@ pub mod draft;
 mod examples;
 pub mod lifecycle;
 pub mod mock_moves;
+mod mock_resources;
 mod mock_steps;
 mod mock_waivers;
 mod provider_schema;

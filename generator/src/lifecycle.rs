@@ -1,5 +1,7 @@
 //! Runs a model's lifecycle tests against the mock API for `gen test`, without compiling it.
 
+mod statements;
+
 use crate::model::Provider;
 use crate::{declared, view};
 use openapi_mock::Document;
@@ -8,7 +10,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::time::Duration;
-use tfsdk_acceptance::{Cases, Checks, Outcome, Report, Target, Test};
+use tfsdk_acceptance::{Cases, Checks, Outcome, Report, Step, Target, Test, Verdict};
 
 /// The pause between two polls, in milliseconds.
 const POLL: u64 = 10;
@@ -71,6 +73,19 @@ impl Tests<'_> {
         in_parallel(names, test, finished)
     }
 
+    /// Whether the create of one resource passes.
+    pub fn creates(self, model: &Provider, name: &str) -> bool {
+        let mut cases = self.cases.clone();
+        cases.resources.retain(|own, _| own == name);
+        let tests = Tests {
+            cases: &cases,
+            attribute_depth: 0,
+            ..self
+        };
+        let mut reports = tests.run(model, |_| {}).into_values();
+        reports.any(|report| report.outcome.steps.get(&Step::Create) == Some(&Verdict::Passed))
+    }
+
     /// The test of one resource, and those of its attributes.
     fn of_resource(self, name: &str, model: &Provider) -> Vec<(String, Report)> {
         let resource = &model.resources[name];
@@ -85,10 +100,20 @@ impl Tests<'_> {
             let test = Test::new(&cases, checks, name, self.limit).extended(&extensions);
             test.on_mock(self.document, target)
         };
-        let report = run(self.cases, self.checks);
+        let alone = |case| Cases {
+            provider: self.cases.provider.clone(),
+            resources: [(name.to_owned(), case)].into(),
+        };
+        let mut report = run(self.cases, self.checks);
         let mut reports = Vec::new();
         if report.outcome.skipped.is_none() && report.failure().is_none() {
             let base = &self.cases.resources[name];
+            statements::test(&mut report, resource, base, |case| {
+                let (cases, checks) = (alone(case), Checks::default());
+                let cases = without_unsent_credentials(&cases, model);
+                let test = Test::new(&cases, &checks, name, self.limit).extended(&extensions);
+                test.as_stated(self.document, target)
+            });
             for (path, case) in view::attribute_cases(resource, base, self.attribute_depth) {
                 let root = path.split('.').next().unwrap_or_default();
                 let is_guessed = case.create.get(root).is_some_and(has_placeholder);
@@ -98,11 +123,7 @@ impl Tests<'_> {
                     own.remove = view::removal(resource, is_added);
                     checks.resources.insert(name.to_owned(), own);
                 }
-                let cases = Cases {
-                    provider: self.cases.provider.clone(),
-                    resources: [(name.to_owned(), case)].into(),
-                };
-                let mut report = run(&cases, &checks);
+                let mut report = run(&alone(case), &checks);
                 if is_guessed && !report.lacks.is_empty() {
                     report =
                         Report::skipped("it is JSON, and the empty object is not valid for it");

@@ -20,17 +20,18 @@ pub fn add(mut document: Value, model: &Provider) -> Value {
 }
 
 /// The same for the text of `tests/openapi.json`.
-pub fn add_to_text(mut document: String, model: &Provider) -> String {
-    for (key, by_operation) in extensions(model) {
-        let lines = by_operation
-            .iter()
-            .map(|(call, value)| crate::source::visible_json(&format!("{}:{value}", json!(call))));
-        let lines = lines.collect::<Vec<_>>().join(",\n");
-        if let Some(open) = document.strip_suffix("\n}\n") {
-            document = format!("{open},\n\"{key}\":{{{lines}}}\n}}\n");
-        }
+pub fn add_to_text(document: String, model: &Provider) -> String {
+    extensions(model).fold(document, |text, (key, all)| append(text, key, &all))
+}
+
+/// Adds the extension `key` to that text, with a line for each of its `members`, unless it has none.
+pub(crate) fn append(document: String, key: &str, members: &Map<String, Value>) -> String {
+    let line = |(name, value)| crate::source::visible_json(&format!("{}:{value}", json!(name)));
+    let lines = Vec::from_iter(members.iter().map(line)).join(",\n");
+    match document.strip_suffix("\n}\n") {
+        Some(open) if !members.is_empty() => format!("{open},\n\"{key}\":{{{lines}}}\n}}\n"),
+        _ => document,
     }
-    document
 }
 
 fn extensions(model: &Provider) -> impl Iterator<Item = (&'static str, Map<String, Value>)> {
@@ -68,7 +69,7 @@ fn of_parameters(resource: &Resource) -> Vec<Value> {
     moves.collect()
 }
 
-/// Which of the documented states mean that the object is ready. Those of the mapping need a live test.
+/// Which of the documented states mean that the object is ready. Those of the mapping are in `mock_resources`.
 fn of_waits(resource: &Resource) -> Vec<Value> {
     let mut reasons = resource.reasons.iter();
     if reasons.any(|one| one.is_about(Topic::WAIT) && one.is_mapped()) {

@@ -13,6 +13,7 @@ mod convergence;
 mod diagnostics;
 mod evolve;
 mod examples;
+mod exercises;
 mod extending;
 mod golden;
 mod hostile_crate;

@@ -4,6 +4,7 @@ use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, report};
 use crate::diagnostic::Sink;
 use crate::files::Problem;
+use crate::mock_resources::Descriptions;
 use openapi_mock::{Document, Exchange, Faults, Mock, Options};
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -96,7 +97,8 @@ fn load(input: &InputArguments) -> Option<(Value, String)> {
     let document = loaded.ok().map(|(api, mapping)| {
         // A document that gives no provider can still be mocked.
         let (model, _) = crate::lower::lower(&api, &mapping, "api", &mut Sink::default());
-        let mut bundle = crate::mock_moves::add(crate::openapi::bundle(&api), &model);
+        let bundle = crate::mock_moves::add(crate::openapi::bundle(&api), &model);
+        let mut bundle = Descriptions::of(&mapping, &model).add(bundle);
         // A mapping that reads a header implies that the API sends more than its document says.
         let reads_header = inputs
             .mapping

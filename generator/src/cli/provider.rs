@@ -11,6 +11,7 @@ use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
 use crate::diagnostic::Sink;
 use crate::evolve::{Change, Lock, changelog};
 use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing};
+use crate::mock_resources::Descriptions;
 use crate::model::Provider;
 use crate::openapi::test_document;
 use crate::render::{PageSizes, paths_of_model, render};
@@ -43,7 +44,7 @@ fn generate_once(
     changelog: &mut Changelog,
     read: &mut Vec<PathBuf>,
 ) -> u8 {
-    let mut document = None;
+    let (mut document, mut described) = (None, Descriptions::default());
     let mut findings = gen_lower::findings::Tally::default();
     let mut reviews = Reviews::open(
         &arguments.input,
@@ -64,6 +65,7 @@ fn generate_once(
             &mut |api, mapping, model| {
                 findings = gen_lower::findings::tally(api, mapping, model);
                 reviews.compare(api, model);
+                described = Descriptions::of(mapping, model);
             },
         ),
     };
@@ -101,7 +103,8 @@ fn generate_once(
         super::beside::relative_to(&mut model, &folder);
     }
     read.push(folder.join(files::HANDWRITTEN));
-    document = document.map(|text| crate::mock_moves::add_to_text(text, &model));
+    document =
+        document.map(|text| described.add_to_text(crate::mock_moves::add_to_text(text, &model)));
     if let (Some(path), true) = (&arguments.model, model.tests) {
         document = regenerate::test_document(path, &folder);
     }

@@ -16,6 +16,7 @@ use super::{DONE, WRONG, findings, input, report, yaml_file};
 use crate::diagnostic::nearest;
 use crate::files::Problem;
 use crate::lifecycle::Tests;
+use crate::mock_resources::Descriptions;
 use crate::report::{Analysis, one_line};
 use crate::{openapi, source, view};
 use gen_lower::findings::{Entry, Findings};
@@ -145,6 +146,7 @@ pub fn run(arguments: &Arguments) -> u8 {
         reports.retain(|name, _| !unrun.contains(&name.as_str()));
         report::out(&text::table(&reports, &questions));
         report::out(&text::unverified(&never_read));
+        report::out(&text::statements(&reports));
         report::out(&text::details(&reports, &causes, input.verbose));
         report::out(&findings::section(&findings.entries(), input.verbose));
         report::out(&examples.text());
@@ -177,7 +179,8 @@ fn test(
     hooks::compile(&analysis.model, cases.resources.keys())?;
     let checks = view::checks(&analysis.model, &cases);
     let checks = overridden(arguments, checks, Checks::overridden)?;
-    let mut bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
+    let bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
+    let mut bundle = Descriptions::of(&analysis.mapping, &analysis.model).add(bundle);
     // Recorded failures are those of the crate's tests, whose mock is lenient.
     bundle[openapi_mock::STRICT] = (!arguments.record).into();
     let contradictions = contradictions::of(analysis);
@@ -214,14 +217,16 @@ fn test(
     bar.set_message("findings");
     let findings = Findings::of_some(analysis, &|name| reports.contains_key(name));
     if !arguments.record {
-        contradictions::skip_explained(&mut reports, &contradictions);
-        stricter::repeat_refused(&mut reports, arguments, analysis, tests)?;
+        let explained = contradictions::explained(&reports, &contradictions);
+        stricter::repeat_refused(&mut reports, &explained, arguments, analysis, tests)?;
+        contradictions::skip(&mut reports, explained, &contradictions);
         guesses::skip_disputed(
             &mut reports,
             &findings.audited_by_resource(),
             analysis,
             tests,
         )?;
+        reports.values_mut().for_each(show_further_failure);
     }
     bar.finish_and_clear();
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
@@ -229,6 +234,15 @@ fn test(
         record(&reports, &unrun, &folder.join(KNOWN_FAILURES))?;
     }
     Ok((reports, examples?, findings))
+}
+
+/// Where a test fails on both mocks, the one that guesses may only have misread the operations.
+fn show_further_failure(report: &mut Report) {
+    if let Some(followed) = report.as_stated.take()
+        && followed.verdicts().count() > report.verdicts().count()
+    {
+        *report = *followed;
+    }
 }
 
 fn needing_crate<'a>(reports: &Reports, analysis: &'a Analysis) -> Vec<&'a str> {

@@ -27,6 +27,10 @@ impl Example {
         self.path.rsplit('/').nth(1).unwrap_or_default()
     }
 
+    pub fn mentions(&self, type_name: &str) -> bool {
+        self.text.contains(&format!("\"{type_name}\""))
+    }
+
     pub fn is_of_resource(&self) -> bool {
         self.path.ends_with("/resource.tf")
     }

@@ -85,7 +85,7 @@ pub(crate) fn form(schema: &Schema, fields: Vec<(String, String)>) -> Value {
     body
 }
 
-fn append(slot: &mut Value, text: &str) {
+pub(crate) fn append(slot: &mut Value, text: &str) {
     match slot {
         Value::Null => *slot = json!(text),
         Value::Array(all) => all.push(json!(text)),

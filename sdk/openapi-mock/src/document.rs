@@ -1,18 +1,24 @@
 //! Indexes the OpenAPI document by route for the mock, and finds related routes, such as the item of a collection. A
 //! route's *shape* is its path without parameter names: `/pets/{}`.
 
+use crate::description::{self, Resource};
 use crate::locate::Wanted;
 use crate::route::{Route, Verb, split};
 use crate::routes::Routes;
 use crate::schema::{ELEMENT, Schema, members};
+use crate::statement::{self, Statement};
 use crate::validate::Validators;
 use crate::{Error, envelope, words};
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 /// A bundled OpenAPI 3 document: only schemas are referenced, and only locally. Cheap to clone.
 #[derive(Clone)]
-pub struct Document(pub(crate) Arc<Index>);
+pub struct Document(pub(crate) Arc<Index>, Followed);
+
+/// The types whose description the mock follows; `None` for all.
+type Followed = Option<Arc<[String]>>;
 
 impl Document {
     /// Indexes the routes. Validators are compiled when a request first needs them.
@@ -30,19 +36,52 @@ impl Document {
                 }),
             );
         }
-        Ok(Self(Arc::new(Index {
+        // A description that this version cannot read leaves the mock to the document.
+        let described = root.get_mut(description::KEY).map(Value::take);
+        let described = described.and_then(|all| serde_json::from_value(all).ok());
+        let index = Index {
             root,
+            described: described.unwrap_or_default(),
             routes: Routes::new(routes),
             has_preconditions: OnceLock::new(),
             polled: OnceLock::new(),
             validators: Validators::default(),
-        })))
+        };
+        Ok(Self(Arc::new(index), None))
+    }
+
+    /// What the mapping states about a resource type, if `gen` has added that to the document.
+    pub fn statements(&self, type_name: &str) -> Vec<Statement> {
+        let resource = self
+            .0
+            .described
+            .get(type_name)
+            .filter(|_| self.follows(type_name));
+        resource.map_or_else(Vec::new, |resource| statement::of(&self.0, resource))
+    }
+
+    /// The document for a mock that follows the mapping only for these resource types, and not for all.
+    #[must_use]
+    pub fn following(&self, type_names: &[&str]) -> Self {
+        let names = type_names.iter().map(|name| (*name).to_owned());
+        Self(self.0.clone(), Some(names.collect()))
+    }
+
+    fn follows(&self, type_name: &str) -> bool {
+        let is_listed = |names: &Arc<[String]>| names.iter().any(|name| name == type_name);
+        self.1.as_ref().is_none_or(is_listed)
+    }
+
+    pub(crate) fn followed(&self) -> impl Iterator<Item = &Resource> {
+        let all = self.0.described.iter();
+        all.filter_map(|(name, resource)| self.follows(name).then_some(resource))
     }
 }
 
 pub(crate) struct Index {
     pub root: Value,
     pub routes: Routes,
+    described: BTreeMap<String, Resource>,
     has_preconditions: OnceLock<bool>,
     /// The positions of the routes that read operation objects.
     polled: OnceLock<Vec<usize>>,
@@ -70,6 +109,27 @@ impl Index {
         self.routes
             .with_shape(shape)
             .find(|route| route.verb == verb)
+    }
+
+    /// The route of an operation such as `GET /pets/{name}`, whose parameters may have other names, or be constants.
+    pub fn operation(&self, name: &str) -> Option<&Route> {
+        let (method, template) = name.split_once(' ')?;
+        let path = template.split(['?', '#']).next()?;
+        Some(self.routes.find(method, path).ok()?.0)
+    }
+
+    /// Under `x-mock-strict`, a response has only the headers that the document gives it.
+    pub fn may_send(&self, route: &Route, header: &str, created: bool) -> bool {
+        let mut documented = members(&route.success(created).1["headers"]);
+        self.root[crate::STRICT] != true
+            || documented.any(|(own, _)| own.eq_ignore_ascii_case(header))
+    }
+
+    /// A pointer into a whole response as one into its documented body.
+    pub fn inside_envelope<'p>(&self, pointer: &'p str) -> &'p str {
+        let rest = pointer.strip_prefix(self.undocumented_envelope());
+        rest.filter(|rest| rest.is_empty() || rest.starts_with('/'))
+            .unwrap_or(pointer)
     }
 
     /// Whether `value` is valid for the schema `node`.

@@ -2,6 +2,7 @@
 
 use crate::codec;
 use crate::request::Request;
+use crate::respond::{self, Reply};
 use crate::sample::Sampler;
 use crate::schema::{elements, members};
 use crate::store::Entry;
@@ -36,6 +37,29 @@ pub fn of(request: &Request, entry: &Entry) -> String {
     ];
     let mut candidates = conventional.into_iter().chain(sampled);
     candidates.find(is_valid).unwrap_or(usual)
+}
+
+/// Adds the object's tag to a response, if the document has one.
+pub fn add(request: &Request, entry: &Entry, created: bool, reply: Reply) -> Reply {
+    match request.may_send_header("etag", created) || request.document.has_preconditions() {
+        true => reply.with("etag", of(request, entry)),
+        false => reply,
+    }
+}
+
+/// Whether a read has the object's current tag.
+pub fn is_unchanged(request: &Request, entry: &Entry) -> bool {
+    let known = request.header("if-none-match");
+    known.is_some_and(|tag| tag == of(request, entry)) && entry.pending.is_none()
+}
+
+/// The response to a write whose precondition does not hold for the stored object.
+pub fn refusal(request: &Request, entry: Option<&Entry>) -> Option<Reply> {
+    let etag = of(request, entry?);
+    let differs = |wanted: &str| wanted != "*" && !wanted.contains(etag.trim_matches('"'));
+    let fails = request.header("if-match").is_some_and(differs)
+        || request.header("if-none-match") == Some("*");
+    fails.then(|| respond::error(request, 412, "the precondition failed"))
 }
 
 /// The schemas of the tag in the operations on the same kind of object.

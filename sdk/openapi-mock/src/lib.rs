@@ -2,10 +2,13 @@
 //!
 //! It shares no code with the generator, so it can catch the generator's mistakes. A request is matched
 //! to a `route`, decoded by [`codec`], checked by `validate`, applied to the `store` by `read` or
-//! `write`, and shaped by `respond`. `docs/reference/mock.md` describes the behaviour.
+//! `write`, and shaped by `respond`. `stated` serves the resources that a mapping corrects.
+//! `docs/reference/mock.md` describes the behaviour.
 
 pub mod codec;
 mod complete;
+#[doc(hidden)]
+pub mod description;
 mod document;
 mod envelope;
 mod etag;
@@ -15,6 +18,7 @@ mod locate;
 mod moves;
 mod page;
 pub mod patch;
+mod pointer;
 mod read;
 mod receipt;
 mod request;
@@ -24,6 +28,8 @@ mod routes;
 mod sample;
 mod schema;
 mod server;
+mod stated;
+mod statement;
 mod store;
 mod task;
 mod unsent;
@@ -35,6 +41,7 @@ mod write;
 pub use document::Document;
 pub use faults::Faults;
 pub use server::{Exchange, Mock, Options};
+pub use statement::Statement;
 pub use validate::Lack;
 
 /// Why a mock cannot start.

@@ -17,7 +17,15 @@ const CONTAINERS: &str =
     "meta metadata links pages pagination paging resultinfo pageinfo cursors responsemetadata";
 const DEFAULT_SIZE: usize = 100;
 
-pub fn is_parameter(name: &str) -> bool {
+/// Keeps the entries that have the value of each query parameter that is named like a field, and not `is_exempt`.
+pub fn filter(request: &Request, entries: &mut Vec<Entry>, is_exempt: impl Fn(&str) -> bool) {
+    let filters = request.query.iter();
+    for (name, wanted) in filters.filter(|(name, _)| !is_parameter(name) && !is_exempt(name)) {
+        entries.retain(|entry| codec::text(&entry.value[name]).is_none_or(|own| own == *wanted));
+    }
+}
+
+fn is_parameter(name: &str) -> bool {
     [SIZE, NUMBER, OFFSET, CURSOR]
         .iter()
         .any(|words| among(name, words))

@@ -4,7 +4,7 @@ use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Verb, split};
 use crate::store::{Entry, Store};
-use crate::{codec, complete, etag, page, write};
+use crate::{complete, etag, page, write};
 use serde_json::json;
 
 pub fn read(request: &Request, store: &mut Store) -> Reply {
@@ -34,24 +34,13 @@ pub fn read(request: &Request, store: &mut Store) -> Reply {
             .iter()
             .filter_map(|key| store.read(key))
             .collect();
-        let filters = request
-            .query
-            .iter()
-            .filter(|(name, _)| !page::is_parameter(name));
-        for (name, wanted) in filters {
-            entries.retain(|entry| {
-                codec::text(&entry.value[name]).is_none_or(|value| value == *wanted)
-            });
-        }
+        page::filter(request, &mut entries, |_| false);
         return page::list(request, &schema, &list, &entries);
     }
     let key = store.find(request).unwrap_or_else(|| path.clone());
     let object = document.payload(route);
     if let Some(entry) = store.read(&key) {
-        return match (request.header("if-none-match"))
-            .is_some_and(|tag| tag == etag::of(request, &entry))
-            && entry.pending.is_none()
-        {
+        return match etag::is_unchanged(request, &entry) {
             true => Reply::new(304, None),
             false => respond::object(request, &entry, &object, false),
         };

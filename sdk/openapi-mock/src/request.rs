@@ -31,24 +31,8 @@ impl<'a> Request<'a> {
         head: &'a Parts,
         options: &crate::Options,
     ) -> Result<Self, u16> {
-        let path = options.relative(head);
-        let matches: Vec<_> = document
-            .routes
-            .for_path(path)
-            .filter_map(|route| Some((route, route.capture(path)?)))
-            .collect();
-        let status: u16 = if matches.is_empty() { 404 } else { 405 };
-        let (route, arguments) = matches
-            .into_iter()
-            .rev()
-            .filter(|(route, _)| route.method == head.method.as_str())
-            .max_by_key(|(route, _)| {
-                (
-                    route.specificity(),
-                    route.template.ends_with('/') == path.ends_with('/'),
-                )
-            })
-            .ok_or(status)?;
+        let (route, arguments) =
+            (document.routes).find(head.method.as_str(), options.relative(head))?;
         let query = codec::pairs(head.uri.query().unwrap_or_default());
         Ok(Self {
             document,
@@ -68,11 +52,13 @@ impl<'a> Request<'a> {
         self.head.headers.get(name)?.to_str().ok()
     }
 
-    /// Under `x-mock-strict`, a response has only the headers that the document gives it.
+    /// The path as it was sent, without the base path.
+    pub fn relative_path(&self) -> &'a str {
+        crate::server::without_base(self.head.uri.path(), self.base_path)
+    }
+
     pub fn may_send_header(&self, name: &str, created: bool) -> bool {
-        let mut documented = crate::schema::members(&self.route.success(created).1["headers"]);
-        self.document.root[crate::STRICT] != true
-            || documented.any(|(own, _)| own.eq_ignore_ascii_case(name))
+        self.document.may_send(self.route, name, created)
     }
 
     pub fn url(&self, path: &str) -> String {

@@ -7,7 +7,7 @@ use crate::request::Request;
 use crate::sample::{self, Sampler};
 use crate::schema::{ELEMENT, Schema, members};
 use crate::store::Entry;
-use crate::{codec, envelope, etag, words};
+use crate::{codec, envelope, etag, pointer, words};
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
 use serde_json::{Value, json};
 
@@ -50,12 +50,7 @@ impl Reply {
 }
 
 pub fn error(request: &Request, status: u16, message: &str) -> Reply {
-    let responses = &request.route.operation["responses"];
-    let described = responses
-        .get(status.to_string())
-        .or(responses.get("4XX"))
-        .unwrap_or(&responses["default"]);
-    let schema = request.document.body(described);
+    let schema = request.document.body(request.route.response(status));
     let field = ["message", "detail", "error"]
         .into_iter()
         .find(|name| schema.property(name).kind() == "string");
@@ -86,33 +81,35 @@ pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) 
                 .or_else(|| Some(vec![envelope::batch(&schema, object)?]))
                 .or_else(|| envelope::page_of(&schema, object, request.route.noun()))
                 .unwrap_or_else(|| place(request, &schema, entry, object));
-            let inner = schema.at(&path);
-            let mut payload = view(&inner, entry, &request.faults);
-            let tag = inner
-                .names()
-                .into_iter()
-                .find(|name| words::among(name, "etag"));
-            if let (Some(name), Some(fields)) = (tag, payload.as_object_mut())
-                && inner.property(name).kind() == "string"
-                && request.document.has_preconditions()
-            {
-                fields.insert(name.to_owned(), json!(etag::of(request, entry)));
-            }
-            let mut body = wrap(&schema, &path, payload);
-            if !path.is_empty()
-                && body.is_object()
-                && schema.has("id")
-                && let Some(id) = &entry.id
-            {
-                body["id"] = codec::typed(&schema.property("id"), json!(id));
-            }
-            success(request, status, body)
+            success(request, status, body(request, entry, &schema, &path))
         }
     };
-    match request.may_send_header("etag", created) || request.document.has_preconditions() {
-        true => reply.with("etag", etag::of(request, entry)),
-        false => reply,
+    etag::add(request, entry, created, reply)
+}
+
+/// A response of `schema` that has the object at `path`.
+pub fn body(request: &Request, entry: &Entry, schema: &Schema, path: &[&str]) -> Value {
+    let inner = schema.at(path);
+    let mut payload = view(&inner, entry, &request.faults);
+    let tag = inner
+        .names()
+        .into_iter()
+        .find(|name| words::among(name, "etag"));
+    if let (Some(name), Some(fields)) = (tag, payload.as_object_mut())
+        && inner.property(name).kind() == "string"
+        && request.document.has_preconditions()
+    {
+        fields.insert(name.to_owned(), json!(etag::of(request, entry)));
     }
+    let mut body = wrap(schema, path, payload);
+    if !path.is_empty()
+        && body.is_object()
+        && schema.has("id")
+        && let Some(id) = &entry.id
+    {
+        body["id"] = codec::typed(&schema.property("id"), json!(id));
+    }
+    body
 }
 
 /// The steps to the object in a response.
@@ -190,6 +187,11 @@ pub fn view(schema: &Schema, entry: &Entry, faults: &Faults) -> Value {
     {
         if let Some(invented) = value.get_mut(name) {
             *invented = Value::Null;
+        }
+    }
+    for at in &entry.absent {
+        if pointer::get_set(&visible, at).is_none() {
+            pointer::remove(&mut value, at);
         }
     }
     if faults.extra_fields && value.is_object() {

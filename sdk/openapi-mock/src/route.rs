@@ -85,6 +85,12 @@ impl Route {
         })
     }
 
+    /// A route without schemas, for a name such as `POST /pets`.
+    pub fn of_name(name: &str) -> Option<Self> {
+        let (method, template) = name.split_once(' ')?;
+        Self::new(&method.to_lowercase(), template, Value::Null)
+    }
+
     /// `POST /pets`
     pub fn name(&self) -> String {
         format!("{} {}", self.method, self.template)
@@ -159,6 +165,14 @@ impl Route {
 
     pub fn may_create(&self) -> bool {
         self.operation["responses"]["201"].is_object()
+    }
+
+    /// The description of the response with this status.
+    pub fn response(&self, status: u16) -> &Value {
+        let responses = &self.operation["responses"];
+        let exact = responses.get(status.to_string());
+        let described = exact.or(responses.get(format!("{}XX", status / 100)));
+        described.unwrap_or(&responses["default"])
     }
 
     /// The status and description of the successful response.

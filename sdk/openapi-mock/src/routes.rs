@@ -57,8 +57,27 @@ impl Routes {
         self.select(&self.by_stem, stems.iter().copied())
     }
 
+    /// The most specific route for a request, and the still encoded values of its parameters. The error is the status
+    /// of the response.
+    pub fn find(&self, method: &str, path: &str) -> Result<(&Route, Vec<String>), u16> {
+        let routes = self.for_path(path);
+        let matches = Vec::from_iter(routes.filter_map(|one| Some((one, one.capture(path)?))));
+        let status: u16 = if matches.is_empty() { 404 } else { 405 };
+        matches
+            .into_iter()
+            .rev()
+            .filter(|(route, _)| route.method == method)
+            .max_by_key(|(route, _)| {
+                (
+                    route.specificity(),
+                    route.template.ends_with('/') == path.ends_with('/'),
+                )
+            })
+            .ok_or(status)
+    }
+
     /// The routes that begin like `path`, up to their first parameter.
-    pub fn for_path(&self, path: &str) -> IntoIter<&Route> {
+    fn for_path(&self, path: &str) -> IntoIter<&Route> {
         let prefixes = (0..=path.len()).filter_map(|end| path.get(..end));
         self.select(&self.by_prefix, prefixes)
     }

@@ -115,6 +115,26 @@ impl<'a> Schema<'a> {
         scores.sum()
     }
 
+    /// A schema that allows anything.
+    pub fn unknown(&self) -> Self {
+        Self::new(self.root, Vec::new())
+    }
+
+    /// Whether some branch has the type of `scalar`, and no `enum` that lacks it.
+    pub fn allows_scalar(&self, scalar: &Value) -> bool {
+        let lists = |schema: &Self| schema.values().is_empty() || schema.values().contains(scalar);
+        let mut branches = self.possible.iter().flat_map(|part| branches(part));
+        let allows = |branch| Self::new(self.root, vec![branch]).lists_or_types(scalar);
+        self.admits(scalar) && (lists(self) || branches.any(allows))
+    }
+
+    fn lists_or_types(&self, scalar: &Value) -> bool {
+        match self.values() {
+            [] => !self.kind().is_empty() && self.admits(scalar),
+            values => values.contains(scalar),
+        }
+    }
+
     pub fn exists(&self) -> bool {
         !self.parts.is_empty()
     }
@@ -261,7 +281,7 @@ impl<'a> Schema<'a> {
     pub fn at(&self, path: &[&str]) -> Self {
         path.iter().fold(self.clone(), |schema, name| match *name {
             ELEMENT => schema.items(),
-            _ => schema.property(name),
+            _ => schema.member(name),
         })
     }
 

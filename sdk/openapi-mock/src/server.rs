@@ -4,9 +4,9 @@ use crate::faults::{self, Faults};
 use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Verb, split};
-use crate::store::{Entry, Store};
+use crate::store::{self, Entry, Store};
 use crate::validate::Lack;
-use crate::{Document, Error, codec, read, write};
+use crate::{Document, Error, codec, keyed, read, stated, write};
 use axum::body::Bytes;
 use axum::extract::{DefaultBodyLimit, State};
 use axum::http::{StatusCode, request::Parts};
@@ -277,8 +277,13 @@ impl Server {
                 ),
             );
         }
+        let path = self.options.relative(head);
+        let mut tasks = self.store.finished_tasks.iter();
+        let task = tasks.find(|(own, _)| head.method == "GET" && store::same(own, path));
+        let task = task.map(|(_, body)| Reply::new(200, Some(body.clone())));
         let mut request = match Request::new(&self.document.0, head, &self.options) {
             Ok(request) => request,
+            Err(_) if let Some(reply) = task => return reply,
             Err(status) => {
                 violations.push("the document has no such operation".to_owned());
                 return Reply::message(status, &violations[0]);
@@ -298,7 +303,10 @@ impl Server {
             };
             return respond::error(&request, status, &violations.join("; "));
         }
-        if let Some(reply) = crate::keyed::reply(&request, &mut self.store) {
+        let reply = task
+            .or_else(|| stated::reply(&request, self.document.followed(), &mut self.store))
+            .or_else(|| keyed::reply(&request, &mut self.store));
+        if let Some(reply) = reply {
             return reply;
         }
         match request.route.verb {

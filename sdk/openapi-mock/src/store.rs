@@ -25,6 +25,12 @@ pub struct Entry {
     pub references: Vec<String>,
     /// See [`crate::moves`].
     pub moves: Vec<Value>,
+    /// The create in the [`crate::description`] that it follows, if any.
+    pub described_by: String,
+    /// The values of that description that no response has, such as the id of a parent.
+    pub unreturned: BTreeMap<String, Value>,
+    /// The pointers at which responses have only what a client has set.
+    pub absent: Vec<String>,
 }
 
 impl Entry {
@@ -43,6 +49,8 @@ impl Entry {
 pub struct Store {
     pub objects: BTreeMap<String, Entry>,
     pub operations: BTreeMap<String, Entry>,
+    /// The responses to the polls of a [`crate::description::Task`], by path.
+    pub finished_tasks: BTreeMap<String, Value>,
     pub deleted: BTreeSet<String>,
     /// The entry at a path before the last write, and how many reads still see it.
     pub stale: BTreeMap<String, (Option<Entry>, u64)>,

@@ -27,9 +27,7 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
     let (document, is_new) = (request.document, written.is_new);
     let (status, response) = request.route.success(is_new);
     let (body, returned) = (document.body(response), document.payload(request.route));
-    let header = members(&response["headers"])
-        .map(|(name, _)| name.as_str())
-        .find(|name| fold(name).contains("operation"));
+    let header = operation_header(response);
     let polls = || document.polled();
     let with_object = || respond::object(request, written.entry, written.schema, is_new);
     let may_locate = request.may_send_header("location", is_new);
@@ -58,6 +56,18 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
         Some(name) => reply.with(name, request.url(&task.path)),
         None => reply,
     }
+}
+
+/// Whether [`finish`] responds with an operation object, or with its URL in a header.
+pub fn is_returned(request: &Request, written: &Written) -> bool {
+    let has_header = operation_header(request.route.success(written.is_new).1).is_some();
+    let mut polls = request.document.polled();
+    polls.any(|poll| has_header || returns_task(request, poll, written))
+}
+
+fn operation_header(response: &Value) -> Option<&str> {
+    let mut names = members(&response["headers"]).map(|(name, _)| name.as_str());
+    names.find(|name| fold(name).contains("operation"))
 }
 
 /// Whether the write's response is the task that the route `poll` returns, or has its id.

@@ -54,17 +54,8 @@ pub fn write(request: &Request, store: &mut Store) -> Reply {
             )
         });
     }
-    let etag = key
-        .as_ref()
-        .map(|key| etag::of(request, &store.objects[key]));
-    let differs = |wanted: &str| {
-        etag.as_ref()
-            .is_some_and(|etag| wanted != "*" && !wanted.contains(etag.trim_matches('"')))
-    };
-    if request.header("if-match").is_some_and(differs)
-        || etag.is_some() && request.header("if-none-match") == Some("*")
-    {
-        return respond::error(request, 412, "the precondition failed");
+    if let Some(refusal) = etag::refusal(request, key.as_ref().map(|key| &store.objects[key])) {
+        return refusal;
     }
     let is_member = key
         .as_ref()
@@ -348,7 +339,7 @@ pub fn identify(
 }
 
 /// An id that suits its field if possible, and in any case the schema of its path parameter.
-fn new_id(request: &Request, serial: u64, field: &Schema, parameter: &Value) -> String {
+pub fn new_id(request: &Request, serial: u64, field: &Schema, parameter: &Value) -> String {
     let (sampler, schema) = (Sampler::new(serial), request.document.schema(parameter));
     let id = |field| codec::text(&sampler.id(field, &schema)).unwrap_or_default();
     let shared = id(field);

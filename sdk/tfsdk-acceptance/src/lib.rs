@@ -1,7 +1,7 @@
 //! Lifecycle tests and sweepers for generated providers.
 //!
 //! A [`Case`] describes the test of one resource as data. [`run`] takes it through every [`Step`]
-//! against a mock that knows only the OpenAPI document. A [`Test`] adds the [`Checks`], and can use a
+//! against a mock of the OpenAPI document. A [`Test`] adds the [`Checks`], and can use a
 //! real server. Generated crates call it through [`Suite`], and hand-written tests use a [`Sandbox`].
 #![deny(missing_docs)]
 

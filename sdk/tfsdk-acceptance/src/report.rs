@@ -3,7 +3,7 @@
 use crate::outcome::remark;
 use crate::{Check, Failure, Outcome, Verdict};
 use serde::ser::{Serialize, SerializeStruct, Serializer};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// An [`Outcome`] with the results of the checks. It serialises like one that has them among its steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,6 +17,11 @@ pub struct Report {
     pub remaining: Vec<String>,
     /// What the request lacked, if the test failed at an invalid one.
     pub lacks: Vec<openapi_mock::Lack>,
+    /// What the mapping states about the server. A pass rests on those without an obstacle, and does not cover the others.
+    pub statements: Vec<openapi_mock::Statement>,
+    /// The failure on the mock that follows the mapping, if this is the failure on the one that does not.
+    #[doc(hidden)]
+    pub as_stated: Option<Box<Report>>,
 }
 
 impl Report {
@@ -55,7 +60,35 @@ impl Report {
         let checks = self.checks.iter();
         remarks.extend(checks.filter_map(|(check, verdict)| remark(check, verdict)));
         remarks.extend(self.remaining.iter().cloned());
+        remarks.extend(self.unfollowed());
         remarks
+    }
+
+    /// One line for each statement that the mock has followed, if the test has passed.
+    pub fn followed(&self) -> Vec<String> {
+        let has_passed = self.outcome.skipped.is_none() && self.failure().is_none();
+        let all = self.statements.iter();
+        let followed = all.filter(|one| has_passed && one.obstacle.is_none());
+        Vec::from_iter(followed.map(|one| format!("{}: {}", one.key, one.text)))
+    }
+
+    /// One line for each obstacle, with the keys of the statements that it keeps the mock from following.
+    pub fn unfollowed(&self) -> Vec<String> {
+        let mut keys = BTreeMap::<_, BTreeSet<_>>::new();
+        for statement in &self.statements {
+            if let Some(obstacle) = &statement.obstacle {
+                keys.entry(obstacle)
+                    .or_default()
+                    .insert(statement.key.as_str());
+            }
+        }
+        let lines = keys.into_iter().map(|(obstacle, keys)| {
+            format!(
+                "not followed ({}): {obstacle}",
+                Vec::from_iter(keys).join(", ")
+            )
+        });
+        lines.collect()
     }
 }
 
@@ -65,6 +98,9 @@ impl Serialize for Report {
         fields.serialize_field("skipped", &self.outcome.skipped)?;
         fields.serialize_field("steps", &BTreeMap::from_iter(self.verdicts()))?;
         fields.serialize_field("requests", &self.outcome.requests)?;
+        if !self.statements.is_empty() {
+            fields.serialize_field("mapping", &self.statements)?;
+        }
         fields.end()
     }
 }

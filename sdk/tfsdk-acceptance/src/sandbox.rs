@@ -42,7 +42,8 @@ impl Sandbox {
         let case = cases.resources.get(type_name).cloned().unwrap_or_default();
         let runtime = Builder::new_current_thread().enable_all().build();
         let runtime = runtime.expect("a runtime");
-        let setup = runtime.block_on(Setup::start(cases, &case, suite.document()));
+        let document = suite.document().following(&[type_name]);
+        let setup = runtime.block_on(Setup::start(cases, &case, &document));
         let setup = setup.expect("the mock starts");
         let start = Core::start_with(Path::new(binary), &[crate::WITHOUT_OLD_PROVIDER_ENV]);
         let mut core = runtime.block_on(start).expect("the provider starts");

@@ -162,6 +162,9 @@ impl<'a> Suite<'a> {
             _ => {}
         }
         assert_passed(type_name, "the harness", &report);
+        for line in report.followed() {
+            announce(&format!("{type_name}: on the mapping's word: {line}"));
+        }
         for remark in remarks {
             announce(&format!("{type_name}: {remark}"));
         }

@@ -72,9 +72,41 @@ impl<'a> Test<'a> {
         }
     }
 
-    /// Runs it on a mock of its own.
+    /// Runs it on a mock of its own, which follows the mapping's [`Report::statements`].
+    ///
+    /// If that fails, the result is that of a mock that knows only the document.
     pub fn on_mock(self, document: &Document, target: Target<'_>) -> Report {
-        self.block_on(async |case| self.with_mock(case, document, target).await)
+        let mut statements = document.statements(self.type_name);
+        let blocker = statements.iter().find(|one| one.blocks_others);
+        let (obstacle, as_stated) = match blocker {
+            _ if statements.is_empty() => (None, None),
+            Some(blocker) => (blocker.obstacle.clone(), None),
+            None => {
+                let mut report = self.as_stated(document, target);
+                report.statements.clone_from(&statements);
+                let Some((step, failure)) = report.failure() else {
+                    return report;
+                };
+                let obstacle =
+                    format!("as the mapping states it, {step} fails: {}", failure.detail);
+                (Some(obstacle), Some(Box::new(report)))
+            }
+        };
+        for statement in &mut statements {
+            statement.obstacle = statement.obstacle.take().or(obstacle.clone());
+        }
+        let document = document.following(&[]);
+        let mut report = self.block_on(async |case| self.with_mock(case, &document, target).await);
+        report.statements = statements;
+        report.as_stated = as_stated.filter(|_| report.failure().is_some());
+        report
+    }
+
+    /// Runs it only on a mock that follows the mapping.
+    #[doc(hidden)]
+    pub fn as_stated(self, document: &Document, target: Target<'_>) -> Report {
+        let document = document.following(&[self.type_name]);
+        self.block_on(async |case| self.with_mock(case, &document, target).await)
     }
 
     /// Runs it on the server that the provider's environment variables select, and destroys what it creates.

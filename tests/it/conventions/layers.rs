@@ -67,6 +67,7 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
         &[
             &["mock_steps", "mock_waivers"],
             &["mock_moves"],
+            &["mock_resources"],
             &["provider_schema"],
             &["draft", "lifecycle"],
             &["adopt"],

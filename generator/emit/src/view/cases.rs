@@ -5,7 +5,7 @@ mod attribute;
 mod checks;
 mod sweep;
 
-pub use attribute::attribute_cases;
+pub use attribute::{attribute_case, attribute_cases};
 pub use checks::{checks, never_read, removal};
 
 use super::examples::sample::{self, Sample};

@@ -19,7 +19,7 @@ mod tests;
 
 use serde::Serialize;
 
-pub use cases::{attribute_cases, cases, checks, lifecycle, never_read, removal};
+pub use cases::{attribute_case, attribute_cases, cases, checks, lifecycle, never_read, removal};
 pub use docs::addition;
 pub use docs::custom_page::custom_pages;
 pub use docs::guide::authentication_guide;

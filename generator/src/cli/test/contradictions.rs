@@ -1,5 +1,5 @@
 //! Turns failures of `gen test` into skips where the mapping contradicts the document on purpose. The mock follows the
-//! document, so only a live test can judge those.
+//! mapping only within the document's schemas, so only a live test can judge those.
 
 use super::Reports;
 use crate::model::{Attribute, Fact, Resource};
@@ -86,24 +86,41 @@ fn explains(key: &str, step: &str, failure: &Failure, lacks: &[Lack]) -> bool {
     }
 }
 
-/// Turns each failure that a key of the mapping explains into a skip.
-pub fn skip_explained(reports: &mut Reports, mapping_keys: &MappingKeys) {
-    for (name, report) in reports {
-        let type_name = name.split('.').next().unwrap_or(name);
-        let mut keys = mapping_keys.get(type_name).into_iter().flatten();
-        if let Some((step, failure)) = report.failure()
-            && let Some(key) = keys.find(|key| explains(key, &step, failure, &report.lacks))
-        {
-            // The provider's advice for a missing ETag is to remove that key.
-            let detail = if key == "etag" {
-                "the mock sends only documented ETags"
-            } else {
-                &failure.detail
-            };
-            *report = Report::skipped(&format!(
-                "needs a live test (`--live`), because the mock follows the document and ignores \
-                 the mapping's `{key}`; as expected, {step} fails there: {detail}"
-            ));
-        }
-    }
+/// The skips for the failures that a key of the mapping explains.
+pub fn explained(reports: &Reports, mapping_keys: &MappingKeys) -> Reports {
+    let skips = reports.iter().filter_map(|(name, report)| {
+        let keys = mapping_keys.get(name.split('.').next()?)?;
+        let mut runs = report.as_stated.as_deref().into_iter().chain([report]);
+        let mut skip = Report::skipped(&runs.find_map(|run| reason(run, keys))?);
+        skip.statements.clone_from(&report.statements);
+        Some((name.clone(), skip))
+    });
+    skips.collect()
+}
+
+fn reason(report: &Report, keys: &BTreeSet<String>) -> Option<String> {
+    let (step, failure) = report.failure()?;
+    let key = keys
+        .iter()
+        .find(|key| explains(key, &step, failure, &report.lacks))?;
+    // The provider's advice for a missing ETag is to remove that key.
+    let detail = match key.as_str() {
+        "etag" => "the mock sends only documented ETags",
+        _ => &failure.detail,
+    };
+    Some(format!(
+        "needs a live test (`--live`), because the mock cannot follow the mapping's `{key}` within the \
+         document; {step} fails there: {detail}"
+    ))
+}
+
+/// Skips each test that still fails, if the mapping explains that, or did before the test was repeated.
+pub fn skip(reports: &mut Reports, mut earlier: Reports, mapping_keys: &MappingKeys) {
+    earlier.extend(explained(reports, mapping_keys));
+    earlier.retain(|name, _| {
+        reports
+            .get(name)
+            .is_some_and(|report| report.failure().is_some())
+    });
+    reports.extend(earlier);
 }

@@ -7,6 +7,7 @@ use crate::lifecycle::{Subsets, Tests};
 use crate::model::Provider;
 use crate::report::one_line;
 use crate::view;
+use std::collections::BTreeSet;
 use tfsdk_acceptance::{Cases, Step, Verdict::Passed};
 
 pub struct Checked(Vec<(Example, Verdict)>);
@@ -20,23 +21,52 @@ pub fn check(
 ) -> Result<Checked, Problem> {
     let mut all = examples::all(model, &input::crate_folder(&arguments.input, model))?;
     all.retain(|one| arguments.resources.is_empty() || reports.contains_key(one.type_name()));
-    let untestable = model
-        .resources
+    let cases = overridden(arguments, view::cases(model), Cases::overridden)?;
+    let followed = reports
         .iter()
-        .filter(|(name, one)| match reports.get(*name) {
-            Some(report) => report.outcome.steps.get(&Step::Create) != Some(&Passed),
-            None => !one.hooks.is_empty(),
-        });
-    let examples = Examples {
+        .filter(|(_, report)| !report.followed().is_empty());
+    let followed = Vec::from_iter(followed.map(|(name, _)| name.as_str()));
+    let [as_stated, by_document] =
+        [&followed[..], &[]].map(|types| tests.document.following(types));
+    let examples = |document| Examples {
         model,
         subsets: Subsets::new(model),
-        cases: &overridden(arguments, view::cases(model), Cases::overridden)?,
-        document: tests.document,
-        untestable: untestable.map(|(name, _)| name.as_str()).collect(),
+        cases: &cases,
+        document,
+        untestable: untestable(model, reports),
         limit: tests.limit,
     };
-    let verdicts = Vec::from_iter(all.iter().map(|one| examples.check(one)));
+    let first = examples(&as_stated);
+    let verdicts = all.iter().map(|example| {
+        let verdict = first.check(example);
+        let mut used = followed.clone();
+        used.retain(|name| example.mentions(name));
+        if used.is_empty() || !matches!(verdict, Verdict::Failed(_)) {
+            return verdict;
+        }
+        // An example is wrong only if it also is on the mock that knows only the document.
+        let mut second = examples(&by_document);
+        let plain = Tests {
+            document: &by_document,
+            ..tests
+        };
+        second
+            .untestable
+            .extend(used.into_iter().filter(|name| !plain.creates(model, name)));
+        second.check(example)
+    });
+    let verdicts = Vec::from_iter(verdicts);
     Ok(Checked(all.into_iter().zip(verdicts).collect()))
+}
+
+/// The resources that the mock cannot create.
+fn untestable<'a>(model: &'a Provider, reports: &Reports) -> BTreeSet<&'a str> {
+    let all = model.resources.iter();
+    let untestable = all.filter(|(name, one)| match reports.get(*name) {
+        Some(report) => report.outcome.steps.get(&Step::Create) != Some(&Passed),
+        None => !one.hooks.is_empty(),
+    });
+    untestable.map(|(name, _)| name.as_str()).collect()
 }
 
 impl Checked {

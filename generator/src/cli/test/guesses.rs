@@ -61,7 +61,8 @@ pub fn skip_disputed(
         {
             *report = Report::skipped(&format!(
                 "needs a live test (`--live`), because the document does not show that its operations belong \
-                 together; {step} fails on the mock, and passes once the mock is given their purposes"
+                 together; {step} fails on the mock, and passes once the mock is given their purposes. \
+                 If they are right, name the `create` in the mapping"
             ));
         }
     }
@@ -91,5 +92,4 @@ fn states_operations(entry: &ResourceMapping) -> bool {
         || entry.identity.id.is_some()
         || entry.envelope.is_some()
         || entry.element.is_some()
-        || !entry.attributes.is_empty()
 }

@@ -15,27 +15,38 @@ use tfsdk_acceptance::{Cases, Cause, Checks};
 /// How deep inside objects values are adapted.
 const DEPTH: usize = 4;
 
+/// Of the tests that are `explained` by the mapping, only those are repeated whose values failed as it states.
 pub fn repeat_refused(
     reports: &mut Reports,
+    explained: &Reports,
     arguments: &Arguments,
     analysis: &Analysis,
     tests: Tests<'_>,
 ) -> Result<(), Problem> {
-    let cause = |name: &String| Some(reports.get(name)?.failure()?.1.cause);
+    let causes = |name: &String| {
+        let report = reports.get(name);
+        let as_stated = report.and_then(|one| one.as_stated.as_deref());
+        let runs = report.filter(|_| !explained.contains_key(name)).into_iter();
+        Vec::from_iter(
+            runs.chain(as_stated)
+                .filter_map(|run| Some(run.failure()?.1.cause)),
+        )
+    };
     if analysis
         .model
         .resources
         .keys()
-        .all(|name| cause(name).is_none())
+        .all(|name| causes(name).is_empty())
     {
         return Ok(());
     }
     let mut stricter = analysis.model.clone();
     for (name, resource) in &mut stricter.resources {
-        match cause(name) {
-            Some(Cause::InvalidRequest) => restrict_to_requests(analysis, resource),
-            Some(Cause::UnexpectedPlan) => restrict_to_responses(analysis, resource),
-            _ => {}
+        if causes(name).contains(&Cause::InvalidRequest) {
+            restrict_to_requests(analysis, resource);
+        }
+        if causes(name).contains(&Cause::UnexpectedPlan) {
+            restrict_to_responses(analysis, resource);
         }
     }
     let mut cases = overridden(arguments, view::cases(&stricter), Cases::overridden)?;
@@ -47,7 +58,7 @@ pub fn repeat_refused(
     cases.resources.retain(|name, case| {
         let has_other_values = tests.cases.resources.get(name) != Some(case)
             || tests.checks.resources.get(name) != checks.resources.get(name);
-        cause(name).is_some() && case.skip.is_none() && has_other_values
+        !causes(name).is_empty() && case.skip.is_none() && has_other_values
     });
     let repeated = Tests {
         cases: &cases,

@@ -34,6 +34,10 @@ pub fn table(reports: &Reports, found: &Found) -> String {
             reasons.push(failure.cause.to_string());
         } else if test.outcome.skipped.is_some() {
             reasons.push("skipped".to_owned());
+        } else if test.statements.iter().any(|one| one.obstacle.is_some()) {
+            reasons.push("mapping not confirmed".to_owned());
+        } else if !test.statements.is_empty() {
+            reasons.push("on the mapping's word".to_owned());
         }
         if let Some(own @ [worst, ..]) = found.get(name).map(Vec::as_slice) {
             reasons.push(format!(
@@ -57,6 +61,42 @@ pub fn unverified(never_read: &NeverRead) -> String {
     }
     for (name, paths) in never_read {
         text += &format!("  {name}: {}\n", paths.join(", "));
+    }
+    text
+}
+
+/// For each resource that has passed, what the mock took from the mapping, and what it could not.
+pub fn statements(reports: &Reports) -> String {
+    let (mut followed, mut unfollowed) = (String::new(), String::new());
+    for (name, report) in reports {
+        if name.contains('.') || report.failure().is_some() || report.outcome.skipped.is_some() {
+            continue;
+        }
+        followed += &block(name, &report.followed());
+        unfollowed += &block(name, &report.unfollowed());
+    }
+    let sections = [
+        (
+            "These passes rest on the mapping's word. The document's schemas allow what it states, and \
+             only a live test (`--live`) can confirm it:",
+            followed,
+        ),
+        (
+            "These passes do not cover the following. Correct the mapping, or run a live test (`--live`):",
+            unfollowed,
+        ),
+    ];
+    let shown = sections.iter().filter(|(_, blocks)| !blocks.is_empty());
+    String::from_iter(shown.flat_map(|(title, blocks)| ["\n", title, "\n", blocks]))
+}
+
+fn block(name: &str, lines: &[String]) -> String {
+    let mut text = String::new();
+    if !lines.is_empty() {
+        text += &format!("  {name}\n");
+    }
+    for line in lines {
+        text += &format!("    {}\n", one_line(line));
     }
     text
 }

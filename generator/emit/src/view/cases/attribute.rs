@@ -1,30 +1,63 @@
 //! Derives one more lifecycle test for each attribute, which sets it and, if it can change in place, changes it.
 
 use super::case;
-use crate::model::{AttributeMap, Kind, Literal, Presence, Resource, Validator};
+use crate::model::{AttributeMap, Kind, Literal, Presence, Resource, Sent, Validator};
 use tfsdk_cases::Case;
 
 /// The tests of attributes down to `depth` levels, by path. They inherit the user's overrides in the case `base`.
 pub fn attribute_cases(resource: &Resource, base: &Case, depth: usize) -> Vec<(String, Case)> {
     let generated = case(resource);
-    let cases = paths(&resource.attributes, depth)
-        .into_iter()
-        .filter_map(|path| {
-            let mut focused = resource.clone();
-            focus(&mut focused.attributes, &path);
-            let mut own = case(&focused);
-            let adds_nothing = own
-                .create
-                .iter()
-                .all(|(name, value)| generated.create.get(name) == Some(value))
-                && (own.update.is_empty() || own.update == generated.update);
-            if adds_nothing && own.skip.is_none() {
-                return None;
-            }
-            inherit(&mut own, &generated, base);
-            Some((path, own))
-        });
+    let paths = paths(&resource.attributes, depth).into_iter();
+    let cases = paths.filter_map(|path| {
+        let own = focused_case(resource.clone(), &path, &generated, base)?;
+        Some((path, own))
+    });
     cases.collect()
+}
+
+/// The test of the argument at `path`, which also changes it if only a follow-up request can; `None` if it is no argument,
+/// or if `base` tests it.
+#[doc(hidden)]
+pub fn attribute_case(resource: &Resource, base: &Case, path: &str) -> Option<Case> {
+    let root = path.split('.').next()?;
+    let is_argument = |address| {
+        let attribute = resource.attributes.find(address);
+        attribute
+            .is_some_and(|one| !matches!(one.presence, Presence::Computed | Presence::Constant))
+    };
+    if !is_argument(root) || !is_argument(path) {
+        return None;
+    }
+    let mut focused = resource.clone();
+    let follow_up = resource.operations.then.iter().find(|then| {
+        let mut inputs = then.call.inputs();
+        let is_sent = inputs.any(|input| input.split('.').next() == Some(root));
+        then.when.is_after_update() && then.supplied().is_empty() && is_sent
+    });
+    if let Some(then) = follow_up.filter(|_| !resource.import.iter().any(|key| key == root)) {
+        focused
+            .operations
+            .update
+            .get_or_insert_with(|| then.call.clone());
+        focused.attributes.get_mut(root)?.sent = Sent::Always;
+    }
+    focused_case(focused, path, &case(resource), base)
+}
+
+/// `None` if it adds nothing to the case that is `generated` for the whole resource.
+fn focused_case(mut resource: Resource, path: &str, generated: &Case, base: &Case) -> Option<Case> {
+    focus(&mut resource.attributes, path);
+    let mut own = case(&resource);
+    let adds_nothing = own
+        .create
+        .iter()
+        .all(|(name, value)| generated.create.get(name) == Some(value))
+        && (own.update.is_empty() || own.update == generated.update);
+    if adds_nothing && own.skip.is_none() {
+        return None;
+    }
+    inherit(&mut own, generated, base);
+    Some(own)
 }
 
 fn paths(attributes: &AttributeMap, depth: usize) -> Vec<String> {

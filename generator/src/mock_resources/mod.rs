@@ -1,0 +1,114 @@
+//! Adds `x-mock-resources` to the mock API's document: a description of each resource whose places or states the mapping
+//! corrects. The mock follows it instead of its own guesses, as far as the document's schemas allow.
+//!
+//! `claims` lists what the mapping states, `steps` and `elements` describe the operations, and `places` the attributes.
+
+mod claims;
+mod elements;
+mod places;
+mod request;
+mod steps;
+
+use crate::mapping::Mapping;
+use crate::model::{Presence, Provider, Resource, Sign};
+use crate::{mock_moves, mock_steps};
+use openapi_mock::description::{self, State};
+use serde_json::{Map, Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::placeholder;
+
+/// The descriptions, by type name.
+#[derive(Default)]
+pub struct Descriptions(Map<String, Value>);
+
+impl Descriptions {
+    pub fn of(mapping: &Mapping, model: &Provider) -> Self {
+        let described = model.resources.iter().filter_map(|(name, resource)| {
+            let entry = mapping.resources.get(model.entry_of(name));
+            let claims = claims::of(resource, entry, &mapping.defaults)?;
+            let keeps_deleted = entry.is_some_and(|entry| entry.soft_delete.is_some());
+            let description = description::Resource {
+                claims,
+                ..describe(resource, keeps_deleted)
+            };
+            Some((name.clone(), json!(description)))
+        });
+        Self(described.collect())
+    }
+
+    /// Adds them to a bundled document.
+    pub fn add(self, mut document: Value) -> Value {
+        document[description::KEY] = self.0.into();
+        document
+    }
+
+    /// Adds them to the text of `tests/openapi.json`.
+    pub fn add_to_text(&self, document: String) -> String {
+        mock_moves::append(document, description::KEY, &self.0)
+    }
+}
+
+fn describe(resource: &Resource, keeps_deleted: bool) -> description::Resource {
+    if claims::unsupported(resource).is_some() {
+        return description::Resource::default();
+    }
+    let slot = |address: &String| places::slot(resource, address);
+    let marker = resource.soft_delete.as_ref().filter(|_| keeps_deleted);
+    let soft_delete = marker.map(|marker| State {
+        at: mock_steps::pointer(&marker.field),
+        values: marker.values.clone(),
+    });
+    let mut unset = places::unset(&resource.attributes, "");
+    let any_value = soft_delete.iter().filter(|marker| marker.values.is_empty());
+    unset.extend(any_value.map(|marker| marker.at.clone()));
+    description::Resource {
+        claims: Vec::new(),
+        steps: steps::of(resource),
+        identity: resource.import.iter().map(slot).collect(),
+        generated: assigned_keys(resource).into_iter().map(slot).collect(),
+        mirrors: mirrors(resource),
+        placeholders: placeholders(resource),
+        unset,
+        soft_delete,
+    }
+}
+
+/// The attributes that address an object, and that the server may assign.
+fn assigned_keys(resource: &Resource) -> BTreeSet<&String> {
+    let mut keys = places::keys(resource);
+    keys.retain(|address| {
+        let presence = resource.attributes.find(address).map(|one| one.presence);
+        matches!(
+            presence,
+            Some(Presence::Computed | Presence::OptionalComputed)
+        ) && places::slot(resource, address).starts_with('/')
+    });
+    keys
+}
+
+/// The properties that `where` compares with an attribute which is read elsewhere.
+fn mirrors(resource: &Resource) -> BTreeMap<String, String> {
+    let searches = resource.operations.read.iter().chain(&resource.find);
+    let pairs = searches.flat_map(|search| &search.among);
+    let pairs = pairs.map(|(at, address)| (places::pointer(at), places::slot(resource, address)));
+    pairs.filter(|(at, slot)| at != slot).collect()
+}
+
+fn placeholders(resource: &Resource) -> BTreeMap<String, String> {
+    let operations = steps::operations(resource);
+    let in_envelopes = operations.flat_map(|one| placeholder::in_pointer(&one.unwraps));
+    let paths = resource
+        .waiting
+        .waits
+        .iter()
+        .filter_map(|wait| match &wait.sign {
+            Sign::Path(path) => Some(path),
+            _ => None,
+        });
+    let in_paths = paths.flat_map(|path| path.split(['{', '}']).skip(1).step_by(2));
+    in_envelopes
+        .chain(in_paths)
+        .filter(|address| resource.attributes.find(address).is_some())
+        .map(|address| (address.to_owned(), places::slot(resource, address)))
+        .collect()
+}

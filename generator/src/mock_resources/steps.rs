@@ -1,0 +1,282 @@
+//! Describes each operation of a resource to the mock: its purpose, its keys, and what it does to the object.
+
+use super::request::{Input, Layout};
+use super::{elements, places};
+use crate::model::{
+    Attribute, AttributeMap, Body, Clear, Fact, Gone, LifeStep, Method, OnDestroy, Operation,
+    Presence, Resource, Sent, Sign, Then, Told, Wait, When,
+};
+use crate::source::property_path;
+use openapi_mock::description::{Entries, Key, Location, Move, Role, State, Step, Task};
+
+/// Every operation that the resource uses.
+pub fn operations(resource: &Resource) -> impl Iterator<Item = &Operation> {
+    let all = &resource.operations;
+    let main = all.steps().into_iter().flatten();
+    let further = all.then.iter().map(|then| &then.call);
+    main.chain(&all.list).chain(&resource.find).chain(further)
+}
+
+/// The create comes first, and the read before the lists.
+pub fn of(resource: &Resource) -> Vec<Step> {
+    let all = &resource.operations;
+    let mut steps = vec![write(
+        resource,
+        &all.create,
+        Role::Create,
+        Some(LifeStep::Create),
+    )];
+    let reads = all.read.iter().map(|read| match read.among.is_empty() {
+        true => (read, Role::Read),
+        false => (read, Role::List),
+    });
+    let lists = all.list.iter().chain(&resource.find);
+    let reads = reads.chain(lists.map(|list| (list, Role::List)));
+    steps.extend(reads.map(|(operation, role)| read(resource, operation, role)));
+    let update = all.update.iter();
+    steps.extend(update.map(|one| write(resource, one, Role::Update, Some(LifeStep::Update))));
+    let delete = all.delete.iter();
+    steps.extend(delete.map(|one| write(resource, one, Role::Delete, Some(LifeStep::Delete))));
+    steps.extend(all.then.iter().map(|then| further(resource, then)));
+    steps.dedup();
+    steps
+}
+
+/// What all steps have.
+fn addressed(resource: &Resource, operation: &Operation, layout: &Layout, role: Role) -> Step {
+    Step {
+        role,
+        operation: operation.call(),
+        constants: layout.constants.clone(),
+        keys: match role {
+            Role::Create => Vec::new(),
+            _ => keys(resource, operation, layout),
+        },
+        unwrap: places::pointer(&operation.unwraps),
+        gone: gone(operation).map(|gone| (gone.status, gone.body.clone())),
+        is_singleton: is_singleton(resource),
+        ..Step::default()
+    }
+}
+
+/// The most unusual response for a missing object.
+pub fn gone(operation: &Operation) -> Option<&Gone> {
+    let all = operation.gone.iter();
+    all.min_by_key(|gone| matches!(gone.status, 404 | 410) && gone.body.is_empty())
+}
+
+fn is_singleton(resource: &Resource) -> bool {
+    let all = &resource.operations;
+    let is_read_where_written = all
+        .direct_read()
+        .is_some_and(|read| read.path == all.create.path);
+    all.delete.is_none() && (is_read_where_written || resource.import.is_empty())
+        || matches!(resource.on_destroy, OnDestroy::Reset(_))
+}
+
+/// The first place at which the request has each attribute that addresses the object.
+fn keys(resource: &Resource, operation: &Operation, layout: &Layout) -> Vec<Key> {
+    let is_in_object = |address: &str| {
+        let is_sent =
+            |one: &Attribute| one.sent == Sent::Always && one.presence != Presence::Computed;
+        let is_whole = operation.sends_full_object() || operation.body == Body::Echo;
+        operation.always.iter().any(|own| own == address)
+            || operation.inputs().any(|own| own == address)
+            || is_whole && resource.attributes.find(address).is_some_and(is_sent)
+    };
+    let keys = places::keys(resource).into_iter().filter_map(|address| {
+        let input = layout.inputs.iter().find(|one| one.address == *address);
+        let is_identity = resource.import.contains(address);
+        let sent = match (input, &layout.object) {
+            (Some(input), _) if elements::parse(input).is_some() => return None,
+            (Some(input), _) if is_identity || !input.is_in_body() => input.at.clone(),
+            (None, Some(object)) if is_identity && is_in_object(address) => {
+                object.clone() + &places::at(&resource.attributes, address, places::sent)
+            }
+            _ => return None,
+        };
+        let slot = places::slot(resource, address);
+        Some(Key { sent, slot })
+    });
+    keys.collect()
+}
+
+fn read(resource: &Resource, operation: &Operation, role: Role) -> Step {
+    let layout = Layout::of(operation, &operation.wraps);
+    let entries = operation
+        .entries
+        .as_ref()
+        .zip(operation.among.keys().next());
+    Step {
+        entries: entries.map(|(value, key)| Entries {
+            key: places::pointer(key),
+            value: places::pointer(value),
+        }),
+        ..addressed(resource, operation, &layout, role)
+    }
+}
+
+fn further(resource: &Resource, then: &Then) -> Step {
+    let operation = &then.call;
+    if !then.supplied().is_empty() {
+        // For a further read, `wraps` is the response's location in the object.
+        let (part, role) = match operation.wraps.strip_suffix("/*") {
+            Some(list) => (list, Role::ListPart),
+            None => (operation.wraps.as_str(), Role::ReadPart),
+        };
+        return Step {
+            part: places::pointer(part),
+            is_singleton: false,
+            ..addressed(resource, operation, &Layout::of(operation, ""), role)
+        };
+    }
+    let waits = &resource.waiting.waits;
+    let creates_differ = waits.iter().any(|wait| wait.after == [LifeStep::Create]);
+    let (role, after) = match then.when {
+        When::BeforeDelete | When::Delete => (Role::Accompany, None),
+        When::Create => (Role::Update, None),
+        When::Either if creates_differ => (Role::Update, None),
+        When::Update | When::Either => (Role::Update, Some(LifeStep::Update)),
+    };
+    write(resource, operation, role, after)
+}
+
+/// `after` selects the waits that follow it.
+fn write(resource: &Resource, operation: &Operation, role: Role, after: Option<LifeStep>) -> Step {
+    let layout = Layout::of(operation, &operation.wraps);
+    let mut step = addressed(resource, operation, &layout, role);
+    let waits = resource.waiting.waits.iter();
+    let waits = waits.filter(|wait| after.is_some_and(|after| wait.after.contains(&after)));
+    step.tasks = waits.clone().filter_map(task).collect();
+    if matches!(role, Role::Delete | Role::Accompany) {
+        return step;
+    }
+    step.states = waits.filter_map(|wait| state(resource, wait)).collect();
+    step.id = operation.told.as_ref().map(|told| match told {
+        Told::Header(name) => Location::Header(name.clone()),
+        Told::Answer(at) => Location::Body(at.clone()),
+    });
+    if elements::describe(resource, &layout, &mut step) {
+        return step;
+    }
+    step.object.clone_from(&layout.object);
+    if operation.body == Body::JsonPatch || operation.media_type.contains("json-patch") {
+        step.role = Role::JsonPatch;
+        if operation.body != Body::JsonPatch {
+            step.object = Some("/body".to_owned());
+        }
+        return step;
+    }
+    step.moves = moves(resource, &layout, &step.keys);
+    if role == Role::Update {
+        add_removals(resource, operation, &layout, &mut step);
+    }
+    step
+}
+
+fn moves(resource: &Resource, layout: &Layout, keys: &[Key]) -> Vec<Move> {
+    let attributes = &resource.attributes;
+    let moved = |address: &str, sent| {
+        places::moved(
+            attributes.find(address),
+            sent,
+            places::slot(resource, address),
+        )
+    };
+    let mut moves = Vec::new();
+    if let Some(object) = &layout.object {
+        moves = places::moves(attributes, object);
+        let unreturned = places::keys(resource).into_iter();
+        let unreturned =
+            unreturned.filter(|address| !places::slot(resource, address).starts_with('/'));
+        for address in unreturned.filter(|address| {
+            attributes
+                .find(address)
+                .is_some_and(|one| one.sent != Sent::Never)
+        }) {
+            let sent = places::at(attributes, address, places::sent);
+            moves.push(moved(address, format!("{object}{sent}")));
+        }
+    }
+    let is_value = |input: &&Input| keys.iter().all(|key| key.sent != input.at);
+    let inputs = layout.inputs.iter().filter(is_value);
+    moves.extend(inputs.map(|input| moved(&input.address, input.at.clone())));
+    moves
+}
+
+/// Decides for each attribute of an update whether the server drops its value when the request lacks or empties it.
+fn add_removals(resource: &Resource, operation: &Operation, layout: &Layout, step: &mut Step) {
+    let is_full = match operation.body {
+        Body::Full | Body::Echo => true,
+        Body::Changed => false,
+        _ => operation.method == Method::Put,
+    };
+    let drops_omitted = is_full && !Fact::KeepsOmitted.is_among(&resource.reasons);
+    let is_carried = |name: &str, attribute: &Attribute| match &operation.body {
+        Body::Only(names) => names.iter().any(|own| own == name),
+        _ => layout.object.is_some() && matches!(attribute.sent, Sent::Always | Sent::OnUpdate),
+    };
+    for (name, attribute) in &resource.attributes {
+        let is_input = |input: &Input| input.is_in_body() && input.address == *name;
+        let is_named = layout.inputs.iter().any(is_input);
+        if attribute.presence == Presence::Computed || !is_named && !is_carried(name, attribute) {
+            continue;
+        }
+        let is_whole = is_named || operation.sends_full_object();
+        if drops_omitted || is_whole && attribute.clear == Clear::Omit {
+            step.resets.extend(pointers(attribute));
+        } else if attribute.clear == Clear::Empty || is_whole && !is_scalar(attribute) {
+            step.replaces.extend(pointers(attribute));
+        }
+    }
+}
+
+fn is_scalar(attribute: &Attribute) -> bool {
+    let kind = &attribute.kind;
+    kind.innermost() == kind && kind.object().is_none()
+}
+
+/// Where the stored object has an attribute, or the members of a variant.
+fn pointers(attribute: &Attribute) -> Vec<String> {
+    let of_members = |members: &AttributeMap| {
+        let arguments = members
+            .values()
+            .filter(|one| one.presence != Presence::Computed);
+        Vec::from_iter(arguments.flat_map(pointers))
+    };
+    let mut all = match attribute.kind.object() {
+        Some(members) if attribute.inline => of_members(members),
+        _ => vec![places::read(attribute), places::sent(attribute)],
+    };
+    all.dedup();
+    all
+}
+
+/// The state of the object that ends a wait.
+pub fn state(resource: &Resource, wait: &Wait) -> Option<State> {
+    let Sign::Attribute(address) = &wait.sign else {
+        return None;
+    };
+    (!wait.done.is_empty()).then(|| State {
+        at: places::at(&resource.attributes, address, places::read),
+        values: wait.done.clone(),
+    })
+}
+
+pub fn task(wait: &Wait) -> Option<Task> {
+    let url = match &wait.sign {
+        Sign::Attribute(_) | Sign::Gone => return None,
+        Sign::Header(name) => Location::Header(name.clone()),
+        Sign::Answer(at) => Location::Body(property_path::pointer(at)),
+        Sign::Path(path) => Location::Path(path.clone()),
+    };
+    Some(Task {
+        url,
+        done: State {
+            at: property_path::pointer(&wait.field),
+            values: wait.done.clone(),
+        },
+        error: property_path::pointer(&wait.error),
+        result: property_path::pointer(&wait.result),
+    })
+}
