@@ -4,7 +4,8 @@
 
 use crate::mapping::version::{Rule, Version};
 use crate::model::{
-    Attribute, AttributeMap, LifeStep, Presence, Provider, Resource, Sent, Sign, Topic,
+    Attribute, AttributeMap, Authentication, Flow, LifeStep, Presence, Provider, Resource, Sent,
+    Sign, Topic,
 };
 use crate::{mock_steps, mock_waivers};
 use serde_json::{Map, Value, json};
@@ -39,9 +40,25 @@ fn extensions(model: &Provider) -> impl Iterator<Item = (&'static str, Map<Strin
         (KEY, by_operation(model)),
         (mock_waivers::KEY, mock_waivers::by_operation(model)),
         (mock_steps::KEY, mock_steps::by_operation(model)),
+        ("x-mock-logins", logins(model)),
     ];
     all.into_iter()
         .filter(|(_, by_operation)| !by_operation.is_empty())
+}
+
+/// Where the response of each login has the token.
+fn logins(model: &Provider) -> Map<String, Value> {
+    let logins = model
+        .authentication
+        .iter()
+        .filter_map(|scheme| match scheme {
+            Authentication::Granted(grant) if grant.flow == Flow::Login => {
+                let place = grant.token.as_deref().unwrap_or("/access_token");
+                Some((format!("POST {}", grant.default_address), json!(place)))
+            }
+            _ => None,
+        });
+    logins.collect()
 }
 
 fn by_operation(model: &Provider) -> Map<String, Value> {

@@ -24,6 +24,7 @@ mod speakeasy;
 mod speakeasy_shapes;
 mod stainless;
 mod stainless_security;
+mod stated;
 mod test;
 mod verdicts;
 mod watch;

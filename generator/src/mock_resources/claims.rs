@@ -175,10 +175,13 @@ fn of_attributes(
     claims
 }
 
+/// A `from` may also give a property of requests and responses another attribute.
+fn has_from(attribute: &Attribute) -> bool {
+    attribute.is(Fact::MappedFrom) || attribute.has_mapped("from")
+}
+
 fn is_placed(attribute: &Attribute) -> bool {
-    attribute.is(Fact::MappedFrom)
-        || attribute.is(Fact::MappedTo)
-        || places::is_respelled(attribute)
+    has_from(attribute) || attribute.is(Fact::MappedTo) || places::is_respelled(attribute)
 }
 
 fn placement(resource: &Resource, attribute: &Attribute, address: &str, at: &str) -> Claim {
@@ -187,7 +190,7 @@ fn placement(resource: &Resource, attribute: &Attribute, address: &str, at: &str
         true => ", in the mapping's spelling",
         false => "",
     };
-    let stated = match attribute.is(Fact::MappedFrom) || read_form.is_some() {
+    let stated = match has_from(attribute) || read_form.is_some() {
         true => claim(
             "from",
             format!("responses have `{address}` at `{at}`{spelling}"),

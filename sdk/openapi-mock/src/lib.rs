@@ -15,6 +15,7 @@ mod etag;
 mod faults;
 mod keyed;
 mod locate;
+mod login;
 mod moves;
 mod page;
 pub mod patch;

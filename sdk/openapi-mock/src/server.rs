@@ -6,7 +6,7 @@ use crate::respond::{self, Reply};
 use crate::route::{Verb, split};
 use crate::store::{self, Entry, Store};
 use crate::validate::Lack;
-use crate::{Document, Error, codec, keyed, read, stated, write};
+use crate::{Document, Error, codec, keyed, login, read, stated, write};
 use axum::body::Bytes;
 use axum::extract::{DefaultBodyLimit, State};
 use axum::http::{StatusCode, request::Parts};
@@ -273,7 +273,7 @@ impl Server {
             return Reply::new(
                 200,
                 Some(
-                    json!({"access_token": "mock-token", "token_type": "Bearer", "expires_in": 3600}),
+                    json!({"access_token": login::TOKEN, "token_type": "Bearer", "expires_in": 3600}),
                 ),
             );
         }
@@ -311,7 +311,7 @@ impl Server {
         }
         match request.route.verb {
             Verb::Get => read::read(&request, &mut self.store),
-            _ => write::write(&request, &mut self.store),
+            _ => login::add_token(&request, write::write(&request, &mut self.store)),
         }
     }
 }

@@ -200,15 +200,28 @@ impl<'a> Exchange<'a> {
                 &request.url(key),
             );
         }
-        if let Some((location, id)) = step.id.as_ref().zip(entry.id.as_ref())
-            && !matches!(location, Location::Header(name) if name.eq_ignore_ascii_case("location"))
-        {
-            reply = self.with_value(reply, location, id);
+        if let Some((location, id)) = step.id.as_ref().zip(entry.id.as_ref()) {
+            let text = if self.is_link(location) {
+                &request.url(key)
+            } else {
+                id
+            };
+            reply = self.with_value(reply, location, text);
         }
         for task in &step.tasks {
             reply = self.start_task(task, store, &written, reply);
         }
         etag::add(request, entry, is_new, reply)
+    }
+
+    fn is_link(&self, location: &Location) -> bool {
+        match location {
+            Location::Header(name) => name.eq_ignore_ascii_case("location"),
+            Location::Body(at) => self
+                .in_response(at)
+                .is_some_and(|schema| matches!(schema.get("format").as_str(), Some("uri" | "url"))),
+            Location::Path(_) => false,
+        }
     }
 
     /// Adds `text` to the response, unless the document excludes it there.
