@@ -111,7 +111,6 @@ fn property(operation: &Operation, at: String, values: &[String]) -> Need {
     let values = values.to_vec();
     Need::Property {
         operation: operation.call(),
-        status: None,
         state: State { at, values },
     }
 }
@@ -273,10 +272,14 @@ fn gone(resource: &Resource) -> Option<Claim> {
     let read = resource.operations.read.as_ref()?;
     let gone = steps::gone(read)?;
     let body: Value = serde_json::from_str(&gone.body).unwrap_or_default();
-    let members = body.as_object().into_iter().flatten();
+    // The mock's document has no schemas for errors.
+    let members = body
+        .as_object()
+        .filter(|_| gone.status < 300)
+        .into_iter()
+        .flatten();
     let needs = members.map(|(name, value)| Need::Property {
         operation: read.call(),
-        status: Some(gone.status),
         state: State {
             at: places::pointer(name),
             values: Vec::from_iter(value.as_str().map(str::to_owned)),
@@ -336,7 +339,6 @@ fn of_task(resource: &Resource, wait: &Wait, url: Location, done: State) -> Vec<
         Location::Path(path) => {
             return vec![Need::Property {
                 operation: format!("GET {path}"),
-                status: None,
                 state: done,
             }];
         }

@@ -62,14 +62,8 @@ pub struct Claim {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Need {
-    /// The response of the operation may have this property, with these states.
-    Property {
-        operation: String,
-        /// Default: that of a success.
-        #[serde(default, skip_serializing_if = "is_default")]
-        status: Option<u16>,
-        state: State,
-    },
+    /// The successful response of the operation may have this property, with these states.
+    Property { operation: String, state: State },
     /// The response of the operation has this header.
     Header { operation: String, name: String },
     /// The response of some `GET` may have this property, with these states.

@@ -50,7 +50,12 @@ impl Reply {
 }
 
 pub fn error(request: &Request, status: u16, message: &str) -> Reply {
-    let schema = request.document.body(request.route.response(status));
+    let responses = &request.route.operation["responses"];
+    let described = responses
+        .get(status.to_string())
+        .or(responses.get("4XX"))
+        .unwrap_or(&responses["default"]);
+    let schema = request.document.body(described);
     let field = ["message", "detail", "error"]
         .into_iter()
         .find(|name| schema.property(name).kind() == "string");

@@ -167,14 +167,6 @@ impl Route {
         self.operation["responses"]["201"].is_object()
     }
 
-    /// The description of the response with this status.
-    pub fn response(&self, status: u16) -> &Value {
-        let responses = &self.operation["responses"];
-        let exact = responses.get(status.to_string());
-        let described = exact.or(responses.get(format!("{}XX", status / 100)));
-        described.unwrap_or(&responses["default"])
-    }
-
     /// The status and description of the successful response.
     pub fn success(&self, created: bool) -> (u16, &Value) {
         let responses = &self.operation["responses"];

@@ -76,11 +76,7 @@ fn check(document: &Index, need: &Need) -> Result<(), Obstacle> {
         document.operation(operation).ok_or_else(missing)
     };
     match need {
-        Need::Property {
-            operation,
-            status,
-            state,
-        } => check_property(document, route(operation)?, *status, state),
+        Need::Property { operation, state } => check_property(document, route(operation)?, state),
         Need::Header { operation, name } => {
             match document.may_send(route(operation)?, name, true) {
                 true => Ok(()),
@@ -94,7 +90,7 @@ fn check(document: &Index, need: &Need) -> Result<(), Obstacle> {
             let is_task = |read: &Route| {
                 let is_described = !document.body(read.success(false).1).is_open();
                 (is_described || document.polls(read))
-                    && check_property(document, read, None, state).is_ok()
+                    && check_property(document, read, state).is_ok()
             };
             match reads.any(is_task) {
                 true => Ok(()),
@@ -105,16 +101,8 @@ fn check(document: &Index, need: &Need) -> Result<(), Obstacle> {
     }
 }
 
-fn check_property(
-    document: &Index,
-    route: &Route,
-    status: Option<u16>,
-    state: &State,
-) -> Result<(), Obstacle> {
-    let body = document.body(match status {
-        Some(status) => route.response(status),
-        None => route.success(route.verb != Verb::Get).1,
-    });
+fn check_property(document: &Index, route: &Route, state: &State) -> Result<(), Obstacle> {
+    let body = document.body(route.success(route.verb != Verb::Get).1);
     let (operation, at) = (route.name(), &state.at);
     let schema = pointer::schema_at(&body, document.inside_envelope(at))
         .filter(|schema| !schema.flag("writeOnly"))

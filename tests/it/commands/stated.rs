@@ -98,7 +98,7 @@ fn a_wrong_line_that_the_small_configuration_misses_is_not_confirmed() {
     for (key, entry) in [
         ("from", "attributes: {grain: {from: brake}}"),
         ("members", &members),
-        ("gone", "gone: [404, {status: 400, body: {code: NO_SUCH}}]"),
+        ("gone", "gone: [404, {status: 200, body: {phase: lost}}]"),
         (
             "wait",
             "wait: {operation: {url: 'header:Job', field: stage, done: [over]}}",

@@ -13,11 +13,7 @@ paths:
   /mills/{id}:
     parameters: [&id {name: id, in: path, required: true, schema: {type: string}}]
     get:
-      responses:
-        "200": {description: The mill., content: *mill}
-        "400":
-          description: There is none.
-          content: {application/json: {schema: {type: object, properties: {code: {type: string, enum: [NO_MILL]}}}}}
+      responses: {"200": {description: The mill., content: *mill}}
     put: {requestBody: *new, responses: {"200": {description: The mill., content: *mill}}}
     delete: {responses: &done {"204": {description: Done.}}}
   /mills/{id}/enrol:
