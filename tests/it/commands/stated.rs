@@ -149,6 +149,20 @@ resources:
     assert_has(&project.text("test"), &["1 passed, 0 failed, 0 skipped"]);
 }
 
+#[test]
+fn objects_with_requests_of_their_own_are_added_and_changed() {
+    let document = include_str!("../../exercises/elements-have-own-requests/openapi.yaml");
+    let project = Project::new(document);
+    let mapping = include_str!("../../exercises/elements-have-own-requests/mapping.yaml");
+    project.write("mapping.yaml", mapping);
+    let report = project.json("test rack --name acme")["resources"]["acme_rack"].take();
+    assert_eq!(
+        keys(&report, true),
+        ["operations", "members", "members", "members"]
+    );
+    assert!(keys(&report, false).is_empty(), "{report}");
+}
+
 fn document_of_crate(project: &Project) -> Document {
     project.text("provider --out crate --sdk 0.1");
     let text = project.read("crate/tests/openapi.json");

@@ -6,7 +6,7 @@ use crate::description::Role;
 use crate::sample::Sampler;
 use crate::schema::{Schema, elements};
 use crate::store::{Entry, Store};
-use crate::{codec, pointer, write};
+use crate::{codec, patch, pointer, write};
 use serde_json::{Value, json};
 
 impl<'a> Exchange<'a> {
@@ -15,19 +15,25 @@ impl<'a> Exchange<'a> {
         let part = &self.step.part;
         let mut list = elements(&pointer::get(&entry.value, part).unwrap_or_default()).to_vec();
         let position = list.iter().position(|element| self.is_addressed(element));
-        let patch = self.patch(&self.element_schema(part));
+        let values = self.patch(&self.element_schema(part));
         let value = match (self.step.role, position) {
             (Role::RemoveElement, position) => list.remove(position?),
             (Role::AddElement, None) => {
                 let mut added = json!({});
-                self.merge(&mut added, &patch);
+                self.merge(&mut added, &values);
                 self.complete_element(part, &mut added, store);
                 list.push(added.clone());
                 added
             }
             (_, position) => {
                 let changed = &mut list[position?];
-                self.merge(changed, &patch);
+                // The element's body may be a JSON Patch.
+                match self.step.object.as_ref().and_then(|at| self.sent(at)) {
+                    Some(Value::Array(commands)) => {
+                        *changed = patch::apply(changed.take(), &commands)?
+                    }
+                    _ => self.merge(changed, &values),
+                }
                 changed.clone()
             }
         };

@@ -187,12 +187,7 @@ impl<'a> Exchange<'a> {
         if !is_located && task::is_returned(request, &written) {
             return task::finish(request, store, &written);
         }
-        let (status, response) = request.route.success(is_new);
-        let has_body = !matches!(status, 204 | 205) && (media(response).is_some() || is_located);
-        let mut reply = match has_body {
-            true => self.success(self.body(entry)),
-            false => Reply::new(status, None),
-        };
+        let mut reply = self.acknowledgement(entry);
         if step.role == Role::Create {
             reply = self.with_value(
                 reply,
@@ -212,6 +207,22 @@ impl<'a> Exchange<'a> {
             reply = self.start_task(task, store, &written, reply);
         }
         etag::add(request, entry, is_new, reply)
+    }
+
+    /// The status and the body of the response to a write. Without a documented body, it has only what the step locates.
+    fn acknowledgement(&self, entry: &Entry) -> Reply {
+        let (status, response) = self.request.route.success(self.is_new());
+        let urls = self.step.tasks.iter().map(|task| &task.url);
+        let mut locations = self.step.id.iter().chain(urls);
+        if matches!(status, 204 | 205) {
+            Reply::new(status, None)
+        } else if media(response).is_some() || !self.step.unwrap.is_empty() {
+            self.success(self.body(entry))
+        } else if locations.any(|location| !matches!(location, Location::Header(_))) {
+            self.success(json!({}))
+        } else {
+            Reply::new(status, None)
+        }
     }
 
     fn is_link(&self, location: &Location) -> bool {
