@@ -98,7 +98,7 @@ fn load(input: &InputArguments) -> Option<(Value, String)> {
         // A document that gives no provider can still be mocked.
         let (model, _) = crate::lower::lower(&api, &mapping, "api", &mut Sink::default());
         let bundle = crate::mock_moves::add(crate::openapi::bundle(&api), &model);
-        let mut bundle = Descriptions::of(&mapping, &model).add(bundle);
+        let mut bundle = Descriptions::of(&mapping, &model).add_to_bundle(bundle);
         // A mapping that reads a header implies that the API sends more than its document says.
         let reads_header = inputs
             .mapping

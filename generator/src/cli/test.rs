@@ -180,7 +180,7 @@ fn test(
     let checks = view::checks(&analysis.model, &cases);
     let checks = overridden(arguments, checks, Checks::overridden)?;
     let bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
-    let mut bundle = Descriptions::of(&analysis.mapping, &analysis.model).add(bundle);
+    let mut bundle = Descriptions::of(&analysis.mapping, &analysis.model).add_to_bundle(bundle);
     // Recorded failures are those of the crate's tests, whose mock is lenient.
     bundle[openapi_mock::STRICT] = (!arguments.record).into();
     let contradictions = contradictions::of(analysis);

@@ -37,7 +37,7 @@ impl Descriptions {
     }
 
     /// Adds them to a bundled document.
-    pub fn add(self, mut document: Value) -> Value {
+    pub fn add_to_bundle(self, mut document: Value) -> Value {
         document[description::KEY] = self.0.into();
         document
     }
