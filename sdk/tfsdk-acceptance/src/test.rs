@@ -96,7 +96,9 @@ impl<'a> Test<'a> {
             statement.obstacle = statement.obstacle.take().or(obstacle.clone());
         }
         let document = document.following(&[]);
-        let mut report = self.block_on(async |case| self.with_mock(case, &document, target).await);
+        let report = self.block_on(async |case| self.with_mock(case, &document, target).await);
+        let mut report =
+            crate::expressions::judge(report, self.checks.resources.get(self.type_name));
         report.statements = statements;
         report.as_stated = as_stated.filter(|_| report.failure().is_some());
         report

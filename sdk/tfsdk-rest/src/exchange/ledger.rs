@@ -64,12 +64,19 @@ pub(crate) struct Ledger {
     entries: Vec<Entry>,
     /// The elements that a request of their own has added to a set, or may have added.
     added: Vec<(&'static Attribute, Value)>,
+    /// What the transforms have dropped from the request that was built last.
+    dropped: BTreeSet<String>,
     /// The lists of objects for which such a request was accepted, or may have been applied.
     lists: BTreeSet<&'static str>,
 }
 
 impl Ledger {
-    pub(crate) fn add(&mut self, entry: Entry) {
+    pub(crate) fn expect_dropped(&mut self, addresses: BTreeSet<String>) {
+        self.dropped = addresses;
+    }
+
+    pub(crate) fn add(&mut self, mut entry: Entry) {
+        entry.decision.dropped = std::mem::take(&mut self.dropped);
         self.entries.push(entry);
     }
 

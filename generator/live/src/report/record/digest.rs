@@ -76,7 +76,7 @@ impl fmt::Display for Digests {
 }
 
 fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
-    json!({
+    let mut all = json!({
         "attributes": Objects::default().digest(&resource.attributes),
         "operations": resource.operations,
         "import": [resource.import, resource.state.import_formats],
@@ -91,7 +91,12 @@ fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
         "from_list": model.refreshed_from_list().any(|name| name == type_name),
         "keeps_omitted": Fact::KeepsOmitted.is_among(&resource.reasons),
         "max_properties": resource.max_properties(),
-    })
+    });
+    let expressions = resource.expressions();
+    if !expressions.is_empty() {
+        all["expressions"] = json!(expressions);
+    }
+    all
 }
 
 /// The paths in the URLs of the resource's servers. Another host may be the same API, and the test has its own anyway.

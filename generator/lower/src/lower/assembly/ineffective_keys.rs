@@ -324,7 +324,7 @@ impl Trial<'_> {
             );
         }
         let named = named_sources::claim(context, &mut self.proposals.to_vec(), &mut sink);
-        named_sources::add(context, &mut provider, &named, used, &mut sink);
+        super::add_named_sources(context, &mut provider, &named, used, &mut sink);
         ephemeral::add(context, &mut provider, used, &mut sink);
         action::add(context, &mut provider, used, |_| false, &mut sink);
         without_delete.report(&provider, &mut sink);
@@ -424,7 +424,8 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 12] = [
+    const FACTS: [Fact; 13] = [
+        Fact::Expression,
         Fact::SentBack,
         Fact::ResetByFollowUp,
         Fact::KeepsOmitted,
