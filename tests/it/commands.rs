@@ -25,6 +25,7 @@ mod speakeasy;
 mod speakeasy_shapes;
 mod stainless;
 mod stainless_security;
+mod stated;
 mod test;
 mod verdicts;
 mod watch;

@@ -85,6 +85,12 @@ impl Route {
         })
     }
 
+    /// A route without schemas, for a name such as `POST /pets`.
+    pub fn of_name(name: &str) -> Option<Self> {
+        let (method, template) = name.split_once(' ')?;
+        Self::new(&method.to_lowercase(), template, Value::Null)
+    }
+
     /// `POST /pets`
     pub fn name(&self) -> String {
         format!("{} {}", self.method, self.template)
