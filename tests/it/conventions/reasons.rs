@@ -70,7 +70,7 @@ const PRINTERS: [&str; 15] = [
 /// Methods of other types than `Reason`.
 const OTHER_NAMES: [&str; 3] = ["PAGINATION.names()", "block.names()", "relation.names()"];
 
-const FACTS_WITH_DATA: &str = "EntryDigests MappedByRule MappedEntry MappedReference MaxProperties Noun Paired \
+const FACTS_WITH_DATA: &str = "EntryDigests Expression MappedByRule MappedEntry MappedReference MaxProperties Noun Paired \
     PageText PathPattern ReadAs RefersTo RequestExample SentAs SplitVariant";
 
 fn handles_data(name: &str, text: &str) -> bool {

@@ -129,6 +129,9 @@ async fn a_read_without_an_object_is_an_error() {
 #[tokio::test]
 async fn further_requests_and_reads_convert_their_attributes() {
     let mut document = widgets("patch");
+    let without_size = super::api::document("patch", json!({}));
+    document["paths"]["/widgets/{id}"]["get"] =
+        without_size["paths"]["/widgets/{id}"]["get"].clone();
     let size = content(&json!({"type": "object", "properties": {"size": {"type": "integer"}}}));
     document["paths"]["/widgets/{id}/size"] = json!({
         "parameters": document["paths"]["/widgets/{id}"]["parameters"],

@@ -49,9 +49,9 @@ impl Draw {
     pub fn new(dice: &mut Dice) -> Self {
         use Update::*;
         let level = dice.pick(&[Level::Attribute, Level::Object, Level::Operation]);
-        // An operation's expression would get the commands of a JSON Patch.
+        // A JSON Patch has commands, and no object.
         let all = [Put, Patch, MergePatch, Echo, JsonPatch];
-        let update = dice.pick(&all[..all.len() - usize::from(level == Level::Operation)]);
+        let update = dice.pick(&all[..all.len() - usize::from(level != Level::Attribute)]);
         Self { update, level }
     }
 

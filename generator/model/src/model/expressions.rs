@@ -10,21 +10,6 @@ use std::collections::{BTreeMap, HashMap};
 pub type Expressions = BTreeMap<String, String>;
 
 #[doc(hidden)]
-impl Reason {
-    /// An attribute's reason has the key `from` or `to`.
-    pub fn of_expression(key: &str, source: &str) -> Self {
-        Fact::Expression.because(format!("{key}: {source}"))
-    }
-
-    /// The key and the source.
-    pub fn expression(&self) -> Option<(&str, &str)> {
-        self.because
-            .split_once(": ")
-            .filter(|_| self.is(Fact::Expression))
-    }
-}
-
-#[doc(hidden)]
 impl Attribute {
     /// The source of its expression `from` or `to`.
     pub fn expression(&self, direction: &str) -> Option<&str> {

@@ -42,7 +42,8 @@ def from_entries: reduce .[] as $entry ({};
   .[$entry | if .key == null then .k // .name // .Name // .K // .Key else .key end | _key] =
     ($entry | if has("value") then .value elif has("v") then .v else .Value end));
 def with_entries(f): to_entries | map(f) | from_entries;
-def delpaths($paths): reduce ($paths | unique | reverse[]) as $path (.; getpath($path) |= empty);
+def delpaths($paths): reduce ($paths | unique | reverse[]) as $path (.;
+  if getpath($path[:-1]) == null then . else getpath($path) |= empty end);
 def del(f): delpaths([path(f)]);
 def pick(f): . as $whole | reduce path(f) as $path (null; setpath($path; $whole | getpath($path)));
 def leaf_paths: paths(scalars);

@@ -121,6 +121,17 @@ impl Reason {
         self.is(Fact::PathPattern).then_some(&self.because)
     }
 
+    /// An attribute's reason has the key `from` or `to`.
+    pub fn of_expression(key: &str, source: &str) -> Self {
+        Fact::Expression.because(format!("{key}: {source}"))
+    }
+
+    /// The key and the source.
+    pub fn expression(&self) -> Option<(&str, &str)> {
+        self.is(Fact::Expression)
+            .then(|| self.because.split_once(": "))?
+    }
+
     pub fn of_noun(noun: &str) -> Self {
         Fact::Noun.because(format!("the document calls it `{noun}`"))
     }
