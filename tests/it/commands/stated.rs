@@ -1,5 +1,7 @@
 //! The mock follows what a mapping states, within the document's schemas, and `gen test` says so.
 
+mod elements;
+
 use super::{Project, assert_has};
 use openapi_mock::{Document, Mock, Options};
 use serde_json::{Value, json};

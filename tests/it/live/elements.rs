@@ -73,6 +73,24 @@ fn shop(mapping: &str) -> Shop {
 }
 
 #[test]
+fn each_request_for_an_element_is_tried() {
+    let shop = shop(MAPPING);
+    let report = shop.project.json("van", 0);
+    assert_eq!(
+        report["resources"]["shop_van"]["arguments"]["seats"]["update"], "proven",
+        "{report}"
+    );
+    let writes = shop.writes();
+    for start in ["PATCH /seats/5", "DELETE /seats/5"] {
+        assert!(
+            writes.iter().any(|line| line.starts_with(start)),
+            "{writes:#?}"
+        );
+    }
+    shop.assert_untouched();
+}
+
+#[test]
 fn a_url_that_may_be_another_elements_is_not_written() {
     let by_width = |method| {
         format!("{{call: '{method} /seats/{{seats.width}}', query: {{seat: '{{seats.code}}'}}}}")

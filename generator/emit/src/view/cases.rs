@@ -3,6 +3,7 @@
 
 mod attribute;
 mod checks;
+mod elements;
 mod sweep;
 
 pub use attribute::{attribute_case, attribute_cases};

@@ -1,6 +1,6 @@
 //! Derives one more lifecycle test for each attribute, which sets it and, if it can change in place, changes it.
 
-use super::case;
+use super::{case, elements};
 use crate::model::{AttributeMap, Kind, Literal, Presence, Resource, Sent, Validator};
 use tfsdk_cases::Case;
 
@@ -41,7 +41,11 @@ pub fn attribute_case(resource: &Resource, base: &Case, path: &str) -> Option<Ca
             .get_or_insert_with(|| then.call.clone());
         focused.attributes.get_mut(root)?.sent = Sent::Always;
     }
-    focused_case(focused, path, &case(resource), base)
+    let mut own = focused_case(focused, path, &case(resource), base)?;
+    if path == root && !resource.state.blocks.contains_key(root) {
+        elements::edit(root, resource.attributes.get(root)?, &mut own);
+    }
+    Some(own)
 }
 
 /// `None` if it adds nothing to the case that is `generated` for the whole resource.

@@ -128,6 +128,18 @@ impl List {
         Decision::of(self.members(), Content::update(planned, planned, before))
     }
 
+    /// Whether `planned` has the elements of `prior` unchanged, in any order.
+    pub(super) fn is_reordering(&self, planned: &[Value], prior: &[Value]) -> bool {
+        let is_same = |element: &Value, at: usize| {
+            let decision = self.changes(element, &prior[at]);
+            decision.changes().count() == 0
+        };
+        let mut pairs = planned.iter().zip(self.partners(planned, prior));
+        !prior.is_empty()
+            && planned.len() == prior.len()
+            && pairs.all(|(element, partner)| partner.is_some_and(|at| is_same(element, at)))
+    }
+
     /// The members in which `planned` differs from `before`, and that the update sends.
     pub(super) fn updated_members(
         &self,

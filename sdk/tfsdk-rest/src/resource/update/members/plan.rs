@@ -2,6 +2,7 @@
 //! is shown as new.
 
 use super::list::List;
+use crate::convergence::plan::is_idle;
 use crate::convergence::removal;
 use crate::declaration::{Attribute, Kind};
 use crate::private_state::Record;
@@ -18,6 +19,7 @@ impl RestResource {
         request: &ModifyPlanRequest<'_>,
         response: &mut ModifyPlanResponse,
     ) {
+        self.keep_imported_order(record, request, response);
         for list in self.object_lists() {
             let name = list.attribute.name;
             let [config, prior] = [request.config, request.prior].map(|one| member(one, name));
@@ -35,6 +37,31 @@ impl RestResource {
                 );
                 put(&mut response.plan, name, planned);
             }
+        }
+    }
+
+    /// An import has the server's order. If the configuration differs in nothing else, there is no update to plan.
+    fn keep_imported_order(
+        &self,
+        record: &Record,
+        request: &ModifyPlanRequest<'_>,
+        response: &mut ModifyPlanResponse,
+    ) {
+        if !record.memory.is_imported() || !request.config.is_wholly_known() {
+            return;
+        }
+        let (mut unmoved, mut has_moved) = (response.plan.clone(), false);
+        for list in self.object_lists() {
+            let name = list.attribute.name;
+            let [plan, prior] = [&response.plan, request.prior].map(|one| member(one, name));
+            if plan != prior && list.is_reordering(elements(plan), elements(prior)) {
+                put(&mut unmoved, name, prior.clone());
+                has_moved = true;
+            }
+        }
+        let attributes = self.declaration.attributes;
+        if has_moved && is_idle(attributes, &record.memory, request.prior, &unmoved) {
+            response.plan.clone_from(request.prior);
         }
     }
 }
