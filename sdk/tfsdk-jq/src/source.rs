@@ -102,10 +102,13 @@ pub(crate) struct Outline {
 impl Outline {
     fn add(&mut self, tokens: &[Token<&str>], source: &str) {
         let (mut open_definitions, mut is_in_head) = (0_usize, false);
-        for Token(text, kind) in tokens {
+        for (index, Token(text, kind)) in tokens.iter().enumerate() {
             match (kind, *text) {
                 (Tok::Var, _) => drop(self.variables.insert((*text).to_owned())),
-                (Tok::Word, "def") => is_in_head = true,
+                // Before a sign, it is the key of an object.
+                (Tok::Word, "def") => {
+                    is_in_head = !matches!(tokens.get(index + 1), Some(Token(_, Tok::Sym)));
+                }
                 (Tok::Sym, ":") if is_in_head => {
                     (open_definitions, is_in_head) = (open_definitions + 1, false);
                     self.enclosures.push((load::span(source, text).end, " ("));
@@ -115,7 +118,6 @@ impl Outline {
                     let end = load::span(source, text).start;
                     self.enclosures.push((end, ") | ."));
                 }
-                (Tok::Sym, "," | "}") => is_in_head = false,
                 (Tok::Block(inner), _) => self.add(inner, source),
                 (Tok::Str(parts), _) => {
                     for part in parts {

@@ -37,6 +37,7 @@ fn client_of(address: &str) -> Client {
 
 fn look(path: &str) -> Request {
     Request {
+        operation: None,
         keyed: Default::default(),
         gone: &[],
         repeatable: true,

@@ -69,6 +69,7 @@ fn client(
 
 async fn called(client: &Client) -> Result<u16, Failure> {
     let request = Request {
+        operation: None,
         keyed: Default::default(),
         repeatable: true,
         gone: &[],
