@@ -2,12 +2,14 @@
 
 use generator::diagnostic::Sink;
 use generator::files::{self, Destination, FileSet};
+use generator::mapping::Mapping;
+use generator::mock_resources::Descriptions;
 use generator::model::Provider;
 use generator::openapi::Api;
 use generator::openapi::test_document;
 use generator::source::Sources;
 use generator::view::{Inherited, Sdk};
-use generator::{Inputs, generate, understand_with};
+use generator::{Inputs, generate, mock_moves, understand_with};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -44,14 +46,14 @@ fn specs() -> Vec<String> {
 }
 
 pub(crate) fn model_of(document: String, mapping: Option<String>, name: &str) -> Provider {
-    model_with(document, mapping, name, |_| {})
+    model_with(document, mapping, name, |_, _| {})
 }
 
 fn model_with(
     document: String,
     mapping: Option<String>,
     name: &str,
-    inspect: impl FnOnce(&Api),
+    inspect: impl FnOnce(&Api, &Mapping),
 ) -> Provider {
     let sources = Sources::default();
     let document = sources
@@ -70,7 +72,7 @@ fn model_with(
         ..Inputs::default()
     };
     let mut sink = Sink::default();
-    let (_, model) = understand_with(sources, &inputs, &mut sink, |api, _| inspect(api));
+    let (_, model) = understand_with(sources, &inputs, &mut sink, inspect);
     model.unwrap_or_else(|_| panic!("{name}: {:#?}", sink.diagnostics()))
 }
 
@@ -83,10 +85,13 @@ pub(crate) fn inputs(name: &str) -> (String, Option<String>) {
 
 fn files_of(name: &str) -> (String, FileSet) {
     let (document, mapping) = inputs(name);
-    let mut bundled = String::new();
-    let model = model_with(document, mapping, name, |api| {
-        bundled = test_document(api, generator::files::MARKER)
+    let (mut bundled, mut stated) = (String::new(), Mapping::default());
+    let model = model_with(document, mapping, name, |api, mapping| {
+        bundled = test_document(api, generator::files::MARKER);
+        stated = mapping.clone();
     });
+    let bundled = mock_moves::add_to_text(bundled, &model);
+    let bundled = Descriptions::of(&stated, &model).add_to_text(bundled);
     let folder = format!("terraform-provider-{}", model.name.replace('_', "-"));
     let mut files = generate(&model, &sdk()).expect("templates fit their views");
     files
