@@ -121,7 +121,9 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
             &format!("provider --model {model} --out replayed --sdk 0.1"),
         );
         let changes = succeed(out.path(), &format!("diff {model} replayed"));
-        let changes = changes.lines().filter(|line| !line.starts_with("review: "));
+        let is_remark =
+            |line: &&str| line.starts_with("review: ") || line.starts_with("not compared: ");
+        let changes = changes.lines().filter(|line| !is_remark(line));
         assert_eq!(Vec::from_iter(changes), ["0 changes, 0 breaking"]);
     }
 }

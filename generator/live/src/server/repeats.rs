@@ -114,12 +114,10 @@ impl Server {
         }
     }
 
-    /// Like [`Self::offer_reads`], for a command that writes. Its ownership check would repeat any read but the last.
-    pub fn offer_latest_read(&self) {
-        let reads = &mut self.worker().repeats.reads;
-        let count = reads.len();
-        for (at, read) in reads.iter_mut().enumerate() {
-            read.is_offered = at + 1 == count;
+    /// For a command that writes. Its ownership check takes the provider's last read, which must therefore be a new one.
+    pub fn withhold_reads(&self) {
+        for read in &mut self.worker().repeats.reads {
+            read.is_offered = false;
         }
     }
 
