@@ -138,6 +138,7 @@ pub fn run(arguments: &Arguments) -> u8 {
         .count();
     let passed = reports.len() - failed - skipped;
     let unrun = needing_crate(&reports, &analysis);
+    let are_confirmed = are_expressions_confirmed(&reports, &analysis);
     if input.format == Format::Json {
         report::json(
             &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read, "examples": examples.json(), "findings": found, "questions": questions, "causes": causes}),
@@ -162,7 +163,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     );
     report::enforce_strict(
         input,
-        complete && skipped == 0,
+        complete && skipped == 0 && are_confirmed,
         if failed == 0 && !examples.has_failure(input.strict) || arguments.record {
             DONE
         } else {
@@ -234,6 +235,16 @@ fn test(
         record(&reports, &unrun, &folder.join(KNOWN_FAILURES))?;
     }
     Ok((reports, examples?, findings))
+}
+
+/// Whether the mock has followed the whole mapping of each resource with expressions. The fault of an optional
+/// argument's expression shows only there.
+fn are_expressions_confirmed(reports: &Reports, analysis: &Analysis) -> bool {
+    let resources = analysis.model.resources.iter();
+    let converted = resources.filter(|(_, resource)| !resource.expressions().is_empty());
+    let reports = converted.filter_map(|(name, _)| reports.get(name));
+    let mut statements = reports.flat_map(|report| &report.statements);
+    statements.all(|statement| statement.obstacle.is_none())
 }
 
 /// Where a test fails on both mocks, the one that guesses may only have misread the operations.

@@ -67,9 +67,11 @@ pub fn gone(operation: &Operation) -> Option<&Gone> {
 
 fn is_singleton(resource: &Resource) -> bool {
     let all = &resource.operations;
-    let is_read_where_written = all
-        .direct_read()
-        .is_some_and(|read| read.path == all.create.path);
+    // The write may add the id that the read returns.
+    let is_read_where_written = all.direct_read().is_some_and(|read| {
+        let added = all.create.path.strip_prefix(&read.path);
+        added.is_some_and(|added| added.is_empty() || added.starts_with("/{"))
+    });
     all.delete.is_none() && (is_read_where_written || resource.import.is_empty())
         || matches!(resource.on_destroy, OnDestroy::Reset(_))
 }

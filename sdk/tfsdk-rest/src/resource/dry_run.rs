@@ -8,12 +8,12 @@ use super::RestResource;
 use super::update::members::Edit;
 use crate::client::observe::{HttpRequest, described};
 use crate::declaration::Extensions;
-use crate::declaration::{Attribute, OnDestroy, Operation, Presence, Resource, When};
+use crate::declaration::{Attribute, Kind, OnDestroy, Operation, Presence, Resource, When};
 use crate::exchange::further_reads;
 use crate::hooks::{Draft, Expressions, Known, Owner, Transforms};
 use crate::value::sample::{self, Version};
 use crate::value::{elements, member, put};
-use crate::wire::request::{Content, Decision, Others, Source};
+use crate::wire::request::{Content, Decision, Others, Source, encoded};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -62,7 +62,7 @@ pub fn of_resource(declaration: &'static Resource) -> Vec<SampleRequest> {
     of_extended_resource(declaration, &Extensions::new())
 }
 
-/// Like [`of_resource`], with the expressions that `extensions` has for it. `$current` is null.
+/// Like [`of_resource`], with the expressions that `extensions` has for it. `$current` is the sample object.
 pub fn of_extended_resource(
     declaration: &'static Resource,
     extensions: &Extensions,
@@ -98,7 +98,7 @@ pub fn of_operation(
         arguments,
     };
     let decision = Decision::of(attributes, Content::of_arguments(arguments));
-    build(operation, source, Some(&decision), None)
+    build(operation, source, Some(&decision), None, &Json::Null)
 }
 
 struct Run<'a> {
@@ -255,11 +255,18 @@ impl Run<'_> {
         });
         let transforms = Transforms::new(Owner::Resource(declaration), self.expressions, known);
         let transforms = transforms.map(Transforms::without_hooks);
+        let is_new = matches!(purpose, Purpose::Create) && declaration.binding.delete.is_some();
+        let current = match is_new {
+            true => Json::Null,
+            false => {
+                encoded(&Kind::Object(declaration.attributes), &self.state).unwrap_or_default()
+            }
+        };
         self.requests
             .extend(operation.map(|operation| SampleRequest {
                 purpose,
                 operation,
-                request: build(operation, source, decision, transforms),
+                request: build(operation, source, decision, transforms, &current),
             }));
     }
 }
@@ -269,14 +276,15 @@ fn build(
     source: Source<'_>,
     decision: Option<&Decision>,
     transforms: Option<Transforms<'_>>,
+    current: &Json,
 ) -> Result<HttpRequest, String> {
-    let current = Json::object();
+    let echoed = Json::object();
     let draft = Draft {
         operation,
         source,
         decision,
-        others: Others::echoing(&current),
-        current: Some(&Json::Null),
+        others: Others::echoing(&echoed),
+        current: Some(current),
     };
     let request = draft
         .build(transforms)

@@ -123,6 +123,10 @@ fn data_sources(
         .filter(|_| resource.element.is_none())
         .flat_map(|call| {
             let sources = readers.get(&key(&call.path)).into_iter().flatten();
+            // A list that `*` steps through has other objects, such as the groups of these.
+            let sources = sources.filter(|(_, source)| {
+                !call.unwraps.contains("/*") || source.read.unwraps == call.unwraps
+            });
             sources.filter_map(|(name, source)| {
                 Some(((*name).clone(), lookup(resource, call, source)?))
             })

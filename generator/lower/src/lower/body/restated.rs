@@ -252,7 +252,32 @@ pub fn resource(
     shared_envelope::spread(paths, api, (proposal, &object), &mut entry, sink);
     assumed::complete(api, mapping, (proposal, &object), &mut entry);
     respell_update(api, proposal, &mut entry);
+    list_as_read(api, proposal, &mut entry);
     entry
+}
+
+/// Gives the list the `unwrap` of a read that searches the same operation, where inference would take other objects.
+fn list_as_read(api: &Api, proposal: &Proposal, entry: &mut ResourceMapping) -> Option<()> {
+    let read = entry.read.as_ref().filter(|read| read.unwrap.is_some())?;
+    let index = lookup::index(api, &read.list.as_ref()?.value)?;
+    let has_own_unwrap = entry
+        .list
+        .as_ref()
+        .is_some_and(|list| list.unwrap.is_some());
+    if proposal.list != Some(index) || has_own_unwrap {
+        return None;
+    }
+    let elements = |call| super::list_response::elements(api, &api.operations[index], call);
+    let (stated, _) = elements(Some(read))?;
+    let (inferred, _) = elements(entry.list.as_ref())?;
+    if stated != inferred {
+        let position = entry.position.child("list");
+        let list = entry
+            .list
+            .get_or_insert_with(|| OperationMapping::at(&position));
+        list.unwrap = Some(stated);
+    }
+    Some(())
 }
 
 /// Adds a body template to the update if it spells an argument with `replace: false` differently than the create, such
