@@ -1,6 +1,7 @@
 //! The commands that help to write a mapping, run as a user runs them.
 
 mod cookbook;
+mod corrections;
 mod coverage;
 mod explain;
 mod expressions;

@@ -441,11 +441,15 @@ impl Settings<'_> {
         };
         matching.first()?;
         // Type and presence decide which other settings fit, and `clear` can change the presence again.
+        // `own` fits a list of objects only after `order`.
         let mut combined = combine(own, &layers(None));
         let first = entry::preview(attribute, combined.as_ref().or(own));
         combined = combine(own, &layers(Some(&first)));
         let second = entry::preview(attribute, combined.as_ref().or(own));
-        if second.presence != first.presence || second.reset != first.reset {
+        if second.presence != first.presence
+            || second.reset != first.reset
+            || second.equality != first.equality
+        {
             combined = combine(own, &layers(Some(&second)));
         }
         if self.is_strict && self.owner == Owner::Resource {
