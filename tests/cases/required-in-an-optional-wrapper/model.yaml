@@ -1,0 +1,134 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    at: /beds
+    attributes:
+      description:
+        wire: /properties/description
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: always
+        reset: empty
+        equality: exact
+        reasons:
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+        - rule: field.wrapper
+          because: '`properties` only wraps the arguments'
+        - rule: sent.repeated
+          because: an update may replace the whole wrapper
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+        - rule: identity.path_parameter
+          because: it fills the path parameter `{id}`
+      rows:
+        wire: /properties/rows
+        kind:
+          list: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        reset: server
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
+        - rule: field.wrapper
+          because: '`properties` only wraps the arguments'
+        - rule: request.needs
+          because: the optional wrapper requires it
+        - rule: sent.repeated
+          because: an update may replace the whole wrapper
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      update:
+        method: PUT
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+        always:
+        - description
+        - rows
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: group.item
+      because: '`/beds/{id}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{id}` scores 10: GET on the item (10)'
+    - rule: update.covers_create
+      because: '`PUT /beds/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /beds/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: no status code or status property indicates an asynchronous operation
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it uses the read operation of the resource
