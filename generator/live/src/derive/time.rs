@@ -6,8 +6,7 @@ use crate::plan::{TestPlan, has_form};
 use gen_model::model::{Attribute, Form, Kind};
 use tfsdk_conventions::{is_listed, stamp};
 
-const LAST_WORDS: &str =
-    "at date datetime deadline epoch expiration expires expiry since timestamp ts until";
+const LAST_WORDS: &str = "at created date datetime deadline epoch expiration expires expiry modified since timestamp ts until updated";
 /// What makes a `time` or an `on` a point in time, unlike `idle_time` and `always_on`.
 const EVENTS: &str = "begin creation due end expiration expire expiry finish last next start";
 const DESCRIBED: [&str; 5] = [
