@@ -83,7 +83,7 @@ async fn a_mill_lives_with_hooks_at_every_step() -> Result<(), Failure> {
     assert_eq!(imported["beans"], json!("Robusta"));
     api.take();
     core.destroy(address).await?;
-    let body = json!({"force": true, "reason": "Robusta"});
+    let body = json!({"force": true, "reason": "beans/Robusta"});
     let mut calls = api.take();
     calls.retain(|(line, _)| !line.starts_with("GET"));
     let discarded = [

@@ -303,7 +303,10 @@ impl Sampler<'_> {
                     && self.check_sample(path, attribute, one).is_ok()
             }));
             if let Some(changed) = self.with_changed_element(path, attribute, &values) {
-                values.insert(0, changed);
+                // The way back also updates the element, in an object that was created without the list.
+                let created = self.sample(path, attribute);
+                values.retain(|value| Some(value) != created.as_ref());
+                values.splice(0..0, [changed].into_iter().chain(created));
             }
             if class == Class::Word {
                 alternatives = settings(path, attribute);

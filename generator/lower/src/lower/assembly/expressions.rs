@@ -11,6 +11,7 @@ use crate::model::{
 };
 use crate::source::Position;
 use std::collections::BTreeSet;
+use tfsdk_conventions::suggestion::Suggestion;
 use tfsdk_jq::Program;
 
 /// The names of the types that a provider had before those of an entry were added.
@@ -331,10 +332,11 @@ pub fn report(context: Context<'_>, provider: &Provider, sink: &mut Sink) {
                     .any(|variable| names(&source, variable));
             if needs_state && Fact::RefreshesFromList.is_among(&resource.reasons) {
                 let message = format!(
-                    "`refresh: list` has no effect on `{name}`: the expression at `{key}` needs each object's state"
+                    "`{name}` cannot be refreshed from its list: the expression at `{key}` needs each object's state"
                 );
+                let line = Suggestion::resource(provider.entry_of(name)).set("refresh", "read");
                 let warning = Diagnostic::warning(Code::RuleUnmatched, message);
-                sink.push(warning.at(at, "").help("set `refresh: read` in its entry"));
+                sink.push(warning.at(at, "").help(format!("write {line}")));
             }
         }
     }
