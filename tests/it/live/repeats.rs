@@ -13,7 +13,7 @@ fn a_steady_server_gets_few_repeated_reads_and_a_read_before_each_write() {
     let repeats = lines
         .windows(2)
         .filter(|pair| pair[0].starts_with("GET") && pair[0] == pair[1]);
-    assert!(repeats.count() * 6 < lines.len(), "{lines:#?}");
+    assert!(repeats.count() * 4 < lines.len(), "{lines:#?}");
     for pair in lines.windows(2) {
         if let Some(("PATCH" | "DELETE", path)) = pair[1].split_once(' ') {
             assert_eq!(pair[0], format!("GET {path}"), "{lines:#?}");

@@ -107,7 +107,7 @@ fn a_line_without_effect_is_reported() {
     let shop = Shop::start(|call| call.usual());
     shop.project.write(
         "mapping.yaml",
-        "version: 4\nresources: {van: {attributes: {name: {required: true}}}}\n",
+        "version: 4\nresources: {van: {attributes: {name: {order: keep}}}}\n",
     );
     let output = shop.project.command("van --yes").output().unwrap();
     assert!(

@@ -191,7 +191,10 @@ impl Run {
         let Some(wanted) = &step.pools else {
             return Ok(());
         };
-        for (pool, state) in wanted.iter().zip(&state) {
+        for pool in wanted {
+            // After an import, the state keeps the server's order until something else changes.
+            let state = state.iter().find(|own| own["name"] == pool["name"]);
+            let state = state.unwrap_or(&Json::Null);
             let stored = server.pool(pool["name"].as_str().unwrap());
             let mut values = pool.as_object().unwrap().iter();
             let is_stored = stored.is_some_and(|stored| {
