@@ -1,7 +1,7 @@
 //! Decides which differences between two lifecycles count against mapping lines.
 //!
 //! An argument may stay untried for many reasons: a limit, a stuck object, a sample that the server refuses. So that
-//! says nothing about a line for another argument. A failure does.
+//! is no evidence against a line for another argument. A failure is.
 
 use super::{Attempt, Kind, Line};
 use crate::body;

@@ -314,7 +314,7 @@ impl Repair<'_, '_> {
         self.context.set_purpose(purpose);
         let adjustments = self.context.adjustments(self.type_name);
         let mut outcome = self.run_lifecycle(&analysis, scope.clone()).await;
-        // A lost connection says nothing about a line.
+        // A lost connection is no evidence against a line.
         if outcome.as_ref().is_ok_and(Outcome::has_lost_response)
             && !self.is_stopped()
             && self.may_try()

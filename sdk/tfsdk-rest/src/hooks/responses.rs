@@ -136,7 +136,7 @@ impl Transforms<'_> {
         pairs.collect()
     }
 
-    /// Whether the JSON that a request has for the attribute depends on nothing but its value, and can stand in a response.
+    /// Whether the JSON that a request has for the attribute depends on nothing but its value, and can appear in a response.
     fn is_recognizable(self, address: &str, attribute: &Attribute) -> bool {
         let is_converted = match self.of_attribute(address, Direction::To) {
             Some(expression) => expression.is_pure_function(),

@@ -1,4 +1,4 @@
-//! Reads the object for an expression that names `$current`, anew for each attempt of a write.
+//! Reads the object for an expression that names `$current`, before each attempt of a write.
 
 use super::update::keeping::unread;
 use super::{RestResource, write::Write};

@@ -14,7 +14,7 @@ static SCHEMA: LazyLock<Json> = LazyLock::new(|| crate::mapping::schema().to_val
 pub struct OtherValue {
     pub at: Pointer,
     pub value: Tree,
-    /// Whether it is a word of the key, which must give a valid model. An error for any other value shows that the key
+    /// Whether it is an enum value of the key, which must give a valid model. An error for any other value shows that the key
     /// is used too.
     pub is_word: bool,
 }
@@ -65,7 +65,7 @@ fn changed(scalar: &Tree) -> Option<Tree> {
     }
 }
 
-/// The words that keys of this name take, except `stated`.
+/// The enum values that keys of this name take, except `stated`.
 fn words_for(key: &str, stated: &Tree) -> Vec<Tree> {
     let mut words = match key {
         "type" => vec![Json::from("json"), Json::from("string")],

@@ -38,7 +38,7 @@ pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Mem
             chosen.take_one_of(&[name]);
         }
     }
-    // In an object that only the update sends, its required members are not a matter of a later step.
+    // An object that only the update sends needs the members that the update requires.
     let is_only_updated = chosen
         .settable()
         .all(|(_, member)| member.sent == Sent::OnUpdate);

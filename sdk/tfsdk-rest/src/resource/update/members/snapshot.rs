@@ -111,7 +111,7 @@ impl Trace {
         self.edit == ElementEdit::Remove
     }
 
-    /// Whether a read can tell if the server has applied it.
+    /// Whether a read can show that the server has applied it.
     pub(super) fn is_visible(&self) -> bool {
         self.is_addition() || self.is_removal() || !self.visible.is_empty()
     }
