@@ -11,6 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 pub const FILE: &str = "live.record.yaml";
+/// The option under which the record has the URL of a local server.
+pub const LIVE: &str = "live";
 const RESTORE: &str =
     "restore the file, or delete it and write a new one by a whole run with `--live URL --record`";
 
@@ -128,7 +130,7 @@ impl Stale {
         let resources = record.stale(model, &|name| hook_code(model, folder, name));
         Ok(Self {
             command: command(input, folder, (&record, &path), resources.keys())
-                + &destination(model),
+                + &destination(model, &record),
             is_denied: arguments.deny_stale && !resources.is_empty(),
             resources,
         })
@@ -229,18 +231,23 @@ fn command<'n>(
     format!("gen test {}", Vec::from_iter(words).join(" "))
 }
 
-/// The end of that command. A report may be published, so it shows the endpoint's URL only if that is local.
-fn destination(model: &Provider) -> String {
+/// Whether the URL may be written into a file or a report, which may be published.
+pub fn is_local(url: &str) -> bool {
+    let is_loopback =
+        |url: reqwest::Url| matches!(url.host_str(), Some("localhost" | "127.0.0.1" | "[::1]"));
+    !url.contains(['@', '?']) && url.parse().is_ok_and(is_loopback)
+}
+
+/// The end of that command. Its server is that of the endpoint's variable, or else that of the recorded run.
+fn destination(model: &Provider, record: &Record) -> String {
     let variable = &model.endpoint.environment;
-    let is_local = |url: &str| {
-        let is_loopback =
-            |url: reqwest::Url| matches!(url.host_str(), Some("localhost" | "127.0.0.1" | "[::1]"));
-        !url.contains(['@', '?']) && url.parse().is_ok_and(is_loopback)
-    };
-    let url = match std::env::var(variable) {
-        Ok(url) if is_local(&url) => report::shell_quoted(&url),
-        Ok(url) if !url.is_empty() => format!("\"${variable}\""),
-        _ => "URL".to_owned(),
+    let configured = std::env::var(variable).unwrap_or_default();
+    let url = match record.input(LIVE) {
+        _ if is_local(&configured) => report::shell_quoted(&configured),
+        _ if !configured.is_empty() => format!("\"${variable}\""),
+        [recorded] if is_local(recorded) => report::shell_quoted(recorded),
+        // The shell then names the variable that it lacks.
+        _ => format!("\"${{{variable}:?}}\""),
     };
     format!(" --live {url} --record")
 }

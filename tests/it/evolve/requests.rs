@@ -46,7 +46,12 @@ fn request_changes_are_reported_and_classified_without_their_constants() {
         ),
         (UPDATE, "path: '/v2/{id}'", false, "to `/v2/{id}`"),
         (UPDATE, "wraps: drink", false, "set to `drink`"),
-        (UPDATE, "if_match: known", false, "update.etag"),
+        (
+            UPDATE,
+            "if_match: known",
+            false,
+            "`update.etag` set to `auto`",
+        ),
         (READ, "path: '/v2/{id}'", true, "read.path"),
         (READ, "path_parameters: {id: name}", true, "/drinks/{name}"),
         (READ, "gone: [{status: 403}]", true, "403"),
@@ -57,6 +62,12 @@ fn request_changes_are_reported_and_classified_without_their_constants() {
         ("", "owns_listed: [name]", false, "attributes.name.own"),
         (ATTRIBUTE, "sent_at: /a/b", false, "`/a/b`"),
         (ATTRIBUTE, "clear: always_null", true, "always_null"),
+        (
+            ATTRIBUTE,
+            "clear: empty",
+            false,
+            "now has `clear` set to `send_empty`",
+        ),
         (ATTRIBUTE, "equality: case_insensitive", false, "`equal`"),
         (ATTRIBUTE, "kind: {scalar: any}", false, "`type`"),
         (

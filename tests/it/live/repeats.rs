@@ -1,5 +1,6 @@
 //! A read is not repeated where that proves nothing.
 
+use super::shop::Shop;
 use super::updates::vans;
 use serde_json::Value as Json;
 
@@ -39,4 +40,36 @@ fn a_value_that_only_the_first_read_shows_is_not_proven() {
         .unwrap();
     let report: Json = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!(report["failed"], 1, "{report}");
+}
+
+#[test]
+fn a_list_that_is_compared_with_a_read_comes_before_that_read() {
+    let shop = Shop::start(|call| call.usual());
+    let fixes = shop.project.json("shelf --fix", 0)["fixes"].to_string();
+    assert!(fixes.contains("refresh: list"), "{fixes}");
+    let lines = Vec::from_iter(shop.api.take().into_iter().map(|(line, _)| line));
+    let early_lists = lines.windows(3).filter(|requests| {
+        let path = requests[0].strip_prefix("PATCH ").unwrap_or_default();
+        requests[1] == "GET /shelves" && requests[2] == format!("GET {path}")
+    });
+    // For `description`, `admin` and the name.
+    assert!(early_lists.count() >= 3, "{lines:#?}");
+}
+
+#[test]
+fn a_list_that_is_stale_only_before_the_read_is_requested_again() {
+    let mut before_write = None;
+    let shop = Shop::start(move |call| {
+        let stale = before_write.take().filter(|_| call.path == "/shelves");
+        if call.method == "PATCH" {
+            let shelves = call.objects.values().filter(|shelf| !shelf["id"].is_null());
+            before_write = Some(Json::from_iter(shelves.cloned()));
+        }
+        match stale {
+            Some(list) if call.method == "GET" => (200, list),
+            _ => call.usual(),
+        }
+    });
+    let fixes = shop.project.json("shelf --fix", 0)["fixes"].to_string();
+    assert!(fixes.contains("refresh: list"), "{fixes}");
 }

@@ -102,12 +102,32 @@ fn a_stale_proof_fails_only_on_request_and_the_printed_command_renews_it() {
     let text = printed(&project.output("van -y --remaining", 0));
     assert!(text.contains("have changed since: shop_van"), "{text}");
     let text = run(project, "provider --out out", 0);
-    let command = "`gen test shop_van --spec openapi.yaml --lock out --live URL --record`";
-    assert!(text.contains(command), "{text}");
+    let (_, command) = text.split_once("test again with `gen ").unwrap();
+    let (command, _) = command.split_once('`').unwrap();
+    let url = &shop.api.url;
+    assert_eq!(
+        command.replace('\'', ""),
+        format!("test shop_van --spec openapi.yaml --lock out --live {url} --record")
+    );
     run(project, "provider --out out --check", 0);
     run(project, "provider --out out --check --deny-stale", 3);
     project.json("shop_van --lock out --record", 0);
     run(project, "provider --out out --check --deny-stale", 0);
+}
+
+#[test]
+fn without_a_local_server_the_printed_command_names_the_variable() {
+    let shop = proven("");
+    let project = &shop.project;
+    let record = project.read("live.record.yaml").unwrap();
+    let remote = record.replace(&shop.api.url, "https://shop.invalid");
+    project.write("live.record.yaml", &remote);
+    set_mapping(project, "resources: {van: {update: {body: full}}}");
+    let text = run(project, "diff out", 0);
+    assert!(
+        text.contains(r#"--live "${SHOP_ENDPOINT:?}" --record"#),
+        "{text}"
+    );
 }
 
 /// Other digests would make the proofs of every user stale.

@@ -115,7 +115,10 @@ impl Experiment<'_> {
             value,
             ..Argument::default()
         };
-        if let Some((write, operation)) = self.set_or_retry(path, &mut argument).await {
+        self.expect_comparison();
+        let update = self.set_or_retry(path, &mut argument).await;
+        self.expect_no_comparison();
+        if let Some((write, operation)) = update {
             let is_stored =
                 self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
             argument.call = self.unmodelled_call(operation.as_ref());
@@ -416,11 +419,10 @@ impl Experiment<'_> {
             return;
         }
         let value = Json::from(new);
-        let Some((write, operation)) = self
-            .set(path, &value)
-            .await
-            .filter(|_| !self.subject.read.is_null())
-        else {
+        self.expect_comparison();
+        let update = self.set(path, &value).await;
+        self.expect_no_comparison();
+        let (Some((write, operation)), false) = (update, self.subject.read.is_null()) else {
             return;
         };
         let argument = Argument {

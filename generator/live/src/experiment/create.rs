@@ -178,6 +178,7 @@ impl Experiment<'_> {
     async fn identify(&mut self, instance: &Instance, creation: &Exchange) -> Option<Subject> {
         let server = &self.context.server;
         let index = server.latest(&instance.marker)?;
+        self.list_early(index).await;
         let [mut long, mut short] = [LONGEST_LAG, UNCERTAIN_LAG]
             .map(|limit| Pauses::within(limit.min(self.context.options.timeout)));
         loop {

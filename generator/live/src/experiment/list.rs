@@ -1,6 +1,7 @@
 //! Reads a resource's list in the live test's experiment: finds its pagination, and compares the element of the test
 //! object (the *subject*) with its read.
 
+use super::early_list::OwnElements;
 use super::requests::Variant;
 use super::{Experiment, Subject};
 use crate::body::{self, members, normalised};
@@ -73,27 +74,25 @@ impl Experiment<'_> {
         if !self.compares_list {
             return;
         }
-        let server = &self.context.server;
-        let requests = server.own_requests();
-        let object = server.object(subject.index);
-        let listed = match object.read {
-            Some(_) => server.list(&object).await,
+        let listed = match self.context.server.object(subject.index).read {
+            Some(_) => self.listed(subject).await,
             // The read was a request for the list.
-            None => Some((vec![subject.read.clone()], false)),
+            None => Some(OwnElements {
+                elements: vec![subject.read.clone()],
+                pages: 0,
+            }),
         };
-        let has_failed = listed.is_none();
-        let mut own = listed.map(|(all, _)| all).unwrap_or_default();
-        own.retain(|one| body::is_marked(one, &subject.instance.marker));
-        if has_failed
-            || server.own_requests() - requests > MOST_COMPARED_PAGES
-            || own.len() > 1
-            || !body::is_marked(&subject.read, &subject.instance.marker)
-        {
+        let is_comparable = |listed: &OwnElements| {
+            listed.pages <= MOST_COMPARED_PAGES
+                && listed.elements.len() <= 1
+                && body::is_marked(&subject.read, &subject.instance.marker)
+        };
+        let Some(mut own) = listed.filter(is_comparable).map(|listed| listed.elements) else {
             // A partial series of comparisons would prove nothing.
             self.compares_list = false;
             self.table.is_list_incomparable = true;
             return self.table.listed.clear();
-        }
+        };
         self.compares_list =
             !own.is_empty() && self.test_plan.skipped_and_empty(&subject.read).is_none();
         if own
@@ -137,7 +136,10 @@ impl Experiment<'_> {
                 .is_some_and(|keys| select(&one.read, keys) == opposite)
         };
         if !self.table.listed.iter().any(has_it) {
-            self.update(variant, path, &opposite).await.reads()?;
+            self.expect_comparison();
+            let write = self.update(variant, path, &opposite).await;
+            self.expect_no_comparison();
+            write.reads()?;
             self.compare_with_list(&self.subject.clone(), true).await;
             self.update(variant, path, value).await;
         }

@@ -10,6 +10,7 @@ mod control;
 mod create;
 mod delete;
 mod dialect;
+mod early_list;
 mod list;
 mod omission;
 mod put_fallback;
@@ -27,6 +28,7 @@ use crate::plan::TestPlan;
 use crate::server::Exchange;
 use crate::table::trace::Tracer;
 use crate::table::{Response, Table, Write};
+use early_list::EarlyList;
 use gen_lower::report::Analysis;
 use gen_model::model::Fact;
 use requests::Requests;
@@ -55,6 +57,7 @@ struct Experiment<'a> {
     subject: Subject,
     /// Whether each new value is also looked up in the list.
     compares_list: bool,
+    early_list: EarlyList,
     /// How long a read may take to show an update.
     longest_read_lag: Duration,
     /// All objects that it has tried to create.
@@ -81,6 +84,7 @@ pub async fn run(
         requests: Requests::new(fixture.test_plan, &analysis.model),
         compares_list: fixture.test_plan.resource.why_read_singly().is_none()
             && (may_fix || Fact::RefreshesFromList.is_among(&fixture.test_plan.resource.reasons)),
+        early_list: EarlyList::None,
         fixture,
         recorded,
         subject: Subject::default(),
@@ -164,6 +168,7 @@ impl Experiment<'_> {
     /// Sends a write and waits for its task. The error has the status 0 if nothing was sent.
     async fn write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
         self.context.server.take_traffic();
+        self.discard_early_list();
         let exchange = self
             .send_patiently(request)
             .await

@@ -90,7 +90,10 @@ impl Experiment<'_> {
 
     /// Creates an object with the tracers, and deletes it again.
     pub(super) async fn traced_create(&mut self, group: &[(String, Json)]) -> Option<Write> {
-        let other = match self.create_traced(group).await {
+        self.expect_comparison();
+        let created = self.create_traced(group).await;
+        self.expect_no_comparison();
+        let other = match created {
             Ok(other) => other,
             Err(rejected) => return rejected.map(Write::Rejected),
         };

@@ -75,6 +75,7 @@ impl Experiment<'_> {
             body::set(&mut self.subject.instance.config, &path, value);
         }
         self.follow_id(&exchange, path).await;
+        self.list_early(self.subject.index).await;
         self.await_change(&exchange, &before, value).await;
         Write::Accepted {
             before,

@@ -34,3 +34,30 @@ impl Attempt {
         losses.find(|key| concerns(self.lines.iter().filter(is_new), &self.outcome, key))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::derive::Fix;
+    use crate::outcome::{Cause, Failure, Step};
+
+    fn is_held_against(fix: Fix, path: &str, cell: Cell) -> bool {
+        let mut outcome = Outcome::default();
+        outcome.record(Step::Update, path, cell);
+        let line = Line::new(fix, Kind::Remedy);
+        concerns([&line], &outcome, &(Step::Update, path.to_owned()))
+    }
+
+    #[test]
+    fn an_untried_argument_counts_only_against_its_own_lines_and_those_of_the_resource() {
+        let clear = || Fix::attribute("motto", "clear", "send_empty", "");
+        let untried = || Cell::not_tried("the server rejects the sample");
+        assert!(!is_held_against(clear(), "rank", untried()));
+        assert!(is_held_against(clear(), "motto", untried()));
+        assert!(is_held_against(clear(), "motto.text", untried()));
+        let body = Fix::new(&["update", "body"], "full", "");
+        assert!(is_held_against(body, "rank", untried()));
+        let failed = Cell::Failed(Failure::new(Cause::Overwritten, "erased"));
+        assert!(is_held_against(clear(), "rank", failed));
+    }
+}

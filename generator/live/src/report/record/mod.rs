@@ -39,7 +39,7 @@ type Rows = BTreeMap<String, BTreeMap<String, Grade>>;
 #[serde(deny_unknown_fields)]
 pub struct Record {
     format: u32,
-    /// The files of the latest run, by their option and relative to the record. Older records have none.
+    /// The inputs of the latest run by their option: files relative to the record, and a local URL. Older records have none.
     #[serde(default)]
     inputs: BTreeMap<String, Vec<String>>,
     #[serde(default)]

@@ -1,5 +1,7 @@
-//! Spells the path of a difference between two models with the keys of the mapping. A field that no key decides, such
+//! Spells a difference between two models with the keys and values of the mapping. A field that no key decides, such
 //! as the media type of a request, keeps its name.
+
+use serde_json::Value;
 
 /// The key for the path of a difference. Its fields are those of a resource, an attribute, or another type.
 pub(super) fn mapping_key(path: &[&str]) -> String {
@@ -32,6 +34,20 @@ pub(super) fn mapping_key(path: &[&str]) -> String {
         }
     }
     keys.join(".")
+}
+
+/// The mapping's spelling of a field's value. Null stands for the value that a field has without its key.
+pub(super) fn mapping_value(path: &[&str], value: &Value) -> Value {
+    match (path.last().copied(), value.as_str()) {
+        (Some("clear"), Some("by_body")) | (Some("plan"), Some("as_configured")) => Value::Null,
+        (Some("clear"), Some("null")) => "send_null".into(),
+        (Some("clear"), Some("empty")) => "send_empty".into(),
+        (Some("plan"), Some("keeps_prior_value")) => false.into(),
+        (Some("plan"), Some("changes_on_update")) => true.into(),
+        (Some("if_match"), Some("known")) => "auto".into(),
+        (Some("if_match"), Some("needed")) => "required".into(),
+        _ => value.clone(),
+    }
 }
 
 fn of_field(field: &str) -> &str {

@@ -398,8 +398,9 @@ fn describe(path: &[&str], difference: &Difference) -> String {
         Value::Array(all) if all.iter().any(Value::is_object) => None,
         _ => Some(code(&value.to_string())),
     };
-    let Difference { old, new, .. } = difference;
-    match (show(old), show(new)) {
+    let [old, new] =
+        [&difference.old, &difference.new].map(|value| super::keys::mapping_value(path, value));
+    match (show(&old), show(&new)) {
         _ if new.is_null() => format!("no longer has {field}"),
         (_, Some(new)) if old.is_null() => format!("now has {field} set to {new}"),
         _ if old.is_null() => format!("now has {field}"),

@@ -100,7 +100,7 @@ impl<'a> RecordFile<'a> {
         files::write(&self.path, record.to_string())
     }
 
-    /// Notes the files of this run, for the command that renews a stale proof. A path outside the record's folder is
+    /// Notes the inputs of this run, for the command that renews a stale proof. A path outside the record's folder is
     /// that of one machine, unless the user has written it relative to that folder.
     fn note_inputs(&self, record: &mut Record) {
         let (input, folder) = (&self.arguments.input, self.path.with_file_name(""));
@@ -120,6 +120,9 @@ impl<'a> RecordFile<'a> {
         ] {
             record.note_input(option, paths.iter().filter_map(relative).collect());
         }
+        let url = self.arguments.live.url.clone();
+        let local = url.filter(|url| proofs::is_local(url));
+        record.note_input(proofs::LIVE, Vec::from_iter(local));
     }
 
     /// `None` without a record, after a quick run, or if the run has stopped before its end.
