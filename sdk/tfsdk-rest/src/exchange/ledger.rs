@@ -6,6 +6,7 @@ use crate::declaration::{Attribute, Operation};
 use crate::failure::Failure;
 use crate::wire::request::{Decision, Phase};
 use std::collections::BTreeSet;
+use std::sync::MutexGuard;
 use tfsdk::Value;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,6 +69,16 @@ pub(crate) struct Ledger {
     dropped: BTreeSet<String>,
     /// The lists of objects for which such a request was accepted, or may have been applied.
     lists: BTreeSet<&'static str>,
+    /// The addresses of the planned values that a read after the write has lacked.
+    lost: BTreeSet<String>,
+    /// The generated secrets for which the response to a write had the mask of another value.
+    outdated_secrets: BTreeSet<String>,
+}
+
+impl Exchange<'_> {
+    pub(crate) fn ledger(&self) -> MutexGuard<'_, Ledger> {
+        self.ledger.lock()
+    }
 }
 
 impl Ledger {
@@ -96,6 +107,22 @@ impl Ledger {
 
     pub(crate) fn added_elements(&self) -> &[(&'static Attribute, Value)] {
         &self.added
+    }
+
+    pub(crate) fn add_lost(&mut self, addresses: impl IntoIterator<Item = String>) {
+        self.lost.extend(addresses);
+    }
+
+    pub(crate) fn lost(&self) -> &BTreeSet<String> {
+        &self.lost
+    }
+
+    pub(crate) fn add_outdated_secrets(&mut self, addresses: Vec<String>) {
+        self.outdated_secrets.extend(addresses);
+    }
+
+    pub(crate) fn take_outdated_secrets(&mut self) -> BTreeSet<String> {
+        std::mem::take(&mut self.outdated_secrets)
     }
 
     /// In the order in which they were sent.

@@ -1,27 +1,36 @@
 //! Sends the requests of one RPC for one object: [`Exchange`] builds each request, runs its hooks, sends it through the
 //! client, and classifies and decodes the response.
+//!
+//! The writes of an RPC share the `ledger` of what was sent, the `pre_read` of what belongs to others, and the
+//! `last_rejection`. A read returns the JSON of its object through a `capture`.
 
 mod absence;
+pub(crate) mod capture;
 mod conditional;
 mod confirming;
 pub(crate) mod elements;
 pub(crate) mod etag;
 pub(crate) mod further_reads;
 mod in_use;
+mod last_rejection;
 pub(crate) mod ledger;
 pub(crate) mod lookup;
 mod misfits;
 mod not_found;
 pub(crate) mod origin;
+mod parse;
+mod patience;
 pub(crate) mod poll;
+mod pre_read;
+mod recent_edits;
 mod rejected;
 mod reply;
 mod retries;
 mod scopes;
+mod shared;
 pub(crate) mod shared_list;
 pub(crate) mod siblings;
 mod transforms;
-mod writes;
 
 pub(crate) use absence::gone_with;
 pub(crate) use misfits::{check_types, warn_of_misfits};
@@ -29,16 +38,17 @@ pub(crate) use reply::{Accepted, Refusal, Reply};
 pub(crate) use retries::Retries;
 
 use crate::client::Client;
-use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource, Whole};
-use crate::failure::{Failure, REPORT, RETRY};
+use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource};
+use crate::failure::{Failure, Rejection};
 use crate::hooks::{Draft, Transforms};
 use crate::private_state::Private;
 use crate::schema::timeouts::LIMIT;
+use crate::value::Misfit;
 use crate::value::secrets::{Learned, Secrets, Shown, is_sensitive, may_be_secret};
-use crate::value::{Misfit, pointer};
-use crate::wire::request::{Content, Decision, Others, Request, Source, whole};
+use crate::wire::request::{Content, Decision, Others, Request, Source};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::explain_failed_precondition;
+use shared::Shared;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
@@ -64,7 +74,15 @@ pub(crate) struct Exchange<'a> {
     not_found: Arc<Mutex<Option<(Request, Response)>>>,
     /// The values of the last decoded object that do not match the schema.
     misfits: Arc<Mutex<Vec<Misfit>>>,
-    writes: Arc<Mutex<writes::Writes>>,
+    ledger: Shared<ledger::Ledger>,
+    pre_read: Shared<pre_read::PreRead>,
+    omitted_secrets: Shared<pre_read::OmittedSecrets>,
+    concurrent_changes: Shared<pre_read::ConcurrentChanges>,
+    last_rejection: Shared<Arc<Rejection>>,
+    /// For how long a write is repeated after a 404, because its object or parent is new.
+    patience: Shared<Option<Duration>>,
+    /// Only the copy that `capturing` returns has one.
+    capture: Option<Shared<capture::Capture>>,
     writing: Option<Arc<siblings::Writing>>,
     /// The context of reads, once a write was accepted.
     after_write: Arc<OnceLock<Context>>,
@@ -107,7 +125,13 @@ impl<'a> Exchange<'a> {
             doubtful: Arc::default(),
             not_found: Arc::default(),
             misfits: Arc::default(),
-            writes: Arc::default(),
+            ledger: Shared::default(),
+            pre_read: Shared::default(),
+            omitted_secrets: Shared::default(),
+            concurrent_changes: Shared::default(),
+            last_rejection: Shared::default(),
+            patience: Shared::default(),
+            capture: None,
             writing: None,
             after_write: Arc::default(),
             object: None,
@@ -141,6 +165,11 @@ impl<'a> Exchange<'a> {
             *last = Some((object.clone(), base.to_owned()));
         }
         Ok(decoded)
+    }
+
+    /// The JSON of the last object that was decoded after a write.
+    pub(crate) fn last_json(&self) -> Option<Json> {
+        Some(self.last_object.lock().ok()?.as_ref()?.0.clone())
     }
 
     /// The pause that the last response asked for (`Retry-After`), unless it would use up the remaining time.
@@ -196,6 +225,20 @@ impl<'a> Exchange<'a> {
         self
     }
 
+    /// Masks the secrets in `object`, which a write is about to send back, in all further messages and logs.
+    pub(crate) fn mask_secrets_of(&self, object: &Value) {
+        let mut secrets = Secrets::default();
+        secrets.add_inside(&Kind::Object(self.attributes), object, may_be_secret);
+        secrets.teach(&self.foreign);
+    }
+
+    /// Whether `operation` is the create or the main update, and not a follow-up request.
+    pub(crate) fn is_main(&self, operation: &Operation) -> bool {
+        let bindings = self.object.iter().map(|(binding, _)| binding);
+        let mut main = bindings.flat_map(|binding| binding.create.iter().chain(&binding.update));
+        main.any(|main| std::ptr::eq(main, operation))
+    }
+
     /// Builds and sends the request of `operation`.
     pub(crate) async fn call(
         &self,
@@ -204,35 +247,37 @@ impl<'a> Exchange<'a> {
         content: Option<Content<'_>>,
     ) -> Result<Reply, Failure> {
         let decision = content.map(|content| Decision::of(self.attributes, content));
-        (self.call_onto(operation, arguments, decision.as_ref(), None)).await
+        (self.call_onto(operation, arguments, decision.as_ref(), None, None)).await
     }
 
-    /// Like `call`, for a decided write. An echo is built on top of `current`, the object as the API returns it.
+    /// Like `call`, for a decided write. An echo is built on top of `object`, as the API returns it. `current` is the
+    /// value of `$current`.
     pub(crate) async fn call_onto(
         &self,
         operation: &'static Operation,
         arguments: &Value,
         decision: Option<&Decision>,
+        object: Option<&Json>,
         current: Option<&Json>,
     ) -> Result<Reply, Failure> {
         let sent = self.without_unset_scopes(arguments);
         let source = self.source(&sent);
-        let (kept, blanks_omitted) = self.kept_by(operation);
-        let orders = self.writes().orders.clone();
+        let is_main = self.is_main(operation);
+        let kept = self.pre_read().kept_by_request(is_main);
+        let orders = self.pre_read().orders().to_vec();
         let others = Others {
-            current,
+            current: object,
             kept: &kept,
             orders: &orders,
-            blanks_omitted,
+            blanks_omitted: is_main && self.pre_read().blanks_omitted(),
             rewrite: None,
         };
-        let read = decision.and_then(|_| self.writes().current.take());
         let request = self.build_to_send(Draft {
             operation,
             source,
             decision,
             others,
-            current: read.as_ref(),
+            current,
         })?;
         match operation.method {
             Method::Get => self.send_conditional(operation, request).await,
@@ -327,8 +372,8 @@ impl<'a> Exchange<'a> {
                 call: self.describe(request),
             }))
         } else {
-            self.note_rejection(&response);
             let failure = self.client.refusal(request, &response, &self.secrets);
+            let failure = failure.with_rejection(self.note_rejection(&response));
             let failure =
                 failure.in_use(request.method != Method::Get && self.says_in_use(&response));
             let failure = match response.status {
@@ -354,113 +399,5 @@ impl<'a> Exchange<'a> {
                 false => Reply::Refused(failure, Refusal::Other),
             }
         }
-    }
-
-    /// Wraps a raw body, such as a file, in an object whose only attribute it is.
-    fn whole(
-        &self,
-        whole: Whole,
-        accepted: &Accepted,
-        attributes: &[Attribute],
-    ) -> Result<Json, Failure> {
-        let text = whole::text(whole, &accepted.response.body).map_err(|what| {
-            Failure::new(format!("The response to {} {what}.", accepted.call)).or_advise(REPORT)
-        })?;
-        let mut json = Json::object();
-        if let Some(attribute) = attributes.iter().find(|one| one.name == whole.attribute()) {
-            json.insert(&pointer::of_attribute(attribute), Json::String(text));
-        }
-        Ok(json)
-    }
-
-    fn check_not_truncated(&self, accepted: &Accepted) -> Result<(), Failure> {
-        match &accepted.response.cut_off {
-            None => Ok(()),
-            Some(cause) => Err(Failure::new(format!(
-                "The response to {} was truncated ({cause}).",
-                accepted.call
-            ))
-            .or_advise(RETRY)),
-        }
-    }
-
-    /// Parses the response to `operation`; `None` if it is empty.
-    pub(crate) fn json(
-        &self,
-        operation: &Operation,
-        accepted: &Accepted,
-        attributes: &[Attribute],
-    ) -> Result<Option<Json>, Failure> {
-        self.check_not_truncated(accepted)?;
-        if let Some(failure) = &accepted.response.unreadable {
-            return Err(failure.clone());
-        }
-        if let Some(whole) = operation.answers {
-            return self.whole(whole, accepted, attributes).map(Some);
-        }
-        response::parse(&accepted.response.body, &self.secrets).map_err(|what| {
-            Failure::new(format!("The response to {} {what}", accepted.call)).or_advise(
-                "Check that the provider's `endpoint` points to the API and not to a web page or \
-                 proxy. If it does, contact the API's operator.",
-            )
-        })
-    }
-
-    /// The object in a response to `operation`; `None` when the response is empty.
-    pub(crate) fn object(
-        &self,
-        operation: &Operation,
-        accepted: &Accepted,
-    ) -> Result<Option<Decoded>, Failure> {
-        let Some(json) = self.json(operation, accepted, self.attributes)? else {
-            return Ok(None);
-        };
-        self.object_in(operation, accepted, &json).map(Some)
-    }
-
-    /// The object in `json`, the response to `operation`.
-    pub(crate) fn object_in(
-        &self,
-        operation: &Operation,
-        accepted: &Accepted,
-        json: &Json,
-    ) -> Result<Decoded, Failure> {
-        match response::unwrap(json, operation.unwraps) {
-            Some(object) if crate::value::projection::is_object(self.attributes, object) => {
-                let base = pointer::of(operation.unwraps);
-                let is_left = self.transforms.is_some_and(Transforms::may_unwrap);
-                let envelope = response::undocumented_envelope(self.attributes, object);
-                let (object, base) = match envelope.filter(|_| !is_left) {
-                    Some((name, inner)) => (inner, base + &pointer::of(name)),
-                    None => (object, base),
-                };
-                self.decoded(self.attributes, object, &base)
-            }
-            Some(other) => Err(Failure::new(format!(
-                "The response to {} should contain an object{}, but has {}. Check the provider's \
-                 `endpoint`, or report this to the provider's maintainer.",
-                accepted.call,
-                place(operation),
-                other.noun()
-            ))),
-            None => {
-                let failure = Failure::new(format!(
-                    "The response to {} contains no object{}.",
-                    accepted.call,
-                    place(operation)
-                ))
-                .or_advise(
-                    "Check the provider's `endpoint`, or report this to the provider's maintainer.",
-                );
-                Err(self.without_object(operation, &accepted.response, failure))
-            }
-        }
-    }
-}
-
-fn place(operation: &Operation) -> String {
-    match operation.unwraps {
-        "" => String::new(),
-        unwraps => format!(" at `{unwraps}`"),
     }
 }

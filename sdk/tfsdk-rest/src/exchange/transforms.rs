@@ -30,12 +30,14 @@ impl<'a> Exchange<'a> {
     /// Builds a request that is about to be sent, and notes the values that its transforms have dropped.
     pub(super) fn build_to_send(&self, draft: Draft<'_>) -> Result<Request, Failure> {
         let request = draft.build(self.transforms)?;
-        if let Some(transforms) = self.transforms.filter(|_| draft.decision.is_some()) {
+        if let Some(transforms) = self.transforms
+            && draft.decision.is_some()
+        {
             let dropped = match transforms.rewrites(draft.operation) {
                 true => draft.dropped(transforms, &request),
                 false => Default::default(),
             };
-            self.writes().ledger.expect_dropped(dropped);
+            self.ledger().expect_dropped(dropped);
         }
         Ok(request)
     }
@@ -75,10 +77,7 @@ impl<'a> Exchange<'a> {
             return Ok(None);
         };
         let transformed = transforms.object(object.clone())?;
-        let mut writes = self.writes();
-        if writes.object.is_some() {
-            writes.originals.push([object.clone(), transformed.clone()]);
-        }
+        self.capture_original(object, &transformed);
         Ok(Some(transformed))
     }
 
@@ -93,22 +92,6 @@ impl<'a> Exchange<'a> {
             .decode(&mut object, &|name| name == list.name)
             .ok()?;
         object.pointer(&format!("{place}/0")).cloned()
-    }
-
-    /// Keeps the JSON of a resource's transformed `object` and its original, if a write has asked for it.
-    pub(crate) fn capture_object(&self, object: &Json) {
-        let writes = &mut *self.writes();
-        let originals = std::mem::take(&mut writes.originals);
-        let Some(wanted) = &mut writes.object else {
-            return;
-        };
-        wanted.clone_from(object);
-        if let Some(transforms) = self.transforms
-            && let Some([original, _]) = originals.into_iter().rfind(|[_, own]| own == object)
-        {
-            *wanted = transforms.writable(&original, object.clone());
-            writes.original = Some(original);
-        }
     }
 
     /// The `object` of a response as a write starts from it, which the transforms for requests turn back.

@@ -1,10 +1,15 @@
 //! [`Failure`], the error type of this crate: what went wrong, and what the user and the maintainer can do.
+//!
+//! `advice` has the mapping lines that a failure suggests, and `rejection` the message of its error response.
 
 mod advice;
+mod rejection;
 
 pub(crate) use advice::{Lookup, Observation, Place, Trait, paragraph};
+pub(crate) use rejection::Rejection;
 
 use std::fmt;
+use std::sync::Arc;
 use tfsdk::{AttributePath, Diagnostics};
 
 /// Advice for a failure that a user cannot resolve.
@@ -28,9 +33,10 @@ pub(crate) struct Failure {
     /// Applies unless a caller that knows the operation gives better advice.
     default_advice: Option<Box<str>>,
     for_maintainer: Option<Box<str>>,
-    attribute: Option<AttributePath>,
+    attribute: Option<Box<AttributePath>>,
     /// The status of the error response.
     status: Option<u16>,
+    rejection: Option<Arc<Rejection>>,
     /// The status of a successful response without a body.
     empty_status: Option<u16>,
     /// Whether the text already says how the new object was saved.
@@ -67,7 +73,7 @@ impl Failure {
     /// Reports the failure at an attribute.
     #[must_use]
     pub(crate) fn at(mut self, path: AttributePath) -> Self {
-        self.attribute = Some(path);
+        self.attribute = Some(Box::new(path));
         self
     }
 
@@ -75,6 +81,17 @@ impl Failure {
     pub(crate) fn with_status(mut self, status: u16) -> Self {
         self.status = Some(status);
         self
+    }
+
+    #[must_use]
+    pub(crate) fn with_rejection(mut self, rejection: Arc<Rejection>) -> Self {
+        self.rejection = Some(rejection);
+        self
+    }
+
+    /// The message of the error response. Without such a response, it mentions nothing.
+    pub(crate) fn rejection(&self) -> &Rejection {
+        self.rejection.as_deref().unwrap_or(&rejection::NONE)
     }
 
     #[must_use]
@@ -188,7 +205,7 @@ impl Failure {
         let summary = self.summary.map_or_else(|| summary.into(), str::to_owned);
         let detail = self.to_string();
         match self.attribute {
-            Some(path) => diagnostics.attribute_error(path, summary, detail),
+            Some(path) => diagnostics.attribute_error(*path, summary, detail),
             None => diagnostics.error(summary, detail),
         }
     }

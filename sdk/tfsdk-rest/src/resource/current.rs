@@ -1,6 +1,5 @@
 //! Reads the object for an expression that names `$current`, before each attempt of a write.
 
-use super::update::keeping::unread;
 use super::{RestResource, write::Write};
 use crate::exchange::Reply;
 use crate::failure::Failure;
@@ -15,15 +14,16 @@ impl RestResource {
         object: Option<&Json>,
     ) -> Result<Reply, Failure> {
         let (exchange, operation, decision) = (write.exchange, write.operation, write.decision);
+        let mut current = None;
         if exchange.needs_current(operation, decision) {
-            let current = match Box::pin(self.read_current(write)).await? {
-                Some(current) => current,
-                None if decision.phase == Phase::Create => Json::Null,
+            current = match Box::pin(self.read_current(write)).await? {
+                None if decision.phase == Phase::Create => Some(Json::Null),
                 None => return Ok(Reply::Gone(Failure::new(MISSING))),
+                found => found,
             };
-            exchange.writes().current = Some(current);
         }
-        (exchange.call_onto(operation, write.arguments, Some(decision), object)).await
+        let (arguments, current) = (write.arguments, current.as_ref());
+        (exchange.call_onto(operation, arguments, Some(decision), object, current)).await
     }
 
     /// The object before any hook or expression has changed it; `None` if it does not exist, or has no id yet.
@@ -32,12 +32,10 @@ impl RestResource {
         if !self.missing_identity(write.arguments).is_empty() {
             return Ok(None);
         }
-        exchange.writes().edits = self.recent_edits(write);
-        let found = self.read_whole(exchange, write.arguments).await;
-        let original = exchange.writes().original.take();
-        Ok(found.map_err(unread)?.map(|(value, json)| {
+        let found = self.read_caught_up(write).await?;
+        Ok(found.map(|(value, captured)| {
             exchange.mask_secrets_of(&value);
-            original.unwrap_or(json)
+            captured.original.unwrap_or(captured.json)
         }))
     }
 }

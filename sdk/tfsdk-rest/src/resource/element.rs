@@ -90,7 +90,7 @@ impl RestResource {
                     if !is_partial
                         && operation.method == Method::Patch
                         && failure.is_invalid_request()
-                        && others.iter().any(|name| exchange.writes().is_named(name)) =>
+                        && others.iter().any(|name| failure.rejection().mentions(name)) =>
                 {
                     has_retried = false;
                     is_partial = true;
@@ -106,7 +106,7 @@ impl RestResource {
                         erased.extend(unseen_secrets(attributes, &shown, element.at));
                     }
                     erased.extend(of_siblings);
-                    exchange.writes().erased.extend(erased);
+                    exchange.omitted_secrets().add_paths(erased);
                     self.record_element(write, (read, element), [&shown, &before, &parent], after);
                     return Ok(Reply::Accepted(accepted));
                 }

@@ -115,15 +115,10 @@ impl RestResource {
         if due.is_empty() {
             return Ok(None);
         }
-        exchange.writes().object = Some(Json::Null);
-        exchange.writes().edits = self.recent_edits(write);
-        let found = self
-            .fetch(exchange, write.arguments)
-            .await
-            .map_err(unread)?;
-        exchange.writes().edits.clear();
-        let json = exchange.writes().object.take().unwrap_or_default();
-        let json = self.without_secrets_of_elements(write, json);
+        let has_parts = exchange.pre_read().needs_parts();
+        let reader = exchange.capturing(self.recent_edits(write), has_parts);
+        let found = self.fetch(&reader, write.arguments).await.map_err(unread)?;
+        let json = self.without_secrets_of_elements(write, reader.into_captured().json);
         let Some(current) = found else {
             return Ok(None);
         };
@@ -135,7 +130,7 @@ impl RestResource {
         let orders = due
             .iter()
             .filter_map(|(name, _)| order_of_set(attributes, name, &json));
-        exchange.writes().orders = orders.collect();
+        exchange.pre_read().set_orders(orders.collect());
         for (name, attribute) in due {
             let (plan, prior) = (at(content.plan, name), at(content.prior, name));
             let stored = at(&current.value, name);
@@ -143,7 +138,7 @@ impl RestResource {
             if resends_foreign(update, &foreign) {
                 let all = untyped::json(&joined(own, &foreign)).unwrap_or_default();
                 let unseen = unseen_secrets(attribute.kind.members(), &all, name);
-                exchange.writes().erased.extend(unseen);
+                exchange.omitted_secrets().add_paths(unseen);
             }
             let foreign =
                 masks.strip_value(&untyped::json(&foreign).unwrap_or_default(), attribute);
@@ -175,8 +170,7 @@ impl RestResource {
         // A removed object that stays for the foreign elements loses its other members.
         decision.send_back(|plan| null_members(attributes, [content.prior, content.plan], plan));
         self.unmasked(exchange, &masks, &json);
-        let has_read = exchange.writes().has_read;
-        let is_known = has_read && exchange.writes().ledger.has_accepted(update);
+        let is_known = exchange.pre_read().is_current() && exchange.ledger().has_accepted(update);
         if content.phase == Phase::Update && is_json_object(update) && !is_known {
             // The foreign elements have undocumented members too, and they move those of a set.
             self.keep_unmanaged(exchange, decision.content(), &json);

@@ -18,18 +18,19 @@ impl RestResource {
         if !matches!(failure.status(), Some(400 | 409 | 422)) {
             return failure;
         }
+        let rejection = write.exchange.last_rejection();
         let (mut observed, mut blames_value) = (None, false);
         write.decision.walk(&mut |attribute, chain, step| {
             let outer = &chain[..chain.len() - 1];
             let siblings = outer
                 .last()
-                .map_or(self.declaration.attributes, |one| one.kind.members());
+                .map_or(self.declaration.attributes, |parent| parent.kind.members());
             let is_change = step.effect(attribute).is_change();
             if attribute.is_form() && step.wanted.is_null() && !step.prior.is_null() {
-                let variants = siblings.iter().filter(|one| one.is_form());
+                let variants = siblings.iter().filter(|sibling| sibling.is_form());
                 observed = Some(Observation::FixedVariant(
                     variants
-                        .map(|one| address(&[outer, &[one]].concat()))
+                        .map(|variant| address(&[outer, &[variant]].concat()))
                         .collect(),
                 ));
             } else if is_change && !step.prior.is_null() && is_discriminator(attribute, siblings) {
@@ -38,7 +39,7 @@ impl RestResource {
                     Trait::FixedDiscriminator,
                 ));
             } else if is_change && attribute.is_shown() && attribute.kind.members().is_empty() {
-                blames_value |= write.exchange.writes().is_named(attribute.name);
+                blames_value |= rejection.mentions(attribute.name);
             }
             is_change
         });
@@ -59,11 +60,8 @@ impl RestResource {
         prior: &Value,
         failure: Failure,
     ) -> Failure {
-        let says = |words: &str| {
-            words
-                .split(' ')
-                .any(|word| exchange.writes().is_named(word))
-        };
+        let rejection = exchange.last_rejection();
+        let says = |words: &str| words.split(' ').any(|word| rejection.mentions(word));
         let is_possible = matches!(
             failure.status(),
             Some(400 | 403 | 405 | 409 | 412 | 422 | 423)
@@ -76,11 +74,13 @@ impl RestResource {
         {
             return failure;
         }
-        let (how, observed) = self.way_to_deactivate(prior);
+        let (how, mut observed) = self.way_to_deactivate(prior);
         let advice =
             format!("The API may delete only inactive objects. {how}, then destroy it again.");
         // A line would replace the follow-up requests that the mapping has.
-        let observed = observed.filter(|_| self.declaration.binding.then.is_empty());
+        if !self.declaration.binding.then.is_empty() {
+            observed = None;
+        }
         failure.advise(&advice)
             .for_maintainer("name the request that deactivates it under `then` in the mapping, for the step `before_delete`.")
             .suggest(self.declaration.type_name, observed)

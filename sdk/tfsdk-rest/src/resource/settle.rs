@@ -28,6 +28,8 @@ pub(super) struct Written<'a> {
     pub decision: &'a Decision,
     /// The state so far. It has the identity, and the secrets that were returned once.
     pub known: &'a Value,
+    /// Whether the read after the writes may not show them yet, and so proves nothing about unchanged values.
+    pub may_be_stale: bool,
 }
 
 impl<'a> Written<'a> {
@@ -44,6 +46,14 @@ pub(super) struct Observed {
 
 /// An attribute and the value that the server kept, although a repair sent another.
 pub(super) type Enforced = (&'static str, Value);
+
+/// The result of a write, after its repairs.
+pub(super) struct Settled {
+    pub state: Value,
+    pub enforced: Vec<Enforced>,
+    /// Whether a repair has failed to remove values that no plan would show if the state lacked them.
+    pub has_leftovers: bool,
+}
 
 impl RestResource {
     /// The memory that the last completed write has saved.
@@ -80,12 +90,13 @@ impl RestResource {
     /// as planned, warns of what still differs, and saves the findings and the new memory in the private state.
     pub(super) async fn settle(
         &self,
-        written: Written<'_>,
+        mut written: Written<'_>,
         stored: Value,
         diagnostics: &mut Diagnostics,
-    ) -> (Value, Vec<Enforced>) {
+    ) -> Settled {
         let mut observed = self.observe_in_any_order(written, stored).await;
         let (mut was_blanked, mut was_refused, mut enforced) = (false, false, Vec::new());
+        let mut has_leftovers = false;
         let update = self.declaration.binding.update.iter();
         for operation in update.chain(self.follow_ups(When::Update)) {
             let mut next = self.plan_repair(written, &observed, (operation, false));
@@ -100,8 +111,7 @@ impl RestResource {
                             .kept
                             .iter()
                             .filter_map(|name| declared(self.declaration.attributes, name));
-                        written.exchange.writes().has_leftovers |=
-                            kept.any(|one| self.is_shared(one));
+                        has_leftovers |= kept.any(|attribute| self.is_shared(attribute));
                         break;
                     }
                 };
@@ -128,7 +138,7 @@ impl RestResource {
             observed = self.accept_survivors(written, observed, diagnostics);
         }
         if !is_unproven && self.may_be_stale(written, &observed) {
-            written.exchange.writes().is_stale = true;
+            written.may_be_stale = true;
             observed = self.observe(written, observed.stored, Leniency::Survivors);
         }
         if was_blanked {
@@ -146,12 +156,16 @@ impl RestResource {
         } = observed.compared;
         let differences = differences.iter().chain(&not_reset).chain(&similar);
         let findings: Vec<_> = differences
-            .map(|one| self.warn(written, one, diagnostics))
+            .map(|difference| self.warn(written, difference, diagnostics))
             .collect();
         let mut record = self.private.get();
         record.findings = findings;
         record.memory = learned.into();
-        (value, enforced)
+        Settled {
+            state: value,
+            enforced,
+            has_leftovers,
+        }
     }
 
     async fn observe_in_any_order(&self, written: Written<'_>, stored: Value) -> Observed {
@@ -283,7 +297,7 @@ impl RestResource {
         let refreshed = self.as_refreshed(content.plan, observed);
         let attributes = self.declaration.attributes;
         let mut kept = compare(attributes, &plan, &refreshed, Against::Plan).differences;
-        let theirs = written.exchange.writes().theirs.clone();
+        let theirs = written.exchange.concurrent_changes().state().clone();
         let as_before = self.refreshed(content.prior, observed.stored.clone());
         kept.retain(|one| {
             let stored = refreshed.get(&one.path);
@@ -340,7 +354,7 @@ impl RestResource {
         let is_similar = difference.mismatch == Mismatch::Similar;
         let is_removed = prior.is_some() && plan.is_none();
         let chain = observations::chain(self.declaration, path);
-        let ledger = exchange.writes().ledger.clone();
+        let ledger = exchange.ledger().clone();
         let is_sent = ledger.accepted().any(|entry| self.had(entry, &chain))
             || ledger
                 .edited_collections()

@@ -243,9 +243,9 @@ impl RestResource {
             let stripped = masks.strip(stored);
             let masked = masks.erased(stored, &stripped).into_iter();
             let name = name.trim_start_matches('/');
-            let erased = &mut write.exchange.writes().erased;
-            erased.extend(masked.map(|path| format!("{name}/{path}")));
-            erased.extend(unseen_secrets(resource.attributes, stored, name));
+            let mut omitted = write.exchange.omitted_secrets();
+            omitted.add_paths(masked.map(|path| format!("{name}/{path}")));
+            omitted.add_paths(unseen_secrets(resource.attributes, stored, name));
             *stored = stripped;
         }
         json

@@ -46,7 +46,7 @@ impl RestResource {
                 ),
             };
             let write = Write::new(exchange, operation, arguments, &decision);
-            if content.phase == Phase::Update && !exchange.writes().has_read {
+            if content.phase == Phase::Update && !exchange.pre_read().is_current() {
                 self.read_before_write(write).await?;
             }
             let reply = self.send_planned(write).await?;
@@ -54,7 +54,7 @@ impl RestResource {
             // A secret is renewed also if the wait fails.
             for state in [&mut complete, &mut *state] {
                 let outdated = self.take_secrets(write, &accepted, state);
-                exchange.writes().outdated.extend(outdated);
+                exchange.ledger().add_outdated_secrets(outdated);
             }
             let is_main = exchange.is_main(operation);
             let step = if is_main { Step::Update } else { step };

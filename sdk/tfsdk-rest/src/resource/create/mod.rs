@@ -99,7 +99,7 @@ impl RestResource {
         else {
             return Ok(());
         };
-        exchange.writes().ledger.add(Entry {
+        exchange.ledger().add(Entry {
             operation: create,
             decision: decision.clone(),
             outcome: Outcome::Accepted,
@@ -172,10 +172,11 @@ impl RestResource {
                     content: Content::create(content.config, &plan),
                     decision: creation.decision,
                     known: &object.state,
+                    may_be_stale: false,
                 };
-                let state;
-                (state, enforced) = self.settle(written, last, &mut response.diagnostics).await;
-                response.created(state);
+                let settled = self.settle(written, last, &mut response.diagnostics).await;
+                enforced = settled.enforced;
+                response.created(settled.state);
             }
             Ok(None) => {}
             Err(_) if exchange.is_cut_short() => {

@@ -45,18 +45,25 @@ impl RestResource {
         let plan = write.arguments;
         // The parent in the path may be new and not visible yet, so allow time for retries.
         if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
-            exchange.writes().patience = Some(self.patience_for_new(exchange));
+            exchange.set_patience(Some(self.patience_for_new(exchange)));
         }
         let mut adaptations = Adaptations::default();
         let mut retries = None;
         let failure = loop {
-            match self.send_as(write, Intent::Put).await {
-                Ok(reply)
-                    if self
-                        .awaits_reference(exchange, decision, &reply, &mut retries)
-                        .await => {}
-                Ok(Reply::Refused(_, Refusal::Other)) if exchange.writes().withhold_named() => {}
-                Ok(reply) if self.simplify_body(write, &reply, &mut adaptations) => {}
+            let reply = self.send_as(write, Intent::Put).await;
+            if let Ok(reply @ (Reply::Gone(failure) | Reply::Refused(failure, _))) = &reply {
+                let rejection = failure.rejection();
+                let is_repeated = self
+                    .awaits_reference(exchange, decision, (reply, rejection), &mut retries)
+                    .await
+                    || matches!(reply, Reply::Refused(_, Refusal::Other))
+                        && exchange.pre_read().withhold_mentioned(rejection)
+                    || self.simplify_body(write, (reply, rejection), &mut adaptations);
+                if is_repeated {
+                    continue;
+                }
+            }
+            match reply {
                 Ok(Reply::Refused(failure, Refusal::Fault)) => {
                     break failure.and(&format!(
                         "The API may have created the object despite the error: {ORPHAN_ADVICE}."
@@ -64,7 +71,7 @@ impl RestResource {
                 }
                 Err(failure) if failure.is_unanswered() => break failure,
                 reply => {
-                    exchange.writes().patience = Some(self.lag(exchange));
+                    exchange.set_patience(Some(self.lag(exchange)));
                     return reply;
                 }
             }

@@ -48,21 +48,21 @@ impl RestResource {
             if ignored == 0 {
                 break;
             }
-            exchange.writes().kept.retain(|one| *one != suspect);
+            exchange.pre_read().forget(&suspect);
             let Ok(found) = Box::pin(resend(&stored.value)).await else {
                 let withheld = to_restore.into_iter().chain([suspect]);
-                exchange.writes().withheld.extend(withheld);
+                exchange.pre_read().withhold(withheld);
                 return stored;
             };
             let is_alias = self.ignored_changes(decision, &found.value).len() < ignored;
             to_restore = (!is_alias).then_some(suspect);
-            exchange.writes().kept.extend(to_restore.clone());
+            exchange.pre_read().keep(to_restore.clone());
             stored = found;
         }
         if to_restore.is_some() {
             match Box::pin(resend(&stored.value)).await {
                 Ok(found) => return found,
-                Err(_) => exchange.writes().withheld.extend(to_restore),
+                Err(_) => exchange.pre_read().withhold(to_restore),
             }
         }
         stored
@@ -74,10 +74,14 @@ impl RestResource {
         decision: &Decision,
         stored: &Decoded,
     ) -> Vec<Kept> {
-        let mut kept = exchange.writes().kept.clone();
+        let mut kept = exchange.pre_read().kept().to_vec();
         if !kept.is_empty() {
             let ignored = self.ignored_changes(decision, &stored.value);
-            kept.retain(|one| ignored.iter().any(|attribute| may_be_alias(one, attribute)));
+            kept.retain(|property| {
+                ignored
+                    .iter()
+                    .any(|attribute| may_be_alias(property, attribute))
+            });
             kept.truncate(MAX_SUSPECTS);
         }
         kept

@@ -1,7 +1,9 @@
 //! Preserves the properties that Terraform does not manage when a write replaces the whole object, as `PUT` does: reads
 //! them first and sends them back. Warns of those that were lost anyway.
 
+use crate::client::edits::Recorded;
 use crate::declaration::{Attribute, Body, Kind, Sent};
+use crate::exchange::capture::Captured;
 use crate::exchange::{Exchange, Retries, further_reads};
 use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
@@ -24,30 +26,34 @@ impl RestResource {
         let content = decision.content();
         let blanks_omitted = self.memory().blanks_omitted() && exchange.is_main(operation);
         // Others may have members in an object, or in a document of which Terraform has a subset.
-        let is_shared = |one: &&Attribute| {
-            let json = || untyped::json(at(content.plan, one.name)).unwrap_or_default();
+        let is_shared = |attribute: &&Attribute| {
+            let json = || untyped::json(at(content.plan, attribute.name)).unwrap_or_default();
             let has_array = || json().to_string().contains('[');
-            !one.kind.members().is_empty()
-                || self.has_unoffered_parts(one)
-                || kept::is_subset(one) && (View::of(operation) != View::Merge || has_array())
+            !attribute.kind.members().is_empty()
+                || self.has_unoffered_parts(attribute)
+                || kept::is_subset(attribute) && (View::of(operation) != View::Merge || has_array())
         };
         let replaces_any = match kind(operation) == Body::Full || blanks_omitted {
             true => (self.declaration.attributes.iter())
-                .any(|one| carries(operation, one, content.phase)),
+                .any(|attribute| carries(operation, attribute, content.phase)),
             false => decision.replaced_by(operation).iter().any(is_shared),
         };
         // These read the object with each attempt.
         let is_read = self.declaration.binding.element.is_some()
             || content.phase == Phase::Update && !self.shared_in(operation, decision).is_empty();
-        exchange.writes().blanks_omitted |= blanks_omitted;
-        let is_part = |one: &Attribute| {
+        if blanks_omitted {
+            exchange.pre_read().mark_blanks_omitted();
+        }
+        let is_part = |attribute: &Attribute| {
             let mut reads = further_reads::of(self.declaration);
-            reads.any(|read| further_reads::supplied(read).contains(&one.name))
+            reads.any(|read| further_reads::supplied(read).contains(&attribute.name))
         };
         if self.has_further_reads() && is_json_object(operation) {
             let mut changes = Vec::from_iter(decision.changes());
-            changes.retain(|one| is_shared(one) && !self.has_members(one));
-            exchange.writes().replaces_part |= changes.into_iter().any(is_part);
+            changes.retain(|attribute| is_shared(attribute) && !self.has_members(attribute));
+            if changes.into_iter().any(is_part) {
+                exchange.pre_read().require_parts();
+            }
         }
         // A form has only what the document describes.
         let is_form =
@@ -55,19 +61,13 @@ impl RestResource {
         if !replaces_any || !(is_json_object(operation) || is_form) || is_read {
             return Ok(None);
         }
-        exchange.writes().edits = self.recent_edits(write);
-        let found = self
-            .read_whole(exchange, write.arguments)
-            .await
-            .map_err(unread)?;
-        Ok(found.map(|(current, json)| {
+        let found = self.read_caught_up(write).await?;
+        Ok(found.map(|(current, captured)| {
             self.note_changes_of_others(write, &current);
-            let json = self.without_secrets_of_elements(write, json);
+            let json = self.without_secrets_of_elements(write, captured.json);
             self.keep_unmanaged(exchange, content, &json);
             if is_form {
-                let mut writes = exchange.writes();
-                writes.kept.retain(|one| one.reason == Reason::Computed);
-                writes.withheld.clear();
+                exchange.pre_read().keep_only_computed();
             }
             current
         }))
@@ -90,38 +90,38 @@ impl RestResource {
         content: Content<'_>,
         json: &Json,
     ) {
-        let (attributes, mut writes) = (self.declaration.attributes, exchange.writes());
-        writes.kept.retain(|one| one.reason == Reason::Demanded);
+        let (attributes, mut pre_read) = (self.declaration.attributes, exchange.pre_read());
+        pre_read.renew();
         let mut writable = json.clone();
         for place in self.read_only {
             pointer::remove_each(&mut writable, place);
         }
-        for one in kept::of(attributes, content, &writable) {
-            if !writes.withheld.contains(&one) {
-                match one.can_be_sent(attributes, content) {
-                    true => writes.kept.push(one),
-                    false => writes.withheld.push(one),
+        for property in kept::of(attributes, content, &writable) {
+            if !pre_read.is_withheld(&property) {
+                match property.can_be_sent(attributes, content) {
+                    true => pre_read.keep([property]),
+                    false => pre_read.withhold([property]),
                 }
             }
         }
         // A full body has the sets that the create takes as they are. Their own requests change them afterwards.
-        let is_set = |one: &&Attribute| {
-            one.sent == Sent::OnCreate && content.phase == Phase::Update && self.has_members(one)
-        };
-        let sets = (attributes.iter().filter(is_set)).filter(|one| !self.has_objects(one));
-        writes
-            .kept
-            .extend(sets.filter_map(|one| Kept::as_read(one, json)));
+        let sets = attributes.iter().filter(|attribute| {
+            attribute.sent == Sent::OnCreate
+                && content.phase == Phase::Update
+                && self.has_members(attribute)
+                && !self.has_objects(attribute)
+        });
+        pre_read.keep(sets.filter_map(|set| Kept::as_read(set, json)));
         // Objects keep their ids and all other properties, if the update takes them at all.
-        let is_list = |one: &&Attribute| one.is_sent_back() && self.has_objects(one);
+        let is_list =
+            |attribute: &&Attribute| attribute.is_sent_back() && self.has_objects(attribute);
         for list in attributes.iter().filter(is_list) {
             if let Some(stored) = json.pointer(&pointer::of_attribute(list)) {
                 let masks = Masks::of(attributes, content, &Value::Null);
                 let (place, stored) = (pointer::in_request(list), masks.strip_value(stored, list));
-                writes.kept.push(Kept::new(place, stored, Reason::Unset));
+                pre_read.keep([Kept::new(place, stored, Reason::Unset)]);
             }
         }
-        writes.has_read = true;
     }
 
     /// The object and its JSON, with the further reads only if a request replaces what they return.
@@ -130,20 +130,38 @@ impl RestResource {
         exchange: &Exchange<'_>,
         known: &Value,
     ) -> Result<Option<(Value, Json)>, Failure> {
+        let found = self.read_captured(exchange, known, Vec::new()).await?;
+        Ok(found.map(|(value, captured)| (value, captured.json)))
+    }
+
+    /// Like `read_whole`, for `write` to build on: the object has the edits of this run, also if the read lags.
+    pub(in crate::resource) async fn read_caught_up(
+        &self,
+        write: Write<'_>,
+    ) -> Result<Option<(Value, Captured)>, Failure> {
+        let edits = self.recent_edits(write);
+        let found = self.read_captured(write.exchange, write.arguments, edits);
+        found.await.map_err(unread)
+    }
+
+    async fn read_captured(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        edits: Vec<Recorded>,
+    ) -> Result<Option<(Value, Captured)>, Failure> {
         // Keep the ETag from the plan: this read may find a newer version than the state has.
         let planned = self.private.etag();
-        exchange.writes().object = Some(Json::Null);
-        let replaces_part = exchange.writes().replaces_part;
-        let found = match replaces_part {
-            true => Box::pin(self.fetch(exchange, known)).await,
-            false => self.fetch_main(exchange, known).await,
+        let has_parts = exchange.pre_read().needs_parts();
+        let reader = exchange.capturing(edits, has_parts);
+        let found = match has_parts {
+            true => Box::pin(self.fetch(&reader, known)).await,
+            false => self.fetch_main(&reader, known).await,
         };
         if planned.is_some() {
             self.private.get().etag = planned;
         }
-        exchange.writes().edits.clear();
-        let json = exchange.writes().object.take();
-        Ok(found?.map(|found| (found.value, json.unwrap_or_default())))
+        Ok(found?.map(|found| (found.value, reader.into_captured())))
     }
 
     /// Reads the object's JSON until it shows the write. If the write changed nothing that reads return, a stale read
@@ -172,7 +190,9 @@ impl RestResource {
     ) -> Json {
         let stripped = masks.strip(json);
         if stripped != *json {
-            exchange.writes().masked = Some((masks.clone(), json.clone()));
+            exchange
+                .omitted_secrets()
+                .set_masked(masks.clone(), json.clone());
         }
         stripped
     }
@@ -186,9 +206,9 @@ impl RestResource {
         diagnostics: &mut Diagnostics,
     ) {
         let content = decision.content();
-        let mut erased = std::mem::take(&mut exchange.writes().withheld);
-        let mut secrets = std::mem::take(&mut exchange.writes().erased);
-        let mut masked = exchange.writes().masked.take();
+        let mut erased = exchange.pre_read().take_withheld();
+        let mut secrets = exchange.omitted_secrets().take_paths();
+        let mut masked = exchange.omitted_secrets().take_masked();
         // The last response saves a read if it still has every mask.
         masked.take_if(|(masks, before)| {
             exchange
@@ -206,19 +226,19 @@ impl RestResource {
                 secrets.extend(lost.filter(|path| !unread.contains(path)));
             }
             let now = kept::of(attributes, content, &current);
-            let rejected = std::mem::take(&mut exchange.writes().rejected);
             erased.retain(|before| {
                 if let Reason::Reference(key) = before.reason {
                     let after = current.pointer(&before.pointer).unwrap_or(&Json::Null);
                     return key.has_lost([&before.value, after], |pair| is_erased(pair, false));
                 }
-                let after = now.iter().find(|one| one.pointer == before.pointer);
+                let after = now.iter().find(|after| after.pointer == before.pointer);
                 // The server computes a property that it rejects in requests.
-                let is_derived = rejected.contains(&before.pointer) && after.is_some();
+                let is_derived =
+                    exchange.pre_read().was_rejected(&before.pointer) && after.is_some();
                 let shown = current
                     .pointer(&before.pointer)
-                    .filter(|one| **one == before.value);
-                let after = after.map_or(shown.unwrap_or(&Json::Null), |one| &one.value);
+                    .filter(|shown| **shown == before.value);
+                let after = after.map_or(shown.unwrap_or(&Json::Null), |after| &after.value);
                 !is_derived
                     && is_erased(
                         [&before.value, after],
@@ -229,7 +249,7 @@ impl RestResource {
         if !secrets.is_empty() {
             self.forget_removed(decision, &mut secrets);
         }
-        let names = erased.iter().map(|one| &one.pointer[1..]);
+        let names = erased.iter().map(|property| &property.pointer[1..]);
         let names = Vec::from_iter(names.chain(secrets.iter().map(String::as_str))).join("`, `");
         if !names.is_empty() {
             let failure = Failure::new(format!(
@@ -253,7 +273,10 @@ impl RestResource {
         masks: &Masks,
         prior: &Value,
     ) -> Vec<String> {
-        let objects = exchange.writes().caught_up.take().unwrap_or_default();
+        let objects = exchange
+            .omitted_secrets()
+            .take_caught_up()
+            .unwrap_or_default();
         let [read, mut all] = objects.map(|json| masks.erased(&json, &masks.strip(&json)));
         all.retain(|path| !read.contains(path) && !self.is_in_foreign_element(path, prior));
         all

@@ -285,7 +285,7 @@ impl RestResource {
             let write = Write::new(exchange, operation, &arguments, &decision);
             let reply = self.send_onto(write, None).await;
             if edit == Edit::Add && Outcome::of(exchange, &reply).is_some() {
-                (exchange.writes().ledger).add_element(attribute, element.clone());
+                exchange.ledger().add_element(attribute, element.clone());
             }
             let is_done = |current: &Value| {
                 let stored = elements(member(current, attribute.name));

@@ -62,8 +62,8 @@ impl RestResource {
         let known = Known::nothing().config(config).plan(plan).prior(prior);
         let exchange = &self.exchange(self.client()?, request.context, known);
         let _turn = self.take_turn_for_update(exchange, prior).await?;
-        exchange.writes().patience = self.lag_left(exchange);
-        exchange.writes().unchecked_prior = Some(prior.clone());
+        exchange.set_patience(self.lag_left(exchange));
+        exchange.concurrent_changes().check_against(prior.clone());
         let unchanged = versions::unchanged(self.declaration, plan, prior);
         let content = Content {
             unchanged: &unchanged,
@@ -83,6 +83,7 @@ impl RestResource {
                 content,
                 decision,
                 known: &known,
+                may_be_stale: false,
             };
             self.verify(written, progress, response).await
         };
@@ -91,7 +92,7 @@ impl RestResource {
         let Err(failure) = outcome else {
             return Ok(());
         };
-        let ledger = exchange.writes().ledger.clone();
+        let ledger = exchange.ledger().clone();
         if ledger.has_doubtful() {
             Box::pin(self.follow_doubtful_rename(exchange, &request, &mut response.state)).await;
         }

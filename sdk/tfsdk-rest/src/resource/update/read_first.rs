@@ -36,27 +36,27 @@ impl RestResource {
     /// Records the unconfigured values that someone else has changed since the plan. `current` was read for `write`.
     pub(in crate::resource) fn note_changes_of_others(&self, write: Write<'_>, current: &Value) {
         let (exchange, decision) = (write.exchange, write.decision);
-        let prior = exchange.writes().unchecked_prior.take();
-        // After a write, the server itself may have changed them.
-        let (Some(prior), []) = (prior, exchange.writes().ledger.clone().entries()) else {
+        let Some(prior) = exchange.concurrent_changes().take_unchecked_prior() else {
             return;
         };
+        // After a write, the server itself may have changed them.
+        if !exchange.ledger().entries().is_empty() {
+            return;
+        }
         let current = self.refreshed(&prior, current.clone());
         let objects = [decision.content().config, &prior];
         let is_ignored = |address: &str| decision.is_ignored(address);
         if let Some(theirs) =
             Theirs::find(self.declaration.attributes, objects, current, is_ignored)
         {
-            let mut writes = exchange.writes();
-            writes.contested.extend(theirs.names());
-            writes.changes_of_others = Some(theirs);
+            exchange.concurrent_changes().record_unconfigured(theirs);
         }
     }
 
     /// The decision of `write` with those values in place of the planned ones.
     pub(in crate::resource) fn keeping_changes_of_others(&self, write: Write<'_>) -> Decision {
         let mut decision = write.decision.clone();
-        if let Some(theirs) = &write.exchange.writes().changes_of_others {
+        if let Some(theirs) = write.exchange.concurrent_changes().unconfigured() {
             decision.adjust(|object| theirs.put_into(object));
         }
         decision
@@ -71,13 +71,14 @@ impl RestResource {
         current: Value,
     ) {
         let current = self.refreshed(prior, current);
-        let contested = attributes.into_iter().filter(|one| {
-            let [current, prior] = [&current, prior].map(|object| member(object, one.name));
-            !is_empty_for(one, current) && changed(one, current, prior)
+        let contested = attributes.into_iter().filter(|attribute| {
+            let [current, prior] = [&current, prior].map(|object| member(object, attribute.name));
+            !is_empty_for(attribute, current) && changed(attribute, current, prior)
         });
-        let mut writes = exchange.writes();
-        writes.contested.extend(contested.map(|one| one.name));
-        writes.theirs = current;
+        let names = contested.map(|attribute| attribute.name).collect();
+        exchange
+            .concurrent_changes()
+            .record_contested(names, current);
     }
 }
 

@@ -2,7 +2,8 @@
 //! adds the unchanged arguments that a partial body lacks.
 
 use crate::declaration::{Attribute, Body, Wire};
-use crate::exchange::{Exchange, Refusal, Reply};
+use crate::exchange::{Refusal, Reply};
+use crate::failure::Rejection;
 use crate::resource::{RestResource, write::Write};
 use crate::value::{is_zero, member, pointer};
 use crate::wire::request::kept::{Kept, Reason};
@@ -21,10 +22,10 @@ pub(in crate::resource) struct Adaptations {
 impl Adaptations {
     /// Those with which the server has accepted an earlier request of the operation.
     pub(super) fn as_accepted(write: Write<'_>) -> Self {
-        let writes = write.exchange.writes();
-        let mut earlier = writes.ledger.accepted();
+        let ledger = write.exchange.ledger();
+        let mut earlier = ledger.accepted();
         Self {
-            sends_all: earlier.any(|one| one.is_of(write.operation) && one.had_all),
+            sends_all: earlier.any(|entry| entry.is_of(write.operation) && entry.had_all),
             has_failed: false,
         }
     }
@@ -35,47 +36,48 @@ impl RestResource {
     pub(super) async fn adapt(
         &self,
         write: Write<'_>,
-        reply: &Reply,
+        (reply, rejection): (&Reply, &Rejection),
         adaptations: &mut Adaptations,
     ) -> bool {
         let exchange = write.exchange;
         let failure = match reply {
             Reply::Refused(failure, Refusal::Other) => failure,
-            Reply::Refused(_, Refusal::Conflict) => return exchange.writes().withhold_named(),
+            Reply::Refused(_, Refusal::Conflict) => {
+                return exchange.pre_read().withhold_mentioned(rejection);
+            }
             _ => return false,
         };
-        if exchange.is_main(write.operation) && exchange.writes().withhold_named() {
+        if exchange.is_main(write.operation) && exchange.pre_read().withhold_mentioned(rejection) {
             return true;
         }
         if !failure.is_invalid_request() {
             return false;
         }
         let mut unsent = self.left_unsent(write).into_iter();
-        if unsent.any(|one| is_named(exchange, one)) && !replace(&mut adaptations.sends_all, true) {
+        if unsent.any(|attribute| is_mentioned(rejection, attribute))
+            && !replace(&mut adaptations.sends_all, true)
+        {
             return true;
         }
-        Box::pin(self.keep_demanded(write)).await
+        Box::pin(self.keep_demanded(write, rejection)).await
     }
 
-    /// Handles a rejection that names arguments for which the state has no value: reads the server's values, and adds
-    /// them to `exchange.writes().kept` for the next attempt. Returns whether it found any.
-    async fn keep_demanded(&self, write: Write<'_>) -> bool {
+    /// Handles a rejection that names arguments for which the state has no value: reads the server's values, and keeps
+    /// them for the next attempt. Returns whether it found any.
+    async fn keep_demanded(&self, write: Write<'_>, rejection: &Rejection) -> bool {
         let (exchange, update) = (write.exchange, write.operation);
         let attributes = self.declaration.attributes;
         let sent = write.decision.sent_by(update);
-        let is_tried = |pointer: &String| {
-            let writes = exchange.writes();
-            let mut all = writes.kept.iter().chain(&writes.withheld);
-            all.any(|one| one.pointer == *pointer && one.reason == Reason::Demanded)
-        };
-        let named = attributes.iter().filter(|one| {
-            let is_plain = one.returned && matches!(one.wire, Wire::Same(_)) && !one.inline;
+        let named = attributes.iter().filter(|attribute| {
+            let is_plain =
+                attribute.returned && matches!(attribute.wire, Wire::Same(_)) && !attribute.inline;
             is_plain
-                && carries(update, one, Phase::Update)
-                && !sent.contains(&one.name)
-                && is_named(exchange, one)
+                && carries(update, attribute, Phase::Update)
+                && !sent.contains(&attribute.name)
+                && is_mentioned(rejection, attribute)
         });
-        let pointers = Vec::from_iter(named.map(pointer::in_request).filter(|one| !is_tried(one)));
+        let mut pointers = Vec::from_iter(named.map(pointer::in_request));
+        pointers.retain(|pointer| !exchange.pre_read().was_demanded(pointer));
         if pointers.is_empty() || kind(update) != Body::Changed {
             return false;
         }
@@ -83,12 +85,13 @@ impl RestResource {
             return false;
         };
         let found = pointers.into_iter().filter_map(|pointer| {
-            let value = current.pointer(&pointer).filter(|one| !one.is_null())?;
+            let value = current.pointer(&pointer).filter(|value| !value.is_null())?;
             Some(Kept::new(pointer, value.clone(), Reason::Demanded))
         });
-        let found = Vec::from_iter(found.filter(|one| !one.is_masked()));
-        exchange.writes().kept.extend_from_slice(&found);
-        !found.is_empty()
+        let found = Vec::from_iter(found.filter(|property| !property.is_masked()));
+        let has_any = !found.is_empty();
+        exchange.pre_read().keep(found);
+        has_any
     }
 
     /// After a rejection that names no property to drop or add, switches to the plainest body: all arguments, and no
@@ -96,7 +99,7 @@ impl RestResource {
     pub(in crate::resource) fn simplify_body(
         &self,
         write: Write<'_>,
-        reply: &Reply,
+        (reply, rejection): (&Reply, &Rejection),
         adaptations: &mut Adaptations,
     ) -> bool {
         let (exchange, operation) = (write.exchange, write.operation);
@@ -107,16 +110,17 @@ impl RestResource {
         let mut arguments = self.declaration.attributes.iter();
         let may_lack = failure.is_invalid_request()
             && !self.left_unsent(write).is_empty()
-            && !arguments.any(|one| sent.contains(&one.name) && is_named(exchange, one));
-        let mut writes = exchange.writes();
+            && !arguments
+                .any(|argument| sent.contains(&argument.name) && is_mentioned(rejection, argument));
+        let mut pre_read = exchange.pre_read();
         // Some frameworks fail with 500 on a property that they do not know. A single failure may have any cause.
-        let has_failed = failure.status() == Some(500) && !writes.kept.is_empty();
+        let has_failed = failure.status() == Some(500) && !pre_read.kept().is_empty();
         if has_failed && !replace(&mut adaptations.has_failed, true) {
             return true;
         }
         let is_about_body =
             *refusal == Refusal::Other && !failure.is_transient() && failure.status() != Some(401);
-        let drops = (is_about_body || has_failed) && writes.withhold_all();
+        let drops = (is_about_body || has_failed) && pre_read.withhold_all();
         let adds = may_lack && !replace(&mut adaptations.sends_all, true);
         drops || adds
     }
@@ -146,9 +150,9 @@ impl RestResource {
     }
 }
 
-/// Whether the last rejection mentions the attribute's property.
-fn is_named(exchange: &Exchange<'_>, attribute: &Attribute) -> bool {
+/// Whether `rejection` mentions the attribute's property.
+fn is_mentioned(rejection: &Rejection, attribute: &Attribute) -> bool {
     let pointer = pointer::in_request(attribute);
     let property = pointer.rsplit('/').next().unwrap_or_default();
-    !property.is_empty() && exchange.writes().is_named(property)
+    !property.is_empty() && rejection.mentions(property)
 }

@@ -217,7 +217,11 @@ impl RestResource {
         has_lost_filled: bool,
     ) -> Vec<&'static str> {
         let (carried, memory) = (self.carried_by(written), self.memory());
-        let theirs = written.exchange.writes().changes_of_others.clone();
+        let theirs = written
+            .exchange
+            .concurrent_changes()
+            .unconfigured()
+            .cloned();
         let mut names = Vec::from_iter(theirs.iter().flat_map(Theirs::names));
         if has_lost_filled || memory.blanks_omitted() {
             return names;
@@ -264,14 +268,14 @@ impl RestResource {
     /// Whether `update` with all values differs from the requests that were sent. A follow-up request may be an action,
     /// so it only puts back what a main one with a whole body has reset.
     fn can_send_more(&self, written: Written<'_>, update: &Operation) -> bool {
-        let writes = written.exchange.writes();
-        let first = writes.ledger.accepted().next();
-        let first = first.map_or(update, |one| one.operation);
+        let ledger = written.exchange.ledger();
+        let first = ledger.accepted().next();
+        let first = first.map_or(update, |entry| entry.operation);
         match (written.content.phase, written.exchange.is_main(update)) {
             (Phase::Create, true) => (first.method, first.path) != (update.method, update.path),
             (Phase::Update, true) => kind(update) == Body::Changed,
             (Phase::Update, false) => {
-                !writes.ledger.has_accepted(update) && View::of(first) == View::Whole
+                !ledger.has_accepted(update) && View::of(first) == View::Whole
             }
             (Phase::Create, false) => false,
         }

@@ -24,7 +24,7 @@ impl RestResource {
         if !Kind::Object(self.declaration.attributes).has(is_secret) {
             return;
         }
-        let ledger = exchange.writes().ledger.clone();
+        let ledger = exchange.ledger().clone();
         let entries = ledger.entries().iter();
         let sent = entries.flat_map(|one| one.decision.secrets_sent_by(one.operation));
         let mut resent = &SecretValues::from_iter(sent) & &decision.unchanged_secrets();
@@ -39,7 +39,7 @@ impl RestResource {
         let shown = self.decision(Content::unchanged(&returned));
         let unseen = (&resent - &shown.unchanged_secrets()).into_iter();
         let addresses = BTreeSet::from_iter(unseen.map(|(address, _)| address));
-        for address in addresses.difference(&exchange.writes().lost) {
+        for address in addresses.difference(ledger.lost()) {
             diagnostics.warning(
                 "The update sent an unchanged secret again",
                 format!(
@@ -76,7 +76,7 @@ impl RestResource {
             one.mismatch == Mismatch::Missing && steps.all(|one| matches!(one, Step::Attribute(_)))
         });
         let addresses = lost.map(|one| observations::address(self.declaration, &one.path));
-        exchange.writes().lost.extend(addresses);
+        exchange.ledger().add_lost(addresses);
     }
 
     /// The object as the last response has it, without the secrets that only the state has.

@@ -117,7 +117,7 @@ impl RestResource {
         if has_members {
             members.keep_in(&mut known);
             // A repair must not send the former members back.
-            exchange.writes().has_read = false;
+            exchange.pre_read().expire();
         }
         if has_members || self.has_further_reads() {
             progress.returned = None;
@@ -190,10 +190,12 @@ impl RestResource {
             let reply = self
                 .send_attempt(write, attempt.adaptations, !later.is_empty())
                 .await?;
+            let rejection = way.exchange.last_rejection();
+            let rejected = (&reply, &*rejection);
             if self
-                .awaits_reference(way.exchange, &decision, &reply, &mut attempt.pauses)
+                .awaits_reference(way.exchange, &decision, rejected, &mut attempt.pauses)
                 .await
-                || self.adapt(write, &reply, &mut attempt.adaptations).await
+                || self.adapt(write, rejected, &mut attempt.adaptations).await
             {
                 continue;
             }
@@ -222,8 +224,9 @@ impl RestResource {
                 reply => reply,
             };
             let first = write.with(&ways[0]);
+            let rejection = write.exchange.last_rejection();
             if last_resort == LastResort::GiveUp
-                || !self.simplify_body(first, &last, &mut attempt.adaptations)
+                || !self.simplify_body(first, (&last, &rejection), &mut attempt.adaptations)
             {
                 return Ok(last);
             }
@@ -255,8 +258,8 @@ impl RestResource {
     ) -> Result<Reply, Failure> {
         let exchange = write.exchange;
         // A repeated request may replace more than the first.
-        let is_repeated = exchange.writes().ledger.has_accepted(write.operation);
-        if (is_repeated || adaptations.sends_all) && !exchange.writes().has_read {
+        let is_repeated = exchange.ledger().has_accepted(write.operation);
+        if (is_repeated || adaptations.sends_all) && !exchange.pre_read().is_current() {
             Box::pin(self.read_before_write(write)).await?;
         }
         let reply = match self.send_write(write).await {
@@ -267,7 +270,7 @@ impl RestResource {
             if outcome == Outcome::Accepted {
                 self.record_update(write);
             }
-            exchange.writes().ledger.add(Entry {
+            exchange.ledger().add(Entry {
                 operation: write.operation,
                 decision: write.decision.clone(),
                 outcome,

@@ -56,7 +56,7 @@ impl RestResource {
         if !Kind::Object(self.declaration.attributes).has(|one| !one.returned) {
             return found;
         }
-        let ledger = written.exchange.writes().ledger.clone();
+        let ledger = written.exchange.ledger().clone();
         written.decision.walk(&mut |attribute, chain, step| {
             let address = address(chain);
             let value = at(written.content.config, &address);

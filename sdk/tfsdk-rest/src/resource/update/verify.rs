@@ -19,6 +19,15 @@ use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::resource::UpdateResponse;
 
+/// The results of an accepted update that are errors.
+#[derive(Default)]
+struct Problems {
+    /// The attributes with a new secret that the plan did not expect.
+    issued: Vec<&'static str>,
+    /// Whether removed values may remain that no plan would show.
+    has_leftovers: bool,
+}
+
 impl RestResource {
     pub(super) async fn verify(
         &self,
@@ -28,8 +37,8 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let memory = self.memory();
         self.private.get().unconfirmed.clear();
-        let issued = self.confirm_by_read(written, progress, response).await?;
-        if written.exchange.writes().has_leftovers {
+        let problems = self.confirm_by_read(written, progress, response).await?;
+        if problems.has_leftovers {
             self.private.get().memory = memory;
             return Err(Failure::new(
                 "The update was accepted, but removed values may remain. The state keeps them, so plan and apply again.",
@@ -40,10 +49,10 @@ impl RestResource {
             written.decision,
             &mut response.diagnostics,
         );
-        let Some(first) = issued.first() else {
+        let Some(first) = problems.issued.first() else {
             return Ok(());
         };
-        let names = issued.join("`, `");
+        let names = problems.issued.join("`, `");
         let failure = Failure::new(format!(
             "The update was accepted and renewed `{names}`, which the plan showed as unchanged. The \
              state has the new value. Apply again to update the resources that refer to it."
@@ -52,14 +61,13 @@ impl RestResource {
         Err(failure.suggest(self.declaration.type_name, Some(observed)))
     }
 
-    /// Reads the object, compares it with the plan, and sets the state. Returns the attributes with a new secret that the
-    /// plan did not expect.
+    /// Reads the object, compares it with the plan, and sets the state.
     async fn confirm_by_read(
         &self,
         written: Written<'_>,
         progress: Progress,
         response: &mut UpdateResponse,
-    ) -> Result<Vec<&'static str>, Failure> {
+    ) -> Result<Problems, Failure> {
         let (exchange, planned, known) = (written.exchange, written.content, written.known);
         let attributes = self.declaration.attributes;
         let has_written = progress.main.is_some() || progress.has_followed;
@@ -69,7 +77,7 @@ impl RestResource {
         if read.is_err() && exchange.is_cut_short() {
             response.state = plan_or_prior(attributes, known, planned.prior);
             self.warn_of_unconfirmed("updated", &mut response.diagnostics);
-            return Ok(Vec::new());
+            return Ok(Problems::default());
         }
         let before = match progress.has_followed {
             true => known,
@@ -77,7 +85,7 @@ impl RestResource {
         };
         let Some(mut stored) = read? else {
             response.state = plan_or_prior(attributes, planned.plan, before);
-            return Ok(Vec::new());
+            return Ok(Problems::default());
         };
         if let Some(update) = progress.main {
             let write = Write::new(exchange, update, known, written.decision);
@@ -99,11 +107,15 @@ impl RestResource {
             },
             ..written
         };
-        (response.state, _) = self.settle(written, stored.value, diagnostics).await;
+        let settled = self.settle(written, stored.value, diagnostics).await;
+        response.state = settled.state;
         self.warn_of_unsent(written, diagnostics).await;
         self.warn_of_erased(exchange, known, written.decision, diagnostics)
             .await;
-        Ok(issued)
+        Ok(Problems {
+            issued,
+            has_leftovers: settled.has_leftovers,
+        })
     }
 
     /// The object after the update. It is read unless the response had all of it.
@@ -195,18 +207,17 @@ impl RestResource {
         if written.content.phase == Phase::Create {
             return Carried::Everything;
         }
-        let writes = written.exchange.writes();
-        let contested = writes.contested.clone();
+        let contested = written.exchange.concurrent_changes().contested().clone();
         let changes = written.decision.changes_from(written.content.prior);
-        let mut names = BTreeSet::from_iter(changes.map(|one| one.name));
-        if !writes.is_stale {
-            names.extend(writes.ledger.accepted().flat_map(Entry::names));
+        let mut names = BTreeSet::from_iter(changes.map(|attribute| attribute.name));
+        if !written.may_be_stale {
+            names.extend(written.exchange.ledger().accepted().flat_map(Entry::names));
         }
         // The server derives these attributes from the sent ones, as a slug from a name.
         names.extend(self.followers(&self.memory(), written.content).names());
         // A set that is edited one member at a time keeps what someone else added, so it was not sent in full.
         let has_members = |name| {
-            declared(self.declaration.attributes, name).is_some_and(|one| self.has_members(one))
+            declared(self.declaration.attributes, name).is_some_and(|set| self.has_members(set))
         };
         names.retain(|name| !contested.contains(name) || !has_members(*name));
         let update = self.declaration.binding.update.as_ref();

@@ -73,20 +73,21 @@ impl RestResource {
         if !self.is_keyed() {
             return Ok(None);
         }
-        exchange.writes().object = Some(Json::Null);
+        let reader = exchange.capturing(Vec::new(), false);
         let limit = self.lag(exchange).min(time_left(exchange));
-        let found = tokio::time::timeout(limit, self.fetch_main(exchange, known)).await;
-        let object = exchange.writes().object.take();
+        let found = tokio::time::timeout(limit, self.fetch_main(&reader, known)).await;
         let found = found.map_err(|_| Failure::new("The read timed out.").transient())??;
         let Some(found) = found.filter(|found| !self.is_blank(found)) else {
             return Ok(None);
         };
         // The response may have a status that the document lacks.
-        let object = object.filter(|object| !object.is_null() && self.item_is_read());
+        let mut object = reader.into_captured().json;
         let json = |value| untyped::json(value).unwrap_or_default();
+        if object.is_null() || !self.item_is_read() {
+            object = json(&found.value);
+        }
         let id = self.identity().pop().unwrap_or_default();
         let likeness = Likeness::of(self.declaration.attributes, id, known, &found.value);
-        let object = object.unwrap_or_else(|| json(&found.value));
         let own = |object: &Json| with_own_statuses(self.declaration.type_name, object);
         let (before, object) = (own(&json(known)), own(&object));
         // A new object has taken the id, or the delete has reset a setting.

@@ -2,6 +2,7 @@
 
 use crate::declaration::Presence;
 use crate::exchange::{Exchange, Refusal, Reply, Retries};
+use crate::failure::Rejection;
 use crate::resource::RestResource;
 use crate::value::{at, member};
 use crate::wire::request::{Decision, Phase, argument};
@@ -47,26 +48,24 @@ impl RestResource {
         &self,
         exchange: &'a Exchange<'a>,
         decision: &Decision,
-        reply: &Reply,
+        (reply, rejection): (&Reply, &Rejection),
         retries: &mut Option<Retries<'a>>,
     ) -> bool {
         let content = decision.content();
         let says_absent = match reply {
             // With `patience`, the request has been repeated already.
-            Reply::Gone(_)
-                if content.phase == Phase::Create && exchange.writes().patience.is_none() =>
-            {
+            Reply::Gone(_) if content.phase == Phase::Create && exchange.patience().is_none() => {
                 true
             }
             Reply::Refused(failure, Refusal::Other | Refusal::Conflict)
                 if !failure.is_transient() =>
             {
-                exchange.writes().says_absent
+                rejection.reports_absence()
             }
             _ => return false,
         };
         let is_missed = |key: &str| {
-            let is_named = |word| exchange.writes().is_named(word);
+            let is_named = |word| rejection.mentions(word);
             let is_unknown = is_named(key) && (is_named("unknown") || is_named("invalid"));
             (says_absent || is_unknown)
                 && exchange
@@ -78,7 +77,7 @@ impl RestResource {
         let is_due = retries.is_some() && says_absent
             || changes
                 .iter()
-                .any(|one| has_scalar(member(content.plan, one.name), &is_missed));
+                .any(|attribute| has_scalar(member(content.plan, attribute.name), &is_missed));
         let start = || Retries::new(exchange, Some(self.patience_for_new(exchange)));
         is_due && !exchange.is_doubtful() && retries.get_or_insert_with(start).pause().await
     }

@@ -167,7 +167,8 @@ impl RestResource {
         decision: &Decision,
         diagnostics: &mut Diagnostics,
     ) {
-        for secret in std::mem::take(&mut exchange.writes().outdated) {
+        let outdated = exchange.ledger().take_outdated_secrets();
+        for secret in outdated {
             let detail = format!(
                 "The response to a follow-up request has a mask for `{secret}` that does not fit the value in the \
                  state. If the request has renewed it, get the new value from the API."
@@ -179,7 +180,7 @@ impl RestResource {
         if is_read && !attributes.has(|one| one.is_argument() && is_unread(&[one])) {
             return;
         }
-        let ledger = exchange.writes().ledger.clone();
+        let ledger = exchange.ledger().clone();
         let is_done = |chain: &[&Attribute]| {
             // A value such as the month of a key's rotation only triggers an action when it changes.
             let is_trigger = decision.phase == Phase::Create

@@ -11,6 +11,7 @@ use crate::exchange::{Accepted, Refusal, Reply, Retries};
 use crate::failure::Failure;
 use crate::resource::write::Write;
 use crate::value::pointer;
+use crate::wire::request::kept::Kept;
 use crate::wire::request::{Element, Phase};
 use tfsdk::Value;
 use tfsdk_conventions::placeholder::ElementEdit;
@@ -34,7 +35,7 @@ impl Session<'_> {
         let arguments = list.arguments(self.known, request, element);
         let decision = self.decision.of_object(self.known, element.clone());
         // An earlier request of this apply may keep the parent busy.
-        let has_written = !self.traces.is_empty() || !exchange.writes().ledger.entries().is_empty();
+        let has_written = !self.traces.is_empty() || !exchange.ledger().entries().is_empty();
         let mut retries = Retries::new(exchange, has_written.then(|| resource.lag(exchange)));
         loop {
             let write = Write::new(exchange, request.operation, &arguments, &decision);
@@ -51,7 +52,7 @@ impl Session<'_> {
             if outcome == Some(Outcome::Doubtful) || matches!(reply, Ok(Reply::Accepted(_))) {
                 self.traces.insert(slot, trace.clone());
                 self.snapshot = None;
-                (exchange.writes().ledger).add_list(list.attribute);
+                exchange.ledger().add_list(list.attribute);
             }
             let (failure, refusal) = match reply? {
                 Reply::Gone(_) if trace.is_removal() => {
@@ -83,14 +84,14 @@ impl Session<'_> {
         }
     }
 
-    /// Whether the last response speaks of a limit, and not of that of a member.
+    /// Whether the error response speaks of a limit, and not of that of a member.
     fn names_limit(&self, failure: &Failure) -> bool {
-        let writes = self.exchange.writes();
+        let rejection = failure.rejection();
         let mut places = self.list.members().iter().map(pointer::in_request);
         let names_member =
-            places.any(|one| one.rsplit('/').take(1).any(|one| writes.is_named(one)));
+            places.any(|place| rejection.mentions(place.rsplit('/').next().unwrap_or_default()));
         matches!(failure.status(), Some(400 | 402 | 403 | 409 | 422))
-            && LIMITS.iter().any(|word| writes.is_named(word))
+            && LIMITS.iter().any(|word| rejection.mentions(word))
             && !names_member
     }
 
@@ -112,10 +113,12 @@ impl Session<'_> {
             };
             // A partial body has none of the top-level ones.
             let mut dropped = element.kept.clone();
-            dropped.retain(|one| request.edit == ElementEdit::Put || one.is_inside_property());
-            let is_named = |name: &String| self.exchange.writes().is_named(name);
-            if dropped.iter().any(|one| one.names().iter().any(is_named)) {
-                dropped.retain(|one| one.names().iter().any(is_named));
+            dropped.retain(|kept| request.edit == ElementEdit::Put || kept.is_inside_property());
+            let rejection = refused.failure.rejection();
+            let is_mentioned =
+                |kept: &Kept| kept.names().iter().any(|name| rejection.mentions(name));
+            if dropped.iter().any(is_mentioned) {
+                dropped.retain(is_mentioned);
             } else if way + 1 < update.ways.len() {
                 first.get_or_insert(refused);
                 way += 1;
@@ -124,7 +127,7 @@ impl Session<'_> {
                 return Err(first.unwrap_or(refused));
             }
             for element in &mut update.ways {
-                element.kept.retain(|one| !dropped.contains(one));
+                element.kept.retain(|kept| !dropped.contains(kept));
             }
             update.withheld.extend(dropped);
             (way, first) = (0, None);

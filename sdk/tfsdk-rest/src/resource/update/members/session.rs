@@ -285,7 +285,7 @@ impl<'a> Session<'a> {
             });
             let place = pointer::of_attribute(list.attribute);
             let paths = erased.map(|one| format!("{}/*{}", &place[1..], one.pointer));
-            self.exchange.writes().erased.extend(paths);
+            self.exchange.omitted_secrets().add_paths(paths);
         }
         Ok(Need::Nothing)
     }

@@ -135,12 +135,9 @@ impl Trace {
 impl Session<'_> {
     pub(super) async fn read(&self) -> Result<Snapshot, Failure> {
         let (exchange, list) = (self.exchange, self.list);
-        exchange.writes().object = Some(Json::object());
-        let replaces_part = std::mem::replace(&mut exchange.writes().replaces_part, true);
-        let found = Box::pin(self.resource.read_members(exchange, self.known)).await;
-        exchange.writes().replaces_part = replaces_part;
-        let json = exchange.writes().object.take().unwrap_or_default();
-        let found = found?;
+        let reader = exchange.capturing(Vec::new(), true);
+        let found = Box::pin(self.resource.read_members(&reader, self.known)).await?;
+        let json = reader.into_captured().json;
         exchange.mask_secrets_of(&found.value);
         let all = projection::read(list.attribute, &json);
         let all = all.as_deref().and_then(Json::as_array).unwrap_or_default();

@@ -1,0 +1,59 @@
+//! The changes that someone else has made between the plan and an update.
+
+use crate::convergence::Theirs;
+use crate::exchange::Exchange;
+use std::collections::BTreeSet;
+use std::sync::MutexGuard;
+use tfsdk::Value;
+
+#[derive(Debug, Default)]
+pub(crate) struct ConcurrentChanges {
+    /// The prior state of an update, until a read before its first write has been compared with it.
+    unchecked_prior: Option<Value>,
+    unconfigured: Option<Theirs>,
+    contested: BTreeSet<&'static str>,
+    state: Value,
+}
+
+impl Exchange<'_> {
+    pub(crate) fn concurrent_changes(&self) -> MutexGuard<'_, ConcurrentChanges> {
+        self.concurrent_changes.lock()
+    }
+}
+
+impl ConcurrentChanges {
+    /// Has the first read before a write compared with `prior`.
+    pub(crate) fn check_against(&mut self, prior: Value) {
+        self.unchecked_prior = Some(prior);
+    }
+
+    pub(crate) fn take_unchecked_prior(&mut self) -> Option<Value> {
+        self.unchecked_prior.take()
+    }
+
+    pub(crate) fn record_unconfigured(&mut self, theirs: Theirs) {
+        self.contested.extend(theirs.names());
+        self.unconfigured = Some(theirs);
+    }
+
+    /// The unconfigured values that have changed, which the requests keep.
+    pub(crate) fn unconfigured(&self) -> Option<&Theirs> {
+        self.unconfigured.as_ref()
+    }
+
+    /// Records the attributes in which `state`, from a read, differs from the prior state.
+    pub(crate) fn record_contested(&mut self, names: Vec<&'static str>, state: Value) {
+        self.contested.extend(names);
+        self.state = state;
+    }
+
+    /// The top-level attributes that a read before the update has found changed.
+    pub(crate) fn contested(&self) -> &BTreeSet<&'static str> {
+        &self.contested
+    }
+
+    /// The state that was last given to [`Self::record_contested`]; null if there is none.
+    pub(crate) fn state(&self) -> &Value {
+        &self.state
+    }
+}

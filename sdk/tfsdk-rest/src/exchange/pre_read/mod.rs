@@ -1,0 +1,161 @@
+//! What the read before a write has found that is not Terraform's. All attempts, follow-up requests and repairs of one
+//! RPC add to it and build on it, so the exchange holds it.
+//!
+//! [`PreRead`] has the values that requests send back, `omitted_secrets` the secrets that they cannot send back, and
+//! `concurrent` the changes that someone else has made since the plan.
+
+mod concurrent;
+mod omitted_secrets;
+
+pub(super) use concurrent::ConcurrentChanges;
+pub(super) use omitted_secrets::OmittedSecrets;
+
+use super::Exchange;
+use crate::failure::Rejection;
+use crate::wire::request::Order;
+use crate::wire::request::kept::{Kept, Reason};
+use std::collections::BTreeSet;
+use std::sync::MutexGuard;
+
+/// A shorter value could be in an error message by chance.
+const MIN_MENTIONED_VALUE: usize = 4;
+
+#[derive(Debug, Default)]
+pub(crate) struct PreRead {
+    /// The unmanaged properties that a write sends back, so that they are not erased.
+    kept: Vec<Kept>,
+    /// The unmanaged properties that are not sent back: the provider cannot send them, or the server rejects them.
+    withheld: Vec<Kept>,
+    /// The pointers of the properties that a rejection has named.
+    rejected: BTreeSet<String>,
+    /// The shared sets that a write sends back.
+    orders: Vec<Order>,
+    is_current: bool,
+    needs_parts: bool,
+    blanks_omitted: bool,
+}
+
+impl Exchange<'_> {
+    pub(crate) fn pre_read(&self) -> MutexGuard<'_, PreRead> {
+        self.pre_read.lock()
+    }
+}
+
+impl PreRead {
+    /// Whether the kept and withheld properties come from a read that still holds.
+    pub(crate) fn is_current(&self) -> bool {
+        self.is_current
+    }
+
+    /// Makes the next write read the object again.
+    pub(crate) fn expire(&mut self) {
+        self.is_current = false;
+    }
+
+    /// Begins a new read. Only the properties that the server has demanded stay kept.
+    pub(crate) fn renew(&mut self) {
+        self.kept
+            .retain(|property| property.reason == Reason::Demanded);
+        self.is_current = true;
+    }
+
+    /// Whether a request replaces an object that only a further read returns.
+    pub(crate) fn needs_parts(&self) -> bool {
+        self.needs_parts
+    }
+
+    pub(crate) fn require_parts(&mut self) {
+        self.needs_parts = true;
+    }
+
+    /// Whether the server erases what a partial body lacks.
+    pub(super) fn blanks_omitted(&self) -> bool {
+        self.blanks_omitted
+    }
+
+    pub(crate) fn mark_blanks_omitted(&mut self) {
+        self.blanks_omitted = true;
+    }
+
+    pub(super) fn orders(&self) -> &[Order] {
+        &self.orders
+    }
+
+    pub(crate) fn set_orders(&mut self, orders: Vec<Order>) {
+        self.orders = orders;
+    }
+
+    pub(crate) fn kept(&self) -> &[Kept] {
+        &self.kept
+    }
+
+    /// The kept properties for one body. A follow-up request replaces only the objects in it.
+    pub(super) fn kept_by_request(&self, is_main: bool) -> Vec<Kept> {
+        let kept = self.kept.iter();
+        let kept = kept.filter(|property| is_main || property.is_inside_property());
+        kept.cloned().collect()
+    }
+
+    pub(crate) fn keep(&mut self, properties: impl IntoIterator<Item = Kept>) {
+        self.kept.extend(properties);
+    }
+
+    /// Stops sending `property` back, without a later check for its loss.
+    pub(crate) fn forget(&mut self, property: &Kept) {
+        self.kept.retain(|other| other != property);
+    }
+
+    /// Forgets all but the computed attributes, because a form body has only what the document describes.
+    pub(crate) fn keep_only_computed(&mut self) {
+        self.kept
+            .retain(|property| property.reason == Reason::Computed);
+        self.withheld.clear();
+    }
+
+    /// Whether a request has had the property at `pointer` because the server demanded it.
+    pub(crate) fn was_demanded(&self, pointer: &str) -> bool {
+        let mut all = self.kept.iter().chain(&self.withheld);
+        all.any(|property| property.pointer == pointer && property.reason == Reason::Demanded)
+    }
+
+    pub(crate) fn is_withheld(&self, property: &Kept) -> bool {
+        self.withheld.contains(property)
+    }
+
+    pub(crate) fn withhold(&mut self, properties: impl IntoIterator<Item = Kept>) {
+        self.withheld.extend(properties);
+    }
+
+    /// Withholds the kept properties whose name or value is in `rejection`. Returns whether there were any.
+    pub(crate) fn withhold_mentioned(&mut self, rejection: &Rejection) -> bool {
+        let is_mentioned = |property: &Kept| {
+            let value = property.value.as_str().unwrap_or_default();
+            property.names().iter().any(|name| rejection.mentions(name))
+                || value.len() >= MIN_MENTIONED_VALUE && rejection.mentions(value)
+        };
+        let (mentioned, others): (Vec<_>, _) = std::mem::take(&mut self.kept)
+            .into_iter()
+            .partition(is_mentioned);
+        self.kept = others;
+        let pointers = mentioned.iter().map(|property| property.pointer.clone());
+        self.rejected.extend(pointers);
+        self.withheld.extend_from_slice(&mentioned);
+        !mentioned.is_empty()
+    }
+
+    /// Withholds all kept properties. Returns whether there were any.
+    pub(crate) fn withhold_all(&mut self) -> bool {
+        let has_any = !self.kept.is_empty();
+        self.withheld.append(&mut self.kept);
+        has_any
+    }
+
+    pub(crate) fn take_withheld(&mut self) -> Vec<Kept> {
+        std::mem::take(&mut self.withheld)
+    }
+
+    /// Whether a rejection has named the property at `pointer`.
+    pub(crate) fn was_rejected(&self, pointer: &str) -> bool {
+        self.rejected.contains(pointer)
+    }
+}

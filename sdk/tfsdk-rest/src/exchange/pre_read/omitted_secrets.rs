@@ -1,0 +1,49 @@
+//! The secrets that a write could not send back, because reads mask or lack them. The write may have erased them.
+
+use crate::exchange::Exchange;
+use crate::wire::request::Masks;
+use std::collections::BTreeSet;
+use std::sync::MutexGuard;
+use tfsdk::value::json::Json;
+
+#[derive(Debug, Default)]
+pub(crate) struct OmittedSecrets {
+    /// The paths of others' secrets, for which no later read can show whether they remain.
+    paths: BTreeSet<String>,
+    /// The object that a write was built from, if it had masks or hashes.
+    masked: Option<(Masks, Json)>,
+    /// The last object that lacked edits of this run, before and after they were applied.
+    caught_up: Option<[Json; 2]>,
+}
+
+impl Exchange<'_> {
+    pub(crate) fn omitted_secrets(&self) -> MutexGuard<'_, OmittedSecrets> {
+        self.omitted_secrets.lock()
+    }
+}
+
+impl OmittedSecrets {
+    pub(crate) fn add_paths(&mut self, paths: impl IntoIterator<Item = String>) {
+        self.paths.extend(paths);
+    }
+
+    pub(crate) fn take_paths(&mut self) -> BTreeSet<String> {
+        std::mem::take(&mut self.paths)
+    }
+
+    pub(crate) fn set_masked(&mut self, masks: Masks, object: Json) {
+        self.masked = Some((masks, object));
+    }
+
+    pub(crate) fn take_masked(&mut self) -> Option<(Masks, Json)> {
+        self.masked.take()
+    }
+
+    pub(in crate::exchange) fn set_caught_up(&mut self, objects: Option<[Json; 2]>) {
+        self.caught_up = objects;
+    }
+
+    pub(crate) fn take_caught_up(&mut self) -> Option<[Json; 2]> {
+        self.caught_up.take()
+    }
+}

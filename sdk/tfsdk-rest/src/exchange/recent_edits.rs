@@ -1,0 +1,30 @@
+//! Keeps a write from undoing an earlier one of this run, which the read before it may not show yet.
+
+use super::Exchange;
+use crate::client::edits::Recorded;
+use crate::wire::edit::Edit;
+use tfsdk::value::json::Json;
+
+impl Exchange<'_> {
+    /// Records the edits of an accepted write, for the later writes of `object` in this run.
+    pub(crate) fn record_edits(&self, object: &str, edits: Vec<Edit>) {
+        self.client.edits.add(object, edits, &self.secrets);
+    }
+
+    /// Applies the `edits` that `object` lacks, because it was read too soon after them. Returns whether there were any.
+    pub(crate) fn catch_up(&self, edits: &[Recorded], object: &mut Json) -> bool {
+        if edits.is_empty() {
+            return false;
+        }
+        let (read, mut was_stale) = (object.clone(), false);
+        for recorded in edits {
+            if recorded.edit.apply(object) {
+                recorded.secrets.teach(&self.foreign);
+                was_stale = true;
+            }
+        }
+        let objects = was_stale.then(|| [read, object.clone()]);
+        self.omitted_secrets().set_caught_up(objects);
+        was_stale
+    }
+}
