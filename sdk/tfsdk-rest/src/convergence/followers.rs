@@ -53,7 +53,7 @@ impl<'a> Followers<'a> {
     }
 
     /// Gives the unknown slugs in `plan` their prior values. Links stay unknown, so the request omits them.
-    pub(crate) fn send_back(&self, plan: &mut Value) {
+    pub(crate) fn restore_slugs(&self, plan: &mut Value) {
         self.restore(plan, |value, tie| value.is_unknown() && tie < Tie::Link);
     }
 

@@ -4,11 +4,12 @@
 //! After a write, the [`comparison`] records in a [`Memory`], which is saved in the object's private state, how the
 //! server *normalised* the configuration: for example, that it stores `"Tea "` as `"Tea"`. A read undoes exactly that,
 //! so anything else is drift. With the memory, `plan` adjusts the plan of an update, and `removal`, `restore` and
-//! `followers` its request. `order` detects lists that the server reorders; whether two lists are equal as declared is
-//! decided in `value::equality`.
+//! `followers` its request, through the `edits` of its decision. `order` detects lists that the server reorders; whether
+//! two lists are equal as declared is decided in `value::equality`.
 
 mod comparison;
 pub(crate) mod create_only;
+mod edits;
 pub mod findings;
 mod followers;
 pub(crate) mod ignored;

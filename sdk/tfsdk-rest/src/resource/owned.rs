@@ -4,11 +4,11 @@
 use super::foreign_secrets::resends_foreign;
 use super::update::keeping::unread;
 use super::{RestResource, system_keys, write::Write};
-use crate::convergence::{removal::null_members, typed};
+use crate::convergence::typed;
 use crate::declaration::{Attribute, Kind, Operation, Presence};
 use crate::failure::Failure;
 use crate::value::{
-    at, collection, declared, elements, identifying, is_empty, pointer, put, put_into, untyped,
+    at, collection, declared, elements, identifying, is_empty, pointer, put, untyped,
 };
 use crate::wire::request::kept::is_subset;
 use crate::wire::request::{
@@ -143,32 +143,24 @@ impl RestResource {
             let foreign =
                 masks.strip_value(&untyped::json(&foreign).unwrap_or_default(), attribute);
             let foreign = typed(&attribute.kind, &foreign);
-            let arrange =
-                |managed: &Value| places_of_foreign(attribute, managed, stored, [plan, prior]);
-            if attribute.kind.has(|one| one.write_only) {
-                decision.make_room(name, &arrange(plan));
+            if attribute.kind.has(|member| member.write_only) {
+                let places = places_of_foreign(attribute, plan, stored, [plan, prior]);
+                decision.make_room(name, &places);
             }
-            decision.adjust(|object| {
+            let sides = [decision.content().plan, decision.content().prior];
+            let collections = sides.map(|object| {
                 let managed = at(object, name);
-                let all = match (managed, &foreign) {
-                    (Value::List(own), Value::List(foreign)) => {
-                        let mut all = own.clone();
-                        for (place, element) in arrange(managed).into_iter().zip(foreign) {
-                            all.insert(place, element.clone());
-                        }
-                        Value::List(all)
-                    }
-                    _ => joined(managed.clone(), &foreign),
-                };
-                if !all.is_null() {
-                    put_into(attributes, object, name, all);
-                } else if update.always.contains(&name) {
-                    put_into(attributes, object, name, empty(&attribute.kind));
+                let places = places_of_foreign(attribute, managed, stored, [plan, prior]);
+                match interleaved(managed, &foreign, places) {
+                    all if !all.is_null() => Some(all),
+                    _ if update.always.contains(&name) => Some(empty(&attribute.kind)),
+                    _ => None,
                 }
             });
+            decision.include_foreign(name, collections);
         }
         // A removed object that stays for the foreign elements loses its other members.
-        decision.send_back(|plan| null_members(attributes, [content.prior, content.plan], plan));
+        decision.clear_members_of_removed(content);
         self.unmasked(exchange, &masks, &json);
         let is_known = exchange.pre_read().is_current() && exchange.ledger().has_accepted(update);
         if content.phase == Phase::Update && is_json_object(update) && !is_known {
@@ -281,6 +273,18 @@ fn empty(kind: &Kind) -> Value {
         Kind::Map(_) => Value::Map(BTreeMap::new()),
         _ => collection(kind, Vec::new()),
     }
+}
+
+/// The `managed` and the `foreign` elements together. In a list, the latter get the ascending `places`.
+fn interleaved(managed: &Value, foreign: &Value, places: Vec<usize>) -> Value {
+    let (Value::List(own), Value::List(foreign)) = (managed, foreign) else {
+        return joined(managed.clone(), foreign);
+    };
+    let mut all = own.clone();
+    for (place, element) in places.into_iter().zip(foreign) {
+        all.insert(place, element.clone());
+    }
+    Value::List(all)
 }
 
 fn joined(managed: Value, foreign: &Value) -> Value {

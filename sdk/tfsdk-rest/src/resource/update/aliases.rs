@@ -1,7 +1,6 @@
 //! Repeats an update whose change was undone by an alias. A full-body update sends back the properties that Terraform
 //! does not manage, and one of them may contradict an argument, as an undocumented `disabled` does `enabled`.
 
-use crate::convergence::replace_lowered;
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
@@ -33,11 +32,8 @@ impl RestResource {
             }
         }
         let resend = async |stored: &Value| -> Result<Decoded, Failure> {
-            let (attributes, written) = (self.declaration.attributes, (decision.content(), stored));
             let mut again = decision.clone();
-            again.adjust(|object| {
-                replace_lowered(attributes, written, &Value::Bool(false), object);
-            });
+            again.keep_lowered(decision.content(), stored);
             let reply = self.send_planned(write.with(&again)).await?;
             self.read_rewritten(exchange, &reply.accepted_write()?, known)
                 .await

@@ -2,9 +2,8 @@
 //! request can express it. Nothing here sends a request.
 
 use crate::convergence::ignored::Ignored;
-use crate::convergence::plan::echo_versions;
 use crate::convergence::removal::{self, Removal};
-use crate::convergence::{Followers, Memory, keep_open_secrets, own_part, restore_filled};
+use crate::convergence::{Followers, Memory, keep_open_secrets, own_part};
 use crate::declaration::{Attribute, Body, Operation, When};
 use crate::resource::RestResource;
 use crate::resource::replacement::is_already_stored;
@@ -125,7 +124,7 @@ impl RestResource {
         if kind(update) == Body::Full && !zeros.is_empty() {
             let mut without_zeros = first.clone();
             for name in zeros {
-                without_zeros.adjust(|object| put(object, name, Value::Null));
+                without_zeros.omit(name);
             }
             ways.push(without_zeros);
         }
@@ -133,13 +132,14 @@ impl RestResource {
         if followers.names().next().is_some() {
             // The server may require the slug.
             let mut with_slugs = first.clone();
-            with_slugs.send_back(|plan| followers.send_back(plan));
+            with_slugs.send_slugs(&followers);
             ways.push(with_slugs);
         }
         // Another attempt must change this request, and not another of the same update.
         ways.retain(|way| {
-            let differs = |one: &Attribute| {
-                member(way.content().plan, one.name) != member(first.content().plan, one.name)
+            let differs = |attribute: &Attribute| {
+                member(way.content().plan, attribute.name)
+                    != member(first.content().plan, attribute.name)
             };
             self.in_body(update).any(differs)
         });
@@ -149,12 +149,12 @@ impl RestResource {
 
     /// The decision with the unconfigured values that the server has filled in, and that a request must not erase.
     fn with_servers_values(&self, write: Write<'_>, memory: &Memory) -> Decision {
-        let (attributes, content) = (self.declaration.attributes, write.decision.content());
+        let content = write.decision.content();
         let mut decision = write.decision.clone();
         if memory.has_values() {
-            decision.adjust(|object| restore_filled(attributes, memory, content.prior, object));
+            decision.keep_filled(memory, content.prior);
         }
-        decision.send_back(|plan| echo_versions(attributes, content.prior, plan));
+        decision.send_versions(content.prior);
         if memory.blanks_omitted() && write.exchange.is_main(write.operation) {
             for name in self.attributes_to_resend(decision.content(), true) {
                 let now = decision.content();

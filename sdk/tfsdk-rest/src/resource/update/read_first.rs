@@ -57,7 +57,7 @@ impl RestResource {
     pub(in crate::resource) fn keeping_changes_of_others(&self, write: Write<'_>) -> Decision {
         let mut decision = write.decision.clone();
         if let Some(theirs) = write.exchange.concurrent_changes().unconfigured() {
-            decision.adjust(|object| theirs.put_into(object));
+            decision.keep_theirs(theirs);
         }
         decision
     }

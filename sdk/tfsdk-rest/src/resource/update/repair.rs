@@ -5,9 +5,7 @@ use super::send::LastResort;
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::removal::null_members;
-use crate::convergence::{
-    Against, Theirs, compare, own_part, replace_lowered, restore_blanked, restore_filled,
-};
+use crate::convergence::{Against, Theirs, compare, own_part, replace_lowered, restore_blanked};
 use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
 use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
@@ -156,10 +154,10 @@ impl RestResource {
             }
         }
         if repair.was_blanked {
-            (repair.decision).send_back(|plan| self.undo_resets(written, plan));
+            self.undo_resets(written, &mut repair.decision);
         }
         let learned = &observed.compared.learned;
-        (repair.decision).adjust(|object| restore_filled(attributes, learned, &target, object));
+        repair.decision.keep_filled(learned, &target);
         if !repair.lost.is_empty() || memory.blanks_omitted() {
             let blanks = repair.was_blanked || memory.blanks_omitted();
             let mut resent = self.attributes_to_resend(repair.decision.content(), blanks);
@@ -192,18 +190,18 @@ impl RestResource {
 
     /// Adds to `repair` the unconfigured values that the plan keeps but the server reset because they were omitted.
     /// A lowered flag stays lowered.
-    fn undo_resets(&self, written: Written<'_>, repair: &mut Value) {
+    fn undo_resets(&self, written: Written<'_>, repair: &mut Decision) {
         let (carried, content) = (self.carried_by(written), written.content);
-        for one in self.declaration.attributes {
-            let planned = member(content.plan, one.name);
-            if one.presence == Presence::OptionalComputed
-                && member(content.config, one.name).is_null()
-                && planned == member(content.prior, one.name)
-                && !matches!(one.kind, Kind::Object(_) | Kind::Boolean)
+        for attribute in self.declaration.attributes {
+            let planned = member(content.plan, attribute.name);
+            if attribute.presence == Presence::OptionalComputed
+                && member(content.config, attribute.name).is_null()
+                && planned == member(content.prior, attribute.name)
+                && !matches!(attribute.kind, Kind::Object(_) | Kind::Boolean)
                 && !is_zero(planned)
-                && !carried.has(one.name)
+                && !carried.has(attribute.name)
             {
-                put(repair, one.name, planned.clone());
+                repair.undo_reset(attribute.name, planned.clone());
             }
         }
     }

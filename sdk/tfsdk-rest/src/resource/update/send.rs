@@ -7,7 +7,6 @@ use super::members::Applied;
 use super::parents::Parents;
 use super::progress::Progress;
 use super::rejection::Adaptations;
-use crate::convergence::drop_masks;
 use crate::declaration::{Attribute, Body, Step};
 use crate::exchange::ledger::{Entry, Outcome};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, Retries};
@@ -239,7 +238,7 @@ impl RestResource {
     fn decision_of(&self, way: Write<'_>, attempt: &Attempt<'_>, later: &[&Attribute]) -> Decision {
         let config = way.decision.content().config;
         let mut decision = way.decision.only(&attempt.sent, later);
-        decision.adjust(|object| drop_masks(self.declaration.attributes, config, object));
+        decision.omit_masks(config);
         decision.add_parents(&attempt.parents.missing);
         if attempt.adaptations.sends_all {
             for attribute in self.left_unsent(way.with(&decision)) {

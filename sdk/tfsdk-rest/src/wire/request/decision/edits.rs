@@ -1,15 +1,17 @@
-//! The ways in which one attempt departs from what the plan has decided.
+//! The ways in which one attempt departs from what the plan has decided. Those that need the server's known behaviour
+//! are in `convergence::edits`.
 
 use super::{Decision, Element, Phase, Sides, is_explicit_null};
 use crate::declaration::Attribute;
-use crate::value::{at, collection, member, put};
+use crate::value::{at, collection, member, put, put_into};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use tfsdk::Value;
 
 impl Decision {
-    fn plan_mut(&mut self) -> &mut Value {
+    /// Only for named edits.
+    pub(crate) fn plan_mut(&mut self) -> &mut Value {
         self.sides = Arc::default();
         Arc::make_mut(&mut self.plan)
     }
@@ -17,6 +19,24 @@ impl Decision {
     fn prior_mut(&mut self) -> &mut Value {
         self.sides = Arc::default();
         Arc::make_mut(&mut self.prior)
+    }
+
+    /// The plan and the prior state. Only for named edits.
+    pub(crate) fn sides_mut(&mut self) -> [&mut Value; 2] {
+        self.sides = Arc::default();
+        [&mut self.plan, &mut self.prior].map(Arc::make_mut)
+    }
+
+    /// Takes the object to have `value` at `address` before and after the request.
+    fn hold(&mut self, address: &str, value: &Value) {
+        for object in self.sides_mut() {
+            put(object, address, value.clone());
+        }
+    }
+
+    /// Leaves the attribute at `address` out of the request, without removing it.
+    pub(crate) fn omit(&mut self, address: &str) {
+        self.hold(address, &Value::Null);
     }
 
     /// Sends the top-level attribute although it is unchanged.
@@ -50,9 +70,9 @@ impl Decision {
         copy
     }
 
-    /// Lets `add` put values into the request that the plan leaves to the server, but that the server needs.
-    pub(crate) fn send_back(&mut self, add: impl FnOnce(&mut Value)) {
-        add(self.plan_mut());
+    /// Sends `value` for a top-level attribute that the server has reset.
+    pub(crate) fn undo_reset(&mut self, name: &str, value: Value) {
+        put(self.plan_mut(), name, value);
     }
 
     /// Makes a JSON Patch add the objects and arrays at these pointers before the values inside them.
@@ -60,10 +80,15 @@ impl Decision {
         self.missing_parents.clone_from(pointers);
     }
 
-    /// Lets `edit` change both the wanted and the prior object, so that a request has other values but no further change.
-    pub(crate) fn adjust(&mut self, mut edit: impl FnMut(&mut Value)) {
-        edit(self.plan_mut());
-        edit(self.prior_mut());
+    /// Replaces the shared collection at `address` by one that also has the elements of others, in the plan and in the
+    /// prior state. `None` leaves that side as it is.
+    pub(crate) fn include_foreign(&mut self, address: &str, collections: [Option<Value>; 2]) {
+        let attributes = self.attributes;
+        for (object, collection) in self.sides_mut().into_iter().zip(collections) {
+            if let Some(collection) = collection {
+                put_into(attributes, object, address, collection);
+            }
+        }
     }
 
     /// Announces that the planned list at `address` gets elements of others at these ascending `places`, so that each
@@ -81,18 +106,18 @@ impl Decision {
 
     /// Drops the changes that one request cannot have: those that were `sent` before it, and those that `wait`.
     pub(crate) fn only(&self, sent: &[&Attribute], wait: &[&Attribute]) -> Self {
-        let stored = sent.iter().map(|one| {
-            let value = member(&self.plan, one.name);
+        let stored = sent.iter().map(|attribute| {
+            let value = member(&self.plan, attribute.name);
             let is_plain = value.is_wholly_known() && !is_explicit_null(value);
-            (one.name, if is_plain { value } else { &Value::Null })
+            (attribute.name, if is_plain { value } else { &Value::Null })
         });
         let waiting = wait
             .iter()
-            .map(|one| (one.name, member(&self.prior, one.name)));
+            .map(|attribute| (attribute.name, member(&self.prior, attribute.name)));
         let mut part = self.clone();
         for (name, value) in waiting.chain(stored) {
             put(Arc::make_mut(&mut part.config), name, value.clone());
-            part.adjust(|object| put(object, name, value.clone()));
+            part.hold(name, value);
         }
         part
     }
@@ -103,7 +128,7 @@ impl Decision {
         for config in copy.aligned.iter_mut().chain([&mut copy.config]) {
             put(Arc::make_mut(config), address, Value::Null);
         }
-        copy.adjust(|object| put(object, address, Value::Null));
+        copy.omit(address);
         copy
     }
 

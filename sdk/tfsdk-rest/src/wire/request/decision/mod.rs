@@ -31,7 +31,7 @@ pub(crate) enum Effect {
 /// What the object must hold after a write, and what it held before. Copies share their values.
 #[derive(Clone, Debug)]
 pub(crate) struct Decision {
-    pub(super) attributes: &'static [Attribute],
+    pub(crate) attributes: &'static [Attribute],
     pub(crate) phase: Phase,
     config: Arc<Value>,
     /// The configuration with a gap for each element of others in the plan, if there are any beside write-only values.
