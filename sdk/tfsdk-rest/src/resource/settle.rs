@@ -290,7 +290,7 @@ impl RestResource {
     /// The removed arguments that still have their value, although the plan expected the server to reset them.
     fn not_reset(&self, written: Written<'_>, observed: &Observed) -> Vec<Difference> {
         let content = written.content;
-        let plan = self.with_removals(content);
+        let plan = written.decision.with_removals(content.plan);
         if plan == *content.plan {
             return Vec::new();
         }
@@ -299,22 +299,25 @@ impl RestResource {
         let mut kept = compare(attributes, &plan, &refreshed, Against::Plan).differences;
         let theirs = written.exchange.concurrent_changes().state().clone();
         let as_before = self.refreshed(content.prior, observed.stored.clone());
-        kept.retain(|one| {
-            let stored = refreshed.get(&one.path);
+        kept.retain(|difference| {
+            let stored = refreshed.get(&difference.path);
             let members = || {
-                observations::chain(self.declaration, &one.path)
+                observations::chain(self.declaration, &difference.path)
                     .pop()
-                    .map_or(&[][..], |one| one.kind.members())
+                    .map_or(&[][..], |attribute| attribute.kind.members())
             };
             let is_kept = |before: &Value| {
-                let before = before.get(&one.path);
+                let before = before.get(&difference.path);
                 stored == before
-                    || as_before.get(&one.path) == before
+                    || as_before.get(&difference.path) == before
                     || stored
                         .zip(before)
                         .is_some_and(|pair| is_half_cleared(pair) || is_completed(pair))
             };
-            content.plan.get(&one.path).is_some_and(Value::is_unknown)
+            content
+                .plan
+                .get(&difference.path)
+                .is_some_and(Value::is_unknown)
                 && (is_kept(content.prior) || !theirs.is_null() && is_kept(&theirs))
                 && !stored.is_some_and(|stored| is_zero(stored) || has_defaults(members(), stored))
         });

@@ -30,21 +30,24 @@ impl RestResource {
     /// the server's choice, leaves alone what belongs to others, and takes the server to have what it is known to have.
     pub(in crate::resource) fn decide(&self, planned: Content<'_>, ignored: Ignored) -> Decision {
         let (attributes, memory) = (self.declaration.attributes, self.memory());
-        let mut plan = self.with_removals(planned);
+        let mut marked = planned.plan.clone();
+        removal::mark(attributes, &memory, planned.prior, &mut marked);
+        let mut plan = marked.clone();
         keep_open_secrets(attributes, planned.prior, &mut plan);
         let mut prior = planned.prior.clone();
         own_part(attributes, &memory, planned.plan, &mut prior);
         let objects = [planned.plan, planned.prior];
-        for one in attributes {
-            let [new, old] = objects.map(|object| member(object, one.name));
-            if one.replaces
+        for attribute in attributes {
+            let [new, old] = objects.map(|object| member(object, attribute.name));
+            if attribute.replaces
                 && new != old
-                && is_already_stored(self.declaration, &memory, one.name, objects)
+                && is_already_stored(self.declaration, &memory, attribute.name, objects)
             {
-                put(&mut prior, one.name, new.clone());
+                put(&mut prior, attribute.name, new.clone());
             }
         }
         let mut decision = Decision::between(attributes, planned, plan, prior, ignored);
+        decision.record_removals(planned.plan, &marked);
         for secret in self.removed_secrets(planned) {
             if !decision.is_ignored(secret) {
                 decision.clear(secret, explicit_null());
@@ -60,13 +63,6 @@ impl RestResource {
                 decision.doubt(&one.address);
             }
         }
-    }
-
-    /// The plan with null for every removed argument.
-    pub(in crate::resource) fn with_removals(&self, content: Content<'_>) -> Value {
-        let (attributes, mut plan) = (self.declaration.attributes, content.plan.clone());
-        removal::mark(attributes, &self.memory(), content.prior, &mut plan);
-        plan
     }
 
     /// The operations that carry a change. A `then` without attributes in its body follows every main request.

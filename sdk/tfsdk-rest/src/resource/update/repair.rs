@@ -57,15 +57,19 @@ impl RestResource {
             return None;
         }
         let refreshed = self.as_refreshed(content.plan, observed);
-        let decided = self.with_removals(content);
+        let decided = written.decision.with_removals(content.plan);
         let planned = compare(attributes, &decided, &refreshed, Against::Plan);
         let mut target = planned.value;
         // Only a plan that shows them may remove the elements that the server has added.
-        for one in attributes
+        for attribute in attributes
             .iter()
-            .filter(|one| observed.compared.learned.has_additions(one))
+            .filter(|attribute| observed.compared.learned.has_additions(attribute))
         {
-            put(&mut target, one.name, member(&refreshed, one.name).clone());
+            put(
+                &mut target,
+                attribute.name,
+                member(&refreshed, attribute.name).clone(),
+            );
         }
         follow_server(attributes, [content.config, &refreshed], &mut target);
         let write = (content, &observed.stored);
@@ -104,12 +108,12 @@ impl RestResource {
             self.changed_by_others(written, [&target, &refreshed], restored != target);
         if View::of(update) == View::Merge && content.phase == Phase::Update {
             // A merge patch lacks the unchanged members of a changed object too.
-            let unsent = differences.iter().filter(|one| {
-                one.mismatch == Mismatch::Changed
-                    && content.plan.get(&one.path) == content.prior.get(&one.path)
+            let unsent = differences.iter().filter(|difference| {
+                difference.mismatch == Mismatch::Changed
+                    && content.plan.get(&difference.path) == content.prior.get(&difference.path)
             });
             for difference in unsent {
-                let names = attributes.iter().map(|one| one.name);
+                let names = attributes.iter().map(|attribute| attribute.name);
                 drifted.extend(names.filter(|name| difference.is_in(name)));
             }
         }
@@ -125,7 +129,7 @@ impl RestResource {
         own_part(attributes, &memory, content.plan, &mut prior);
         for attribute in attributes
             .iter()
-            .filter(|one| !one.replaces && carries(update, one, Phase::Update))
+            .filter(|attribute| !attribute.replaces && carries(update, attribute, Phase::Update))
         {
             let name = attribute.name;
             // A refresh hides the members of a subset that the plan lacks.
@@ -133,12 +137,12 @@ impl RestResource {
                 true => &observed.stored,
                 false => &refreshed,
             };
-            let values = [&first, &prior, stored].map(|one| member(one, name));
+            let values = [&first, &prior, stored].map(|object| member(object, name));
             repair.clear_again(attribute, values);
             let has = |mismatch| {
                 differences
                     .iter()
-                    .any(|one| one.is_in(name) && one.mismatch == mismatch)
+                    .any(|difference| difference.is_in(name) && difference.mismatch == mismatch)
             };
             let is_blank =
                 has(Mismatch::Missing) || member(&restored, name) != member(&target, name);
@@ -148,7 +152,7 @@ impl RestResource {
                 && (self.can_send_more(written, update) || is_blank && left_out.contains(&name))
             {
                 repair.lost.push(name);
-                let [new, old] = [content.plan, content.prior].map(|one| member(one, name));
+                let [new, old] = [content.plan, content.prior].map(|object| member(object, name));
                 repair.was_blanked |=
                     is_blank && written.exchange.is_main(update) && !changed(attribute, new, old);
             }
@@ -163,7 +167,7 @@ impl RestResource {
             let mut resent = self.attributes_to_resend(repair.decision.content(), blanks);
             let spared = attributes
                 .iter()
-                .filter(|one| self.needs_no_secret(written, one, blanks));
+                .filter(|attribute| self.needs_no_secret(written, attribute, blanks));
             for attribute in spared {
                 resent.retain(|name| *name != attribute.name);
             }
@@ -288,7 +292,8 @@ impl RestResource {
         let (attributes, exchange, known) =
             (self.declaration.attributes, written.exchange, written.known);
         let content = repair.decision.content();
-        let (mut thorough, wanted) = (content.plan.clone(), self.with_removals(written.content));
+        let wanted = written.decision.with_removals(written.content.plan);
+        let mut thorough = content.plan.clone();
         null_members(attributes, [content.prior, &wanted], &mut thorough);
         let mut ways = Vec::new();
         if thorough != *content.plan {

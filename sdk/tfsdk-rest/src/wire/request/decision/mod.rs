@@ -38,6 +38,8 @@ pub(crate) struct Decision {
     aligned: Option<Arc<Value>>,
     plan: Arc<Value>,
     prior: Arc<Value>,
+    /// The top-level attributes in which an unknown planned value stands for a removal, each with null in its place.
+    removals: Arc<Vec<(&'static str, Value)>>,
     unchanged: Vec<(&'static str, &'static str)>,
     /// The addresses of the values that are under `ignore_changes`, as far as the configuration shows that.
     ignored: Arc<BTreeSet<String>>,
@@ -72,6 +74,7 @@ impl Decision {
             aligned: None,
             prior: shared(content.prior),
             plan,
+            removals: Arc::default(),
             unchanged: content.unchanged.to_vec(),
             ignored: Arc::default(),
             missing_parents: BTreeSet::new(),
@@ -97,12 +100,32 @@ impl Decision {
             plan: Arc::new(plan),
             prior: Arc::new(prior),
             ignored: Arc::new(ignored),
+            removals: Arc::default(),
             unchanged: content.unchanged.to_vec(),
             missing_parents: BTreeSet::new(),
             dropped: BTreeSet::new(),
             element: None,
             sides: Arc::default(),
         }
+    }
+
+    /// Keeps the removals: `marked` is `planned` with null for each unknown value that stands for one.
+    pub(crate) fn record_removals(&mut self, planned: &Value, marked: &Value) {
+        let names = self.attributes.iter().map(|attribute| attribute.name);
+        let differing = names.filter(|name| member(planned, name) != member(marked, name));
+        let removals = differing.map(|name| (name, member(marked, name).clone()));
+        self.removals = Arc::new(removals.collect());
+    }
+
+    /// `plan` with null for every removed argument. An attribute that has become known since the decision stays.
+    pub(crate) fn with_removals(&self, plan: &Value) -> Value {
+        let mut plan = plan.clone();
+        for (name, value) in self.removals.iter() {
+            if !member(&plan, name).is_wholly_known() {
+                put(&mut plan, name, value.clone());
+            }
+        }
+        plan
     }
 
     /// The values as they are decided, without the write-only ones in the plan.
