@@ -14,12 +14,39 @@ use crate::value::time::{creation_time, may_name_creation};
 use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
 use crate::wire::request::{Phase, carries};
 use crate::wire::response::{parse_quietly, rate_limit, unwrap};
+use std::borrow::Cow;
 use std::time::Duration;
 use tfsdk::resource::CreateResponse;
 use tfsdk::{Diagnostics, Value};
 
 /// Allows for clocks that differ between the API's hosts.
 const MARGIN: Duration = Duration::from_secs(30);
+
+/// A wrong clock, an API that returns 200 for everything, or a replaced value explains one sign.
+const SIGNS_OF_PROOF: usize = 2;
+
+/// The signs that a created object is not new.
+struct Signs {
+    is_older: bool,
+    /// The arguments with another value than the configured one.
+    differing: Vec<&'static Attribute>,
+    /// Whether the object certainly existed before.
+    is_proven: bool,
+}
+
+impl Signs {
+    /// Completes the sentence "… returned an object that …". `None` if there is no sign.
+    fn describe(&self) -> Option<String> {
+        let names = Vec::from_iter(self.differing.iter().map(|attribute| attribute.name));
+        let values = format!("has other values in `{}`", names.join("`, `"));
+        match (self.is_older, names.is_empty()) {
+            (false, true) => None,
+            (false, false) => Some(values),
+            (true, true) => Some("is older than the request".to_owned()),
+            (true, false) => Some(format!("is older than the request and {values}")),
+        }
+    }
+}
 
 /// The warning that a create may have returned an existing object.
 pub(super) struct OriginWarning {
@@ -32,7 +59,7 @@ pub(super) struct OriginWarning {
 impl OriginWarning {
     /// Warns, unless an update could not change the differing values either: then the server chose them, not a user.
     pub(super) fn report(self, enforced: &[Enforced], diagnostics: &mut Diagnostics) {
-        let is_explained = |all: Vec<Enforced>| all.iter().all(|one| enforced.contains(one));
+        let is_explained = |all: Vec<Enforced>| all.iter().all(|value| enforced.contains(value));
         if !self.values.is_some_and(is_explained) {
             diagnostics.warning(self.summary, self.detail);
         }
@@ -56,10 +83,18 @@ impl Creation<'_> {
         creation_time(object).is_some_and(|created| {
             let now = rate_limit::server_time(&response.headers);
             let signs = [created.is_old(), response.status != 201, has_other_text];
-            // A wrong clock, an API that returns 200 for everything, or a replaced value explains one sign.
             !created.is_local(now, self.sent.elapsed() + MARGIN)
-                && signs.into_iter().filter(|sign| *sign).count() > 1
+                && signs.into_iter().filter(|sign| *sign).count() >= SIGNS_OF_PROOF
         })
+    }
+
+    /// `object` if it has a creation time, or else the whole response if that has one.
+    fn dated<'v>(&self, object: &'v Value) -> Option<Cow<'v, Value>> {
+        if creation_time(object).is_some() {
+            return Some(Cow::Borrowed(object));
+        }
+        let whole = self.whole_response()?;
+        creation_time(&whole).is_some().then_some(Cow::Owned(whole))
     }
 
     /// The object in the response including undeclared properties, if one of them may be a creation time.
@@ -86,56 +121,24 @@ impl RestResource {
             && self.needs_free_id()
             && !object.underway.has_operations();
         let last = object.read.as_ref().or(object.returned.as_ref());
-        let Some(found) = last.filter(|_| may_exist) else {
+        let (true, Some(found)) = (may_exist, last) else {
             return Ok(None);
         };
-        let is_dated = |one: &&Value| creation_time(one).is_some();
-        let declared = Some(&found.value).filter(is_dated);
-        let whole = declared.map_or_else(|| creation.whole_response(), |_| None);
-        let dated = declared.or(whole.as_ref().filter(is_dated));
-        let is_older = dated.is_some_and(|one| creation.is_older(one));
-        // A get-or-create finds its object by one configured value. If none matches, the create just ignored them.
-        let (attributes, config) = (self.declaration.attributes, creation.request.config);
-        let may_be_found = is_older
-            || dated.is_none() && Likeness::of(attributes, "", config, &found.value).same > 0;
-        // The create may ignore a value that a follow-up sends.
-        let is_sent_later = |one: &Attribute| {
-            let all = self.declaration.binding.then.iter();
-            let mut due = all.filter(|then| matches!(then.when, When::Create | When::Either));
-            due.any(|then| carries(&then.operation, one, Phase::Update))
+        let signs = self.signs_of_existing(creation, &found.value);
+        let Some(description) = signs.describe() else {
+            return Ok(None);
         };
-        let other = attributes
-            .iter()
-            .filter(|one| may_be_found && has_other_value(one, config, &found.value))
-            .filter(|one| is_older || !is_sent_later(one))
-            .filter(|one| is_older || !settles_after_create(one, config, &found.value));
-        let values = other
-            .clone()
-            .map(|one| (one.name, member(&found.value, one.name).clone()));
-        let values = (!is_older).then(|| values.collect());
-        let has_other_text = other.clone().any(|one| matches!(one.kind, Kind::String));
-        let other = Vec::from_iter(other.map(|one| one.name)).join("`, `");
-        let sign = match (is_older, other.as_str()) {
-            (false, "") => return Ok(None),
-            (true, "") => "is older than the request".to_owned(),
-            (false, other) => format!("has other values in `{other}`"),
-            (true, other) => format!("is older than the request and has other values in `{other}`"),
-        };
-        let which = self.shown_ids(creation.exchange, &object.state);
-        // With 201, a server that has refused a value is the likelier cause.
-        let lookup = self
-            .lookup(creation)
-            .filter(|_| is_older || creation.accepted.response.status != 201);
+        let ids = self.shown_ids(creation.exchange, &object.state);
         let call = &creation.accepted.call;
-        let failure = Failure::new(format!("{call} returned an object{which} that {sign}."))
-            .suggest(
-                self.declaration.type_name,
-                lookup.map(Observation::MayHaveExisted),
-            );
-        if is_older
-            && !other.is_empty()
-            && dated.is_some_and(|one| creation.has_existed(one, has_other_text))
-        {
+        let mut failure = Failure::new(format!(
+            "{call} returned an object{ids} that {description}."
+        ));
+        // With 201, a server that has refused a value is the likelier cause.
+        if signs.is_older || creation.accepted.response.status != 201 {
+            let observation = self.lookup(creation).map(Observation::MayHaveExisted);
+            failure = failure.suggest(self.declaration.type_name, observation);
+        }
+        if signs.is_proven {
             response.created(Value::Null);
             return Err(failure.advise(&format!(
                 "It existed before, so the provider has neither updated nor saved it. To manage it, import it{}.",
@@ -147,11 +150,53 @@ impl RestResource {
              to someone else, run `terraform state rm`.",
             self.describe_destroy()
         ));
+        let names = signs.differing.iter().map(|attribute| attribute.name);
+        let values = names.map(|name| (name, member(&found.value, name).clone()));
         Ok(Some(OriginWarning {
             summary: format!("{} may not be new", self.declaration.type_name),
             detail: failure.to_string(),
-            values,
+            values: (!signs.is_older).then(|| values.collect()),
         }))
+    }
+
+    /// For example, `{"name": "a", "size": 1}` is sent, and `found` is `{"name": "a", "size": 5}`: a get-or-create may
+    /// have found the object by its name. A `created_at` of last year proves that, and one of just now disproves it.
+    fn signs_of_existing(&self, creation: &Creation<'_>, found: &Value) -> Signs {
+        let (attributes, config) = (self.declaration.attributes, creation.request.config);
+        let dated = creation.dated(found);
+        let is_older = dated.as_ref().is_some_and(|dated| creation.is_older(dated));
+        // A get-or-create finds its object by one configured value. If none matches, the create just ignored them.
+        let may_be_found =
+            is_older || dated.is_none() && Likeness::of(attributes, "", config, found).same > 0;
+        let mut differing: Vec<&'static Attribute> = Vec::new();
+        if may_be_found {
+            let all = attributes.iter();
+            differing.extend(all.filter(|attribute| has_other_value(attribute, config, found)));
+        }
+        if !is_older {
+            differing.retain(|attribute| {
+                !self.is_sent_after_create(attribute)
+                    && !settles_after_create(attribute, config, found)
+            });
+        }
+        let has_other_text = differing
+            .iter()
+            .any(|attribute| matches!(attribute.kind, Kind::String));
+        let is_proven = is_older
+            && !differing.is_empty()
+            && dated.is_some_and(|dated| creation.has_existed(&dated, has_other_text));
+        Signs {
+            is_older,
+            differing,
+            is_proven,
+        }
+    }
+
+    /// Whether a follow-up request sends `attribute`, so that the create may ignore it.
+    fn is_sent_after_create(&self, attribute: &Attribute) -> bool {
+        let all = self.declaration.binding.then.iter();
+        let mut due = all.filter(|then| matches!(then.when, When::Create | When::Either));
+        due.any(|then| carries(&then.operation, attribute, Phase::Update))
     }
 }
 

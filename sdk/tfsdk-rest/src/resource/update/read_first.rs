@@ -16,18 +16,19 @@ impl RestResource {
     pub(super) async fn read_first(&self, write: Write<'_>) -> Result<(), Failure> {
         let (exchange, content) = (write.exchange, write.decision.content());
         let mut current = self.read_before_write(write).await?;
+        let mut left_to_server = Vec::from_iter(self.declaration.attributes);
+        left_to_server
+            .retain(|attribute| leaves_to_server(attribute, [content.plan, content.prior], true));
         // A conditional update notices other changes by itself.
-        let attributes = self.declaration.attributes.iter();
-        let attributes = attributes.filter(|_| write.operation.if_match.is_none());
-        let left_to_server: Vec<_> = attributes
-            .filter(|one| leaves_to_server(one, [content.plan, content.prior], true))
-            .collect();
-        if current.is_none() && !left_to_server.is_empty() {
+        if left_to_server.is_empty() || write.operation.if_match.is_some() {
+            return Ok(());
+        }
+        if current.is_none() {
             // A failed read is ignored: the update may still succeed.
             let read = self.read_whole(exchange, write.arguments).await;
             current = read.ok().flatten().map(|(value, _)| value);
         }
-        if let Some(current) = current.filter(|_| !left_to_server.is_empty()) {
+        if let Some(current) = current {
             self.mark_contested(exchange, left_to_server, content.prior, current);
         }
         Ok(())
