@@ -4,13 +4,12 @@ use super::Json;
 use super::apply::run;
 use super::expression::Expression;
 use super::transforms::{Direction, Role, Transforms};
-use crate::declaration::{Attribute, Kind, Operation, Wire};
+use crate::declaration::{Attribute, Operation, Wire};
 use crate::failure::Failure;
-use crate::value::{elements, member, places};
+use crate::value::places;
 use crate::wire::request::{encoded, is_further_read};
 use crate::wire::response::{reports_error, unwrap};
 use std::collections::BTreeSet;
-use tfsdk::Value;
 
 impl Transforms<'_> {
     /// Whether an expression takes the whole response to `operation`.
@@ -127,7 +126,7 @@ impl Transforms<'_> {
         let [_, plan, prior] = self.known.values();
         let known = [plan, prior]
             .into_iter()
-            .flat_map(|object| values_at(&chain, object));
+            .flat_map(|object| places::values(&chain, object));
         let pairs = known.filter(|value| !value.is_null()).filter_map(|value| {
             let json = encoded(&attribute.kind, value)?;
             let sent = self.encoded(address, Some(json.clone()), self.variables());
@@ -190,24 +189,4 @@ fn found_nothing(expression: Expression) -> Failure {
     expression
         .failure("its result is empty, but the response has an error or lacks the collection that it reads")
         .for_maintainer("if the API omits an empty collection, test for it with `has` in the expression.")
-}
-
-/// The values of the last of `chain` in `object`, in the order of the collections around them.
-fn values_at<'v>(chain: &[&Attribute], object: &'v Value) -> Vec<&'v Value> {
-    fn objects<'v>(kind: &Kind, value: &'v Value) -> Vec<&'v Value> {
-        let Some(element) = kind.element() else {
-            return vec![value];
-        };
-        let entries = value.as_map().into_iter().flat_map(|all| all.values());
-        let all = entries.chain(elements(value));
-        all.flat_map(|item| objects(element, item)).collect()
-    }
-    match chain {
-        [] => Vec::new(),
-        [last] => vec![member(object, last.name)],
-        [first, rest @ ..] => {
-            let inner = objects(&first.kind, member(object, first.name)).into_iter();
-            inner.flat_map(|object| values_at(rest, object)).collect()
-        }
-    }
 }

@@ -1,7 +1,9 @@
-//! Finds the properties of an attribute at any depth in the JSON of an object, also inside lists and maps.
+//! Finds an attribute at any depth in an object, also inside lists and maps: its properties in JSON, or its Terraform
+//! values. The declaration leads the way. For a pointer without one, see `selection`.
 
-use super::{pointer, variant};
+use super::{elements, member, pointer, variant};
 use crate::declaration::{Attribute, Kind};
+use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 /// The pointer of an attribute in the object that has it.
@@ -50,29 +52,74 @@ pub(crate) fn of(
     }
     let value = object.pointer(&place).unwrap_or(&Json::Null);
     let mut found = Vec::new();
-    for (at, inner) in objects(&attribute.kind, value, place) {
-        let places = of(attribute.kind.members(), rest, inner, locate);
-        found.extend(places.iter().map(|place| format!("{at}{place}")));
+    for (at, inner) in items(&attribute.kind, value, place) {
+        if inner.as_object().is_some() {
+            let places = of(attribute.kind.members(), rest, inner, locate);
+            found.extend(places.iter().map(|place| format!("{at}{place}")));
+        }
     }
     found
 }
 
-/// The outermost objects in a value of `kind`, with their pointers.
-fn objects<'j>(kind: &Kind, value: &'j Json, at: String) -> Vec<(String, &'j Json)> {
-    match (kind, value) {
-        (Kind::Object(_), Json::Object(_)) => vec![(at, value)],
-        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
-            let all = all.iter().enumerate();
-            all.flat_map(|(index, item)| objects(element, item, format!("{at}/{index}")))
-                .collect()
+/// The values of the last of `chain` in `object`, in the order of the collections around them.
+pub(crate) fn values<'v>(chain: &[&Attribute], object: &'v Value) -> Vec<&'v Value> {
+    match chain {
+        [] => Vec::new(),
+        [last] => vec![member(object, last.name)],
+        [first, rest @ ..] => {
+            let inner = items(&first.kind, member(object, first.name), String::new());
+            let inner = inner.into_iter().flat_map(|(_, item)| values(rest, item));
+            inner.collect()
         }
-        (Kind::Map(element), Json::Object(all)) => {
-            let place = |key| format!("{at}/{}", pointer::escape(key));
-            all.iter()
-                .flat_map(|(key, item)| objects(element, item, place(key)))
-                .collect()
-        }
-        _ => Vec::new(),
+    }
+}
+
+/// What all the collections of `kind` hold in `value`, which is at the pointer `at`, with their pointers.
+fn items<'t, T: Collection>(kind: &Kind, value: &'t T, at: String) -> Vec<(String, &'t T)> {
+    let Some(element) = kind.element() else {
+        return vec![(at, value)];
+    };
+    let steps = match kind {
+        Kind::Map(_) => Vec::from_iter(
+            value
+                .entries()
+                .map(|(key, item)| (pointer::escape(key).to_string(), item)),
+        ),
+        _ => Vec::from_iter(
+            (0_usize..)
+                .map(|index| index.to_string())
+                .zip(value.elements()),
+        ),
+    };
+    let inner = steps
+        .into_iter()
+        .flat_map(|(step, item)| items(element, item, format!("{at}/{step}")));
+    inner.collect()
+}
+
+/// JSON or a Terraform value. Either has no elements or entries if it is of another type.
+trait Collection: Sized {
+    fn elements(&self) -> &[Self];
+    fn entries(&self) -> impl Iterator<Item = (&String, &Self)>;
+}
+
+impl Collection for Json {
+    fn elements(&self) -> &[Self] {
+        self.as_array().unwrap_or_default()
+    }
+
+    fn entries(&self) -> impl Iterator<Item = (&String, &Self)> {
+        self.as_object().into_iter().flatten()
+    }
+}
+
+impl Collection for Value {
+    fn elements(&self) -> &[Self] {
+        elements(self)
+    }
+
+    fn entries(&self) -> impl Iterator<Item = (&String, &Self)> {
+        self.as_map().into_iter().flatten()
     }
 }
 
