@@ -266,6 +266,33 @@ async fn a_member_added_between_plan_and_apply_stays_a_diff() -> Result<(), Fail
     Ok(())
 }
 
+#[tokio::test]
+async fn only_a_refused_member_is_reported_as_not_added() -> Result<(), Failure> {
+    for (status, sentence) in [
+        (422, "2 was not added to `room_ids`"),
+        (500, "2 may or may not have been added to `room_ids`"),
+    ] {
+        let team = Mutex::new(Team::default());
+        let server = FakeApi::scripted(move |line, body| match line {
+            "POST /teams/7/rooms" => (status, json!({"message": "failed"})),
+            _ => team.lock().unwrap().respond(line, body),
+        });
+        let provider = declared::provider(&model(&document(), MAPPING).0);
+        let mut core = Core::direct(tfsdk::serve::service(RestProvider::new(provider))).await?;
+        core.configure(json!({"endpoint": server.url})).await?;
+        core.apply(TEAM, json!({"name": "a"})).await?;
+        let config = json!({"name": "a", "room_ids": [2]});
+        let error = core
+            .apply(TEAM, config)
+            .await
+            .map(drop)
+            .unwrap_err()
+            .to_string();
+        assert!(error.contains(sentence), "{error}");
+    }
+    Ok(())
+}
+
 #[test]
 fn the_element_is_placed_in_the_path_or_the_only_required_property() {
     let (model, _) = model(&document(), MAPPING);

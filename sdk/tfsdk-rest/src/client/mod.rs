@@ -98,10 +98,6 @@ const MAX_REDIRECTS: usize = 5;
 const CHECK_FIRST: &str = "Check in the API whether the request took effect, and import any \
     object that it created. Then run Terraform again.";
 
-/// Added to the error of a write whose last attempt failed, if an earlier one may have been applied.
-pub(crate) const EARLIER: &str =
-    "The API may have applied an earlier attempt. Check the object before you retry.";
-
 impl Client {
     pub(crate) fn new(settings: Settings) -> Self {
         let servers = settings.servers.keys().copied().chain([""]);
@@ -198,7 +194,9 @@ impl Client {
         };
         match result {
             Ok(response) => Ok(response.after(doubtful).last(late)),
-            Err(error) if doubtful && error.unsent => Err(error.into_failure().and(EARLIER)),
+            Err(error) if doubtful && error.unsent => {
+                Err(error.into_failure().after_doubtful_attempt())
+            }
             Err(error) => Err(error.into_failure()),
         }
     }

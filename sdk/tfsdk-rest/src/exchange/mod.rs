@@ -388,7 +388,7 @@ impl<'a> Exchange<'a> {
             };
             let is_unexplained = response.status != 412 && !response.may_have_happened();
             let failure = match response.doubtful && is_unexplained {
-                true => failure.and(crate::client::EARLIER),
+                true => failure.after_doubtful_attempt(),
                 false => failure,
             };
             match gone {

@@ -45,6 +45,8 @@ pub(crate) struct Failure {
     transient: bool,
     /// Whether the request got no response, and may have arrived.
     is_unanswered: bool,
+    /// Whether an earlier attempt of the request may have been applied.
+    follows_doubtful_attempt: bool,
     /// Whether the API says that another object has the name.
     is_conflict: bool,
     /// Whether the API says that the object that was looked up does not exist.
@@ -145,6 +147,17 @@ impl Failure {
 
     pub(crate) fn is_unanswered(&self) -> bool {
         self.is_unanswered
+    }
+
+    /// Adds that the write has failed in its last attempt, but that an earlier one may have been applied.
+    #[must_use]
+    pub(crate) fn after_doubtful_attempt(mut self) -> Self {
+        self.follows_doubtful_attempt = true;
+        self.and("The API may have applied an earlier attempt. Check the object before you retry.")
+    }
+
+    pub(crate) fn follows_doubtful_attempt(&self) -> bool {
+        self.follows_doubtful_attempt
     }
 
     /// Whether the API rejected the values in the request.

@@ -142,6 +142,21 @@ async fn a_refused_addition_removes_nothing() {
 }
 
 #[tokio::test]
+async fn an_addition_with_a_500_is_not_reported_as_undone() {
+    let mut run = created(Draw::default(), &[pool("a", 1)]).await;
+    run.api.state().trouble = Some(Trouble::Crash(0));
+    let error = apply(&mut run, &[pool("a", 1), pool("b", 1)])
+        .await
+        .unwrap_err()
+        .to_string();
+    assert!(
+        error.contains(r#"the `name` "b" may or may not have been added to `pools`"#),
+        "{error}"
+    );
+    assert_eq!(names(&run), ["a", "b"]);
+}
+
+#[tokio::test]
 async fn a_full_list_loses_one_element_for_each_new_one() {
     for (limit, methods) in [
         (Limit::Documented, "DELETE POST DELETE POST"),

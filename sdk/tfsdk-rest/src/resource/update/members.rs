@@ -281,10 +281,13 @@ impl RestResource {
         };
         let arguments = edit.arguments(known, attribute, element);
         let decision = decision.of_element(known, attribute, element);
+        let mut may_be_applied = false;
         let request = async {
             let write = Write::new(exchange, operation, &arguments, &decision);
             let reply = self.send_onto(write, None).await;
-            if edit == Edit::Add && Outcome::of(exchange, &reply).is_some() {
+            let outcome = Outcome::of(exchange, &reply);
+            may_be_applied = outcome == Some(Outcome::Doubtful);
+            if edit == Edit::Add && outcome.is_some() {
                 exchange.ledger().add_element(attribute, element.clone());
             }
             let is_done = |current: &Value| {
@@ -301,22 +304,38 @@ impl RestResource {
                 }
                 (_, reply) => reply.accepted_write()?,
             };
+            may_be_applied = true;
             self.record_member(exchange, known, (attribute, edit, element));
             let waited = self.await_follow_up(exchange, step, &accepted, known);
             waited.await.map_err(WaitFailure::failure)
         };
-        request.await.map_err(|failure: Failure| {
-            let verb = match edit {
-                Edit::Add => "added to",
-                Edit::Remove => "removed from",
-            };
-            failure.and(&format!(
-                "{} was not {verb} `{}`. The state has the changes that succeeded before it.",
-                exchange.shown(element),
-                attribute.name
-            ))
-        })
+        let Err(failure) = request.await else {
+            return Ok(());
+        };
+        let verb = match edit {
+            Edit::Add => "added to",
+            Edit::Remove => "removed from",
+        };
+        let (element, name) = (exchange.shown(element), attribute.name);
+        let change = format!("{verb} `{name}`");
+        Err(explain_edit(
+            failure,
+            element.as_str(),
+            &change,
+            may_be_applied,
+        ))
     }
+}
+
+/// Adds what is known of the `change` of one `element` that has ended in `failure`, such as "added to `users`".
+fn explain_edit(failure: Failure, element: &str, change: &str, may_be_applied: bool) -> Failure {
+    let outcome = match may_be_applied || failure.follows_doubtful_attempt() {
+        true => "may or may not have been",
+        false => "was not",
+    };
+    failure.and(&format!(
+        "{element} {outcome} {change}. The state has the changes that succeeded before it."
+    ))
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! Brings one list of objects to its plan, one request at a time, and knows after each what the state must say.
 
+use super::explain_edit;
 use super::list::List;
 use super::plan::forget_computed;
 use super::slots::{Need, Situation, Slot};
@@ -331,11 +332,14 @@ impl<'a> Session<'a> {
             Need::Replace | Need::Remove => (&self.slots[slot].state, "removed from"),
         };
         let key = self.list.key.name;
-        failure.and(&format!(
-            "The element with the `{key}` {} was not {verb} `{}`. The state has the changes that succeeded before it.",
-            self.exchange.shown(member(element, key)),
-            self.list.attribute.name
-        ))
+        let shown = self.exchange.shown(member(element, key));
+        let element = format!("The element with the `{key}` {shown}");
+        let change = format!("{verb} `{}`", self.list.attribute.name);
+        let may_be_applied = self
+            .traces
+            .get(&slot)
+            .is_some_and(|trace| trace.is_doubtful);
+        explain_edit(failure, &element, &change, may_be_applied)
     }
 
     /// The planned elements, with what the responses have shown of their unknown values.
