@@ -6,6 +6,7 @@ mod features;
 mod layers;
 mod licences;
 mod links;
+mod lowering;
 mod reasons;
 mod runtime;
 mod skips;

@@ -6,7 +6,6 @@ pub use crate::fit::index::Index;
 use crate::diagnostic::Sink;
 use crate::model::Provider;
 use crate::report::Analysis;
-use crate::{lower, mapping};
 
 /// A model with only the resource that the candidate `name` would be if the mapping listed it. `None` if that fails.
 pub fn with_candidate(analysis: &Analysis, name: &str) -> Option<Provider> {
@@ -14,15 +13,6 @@ pub fn with_candidate(analysis: &Analysis, name: &str) -> Option<Provider> {
     let (sources, sink) = (&analysis.api.sources, &mut Sink::default());
     let text = serde_json::json!({"resources": {name: candidate.at}}).to_string();
     let file = sources.add("candidate.json".as_ref(), text).ok()?;
-    let mut mapping = analysis.mapping.clone();
-    mapping
-        .resources
-        .extend(mapping::read(sources, file, sink).resources);
-    let only = lower::Part {
-        names: &[name].into(),
-        proposed: &analysis.proposed,
-    };
-    let (model, _) =
-        crate::lower_locked(Some(only), &analysis.api, &mapping, &analysis.inputs, sink);
+    let (model, _) = crate::lower_amended(analysis, file, &[name].into(), sink);
     (!sink.has_errors()).then_some(model)
 }

@@ -22,8 +22,8 @@ impl OldTypes {
     /// Removes from `model` the types that both providers have, unless the mapping takes them over, and records them as
     /// skipped. Also removes their entries from `mapping`, and reports a `takes_over` that matches nothing.
     pub fn remove_from(&self, model: &mut Provider, mapping: &mut Mapping, sink: &mut Sink) {
-        let beside = mapping.provider.hooks.beside.iter();
-        let moves = Vec::from_iter(beside.flat_map(|one| &one.takes_over));
+        let moves = mapping.beside().map(|beside| beside.takes_over.clone());
+        let moves = moves.unwrap_or_default();
         let mut movable = Vec::new();
         let mut stays = |address: String| {
             let stays = self.0.contains(&address) && moves.iter().all(|one| one.value != address);

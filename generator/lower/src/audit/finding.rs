@@ -1,7 +1,6 @@
 //! One contradiction between a resource and the document, and the mapping settings that might end it.
 
 use crate::source::Position;
-use std::collections::BTreeMap;
 use tfsdk_conventions::suggestion::Value;
 
 /// Under `declined`, it stands for all resources.
@@ -106,15 +105,6 @@ impl Finding {
     pub fn certain_if(mut self, is_certain: bool) -> Self {
         self.is_certain = is_certain;
         self
-    }
-
-    /// `dismissed` has the ids of findings by the names of resources.
-    pub fn is_dismissed(&self, dismissed: &BTreeMap<String, Vec<String>>, resource: &str) -> bool {
-        let lists = [resource, ALL].map(|name| dismissed.get(name));
-        lists
-            .into_iter()
-            .flatten()
-            .any(|ids| ids.contains(&self.id()))
     }
 
     /// `secret.shown/md5`

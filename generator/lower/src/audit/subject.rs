@@ -10,14 +10,14 @@ use std::collections::{BTreeMap, HashSet};
 
 /// What the audits of all resources share.
 pub struct Audit<'a> {
-    pub(super) api: &'a Api,
-    pub(super) provider: &'a Provider,
+    pub api: &'a Api,
+    pub provider: &'a Provider,
     index: Index,
     /// By `METHOD /path`.
-    pub(super) operations: BTreeMap<String, &'a Operation>,
+    pub operations: BTreeMap<String, &'a Operation>,
     /// How many operations have each optional parameter.
-    pub(super) optional_parameters: BTreeMap<&'a str, usize>,
-    pub(super) unused_updates: BTreeMap<&'a str, String>,
+    pub optional_parameters: BTreeMap<&'a str, usize>,
+    pub unused_updates: BTreeMap<&'a str, String>,
 }
 
 impl<'a> Audit<'a> {

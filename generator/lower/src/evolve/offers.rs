@@ -23,7 +23,7 @@ pub(crate) fn report(model: &Provider, inferred: Inferred, mapping: &Mapping, si
     for change in changes(model, inferred).into_iter().filter(is_offered) {
         by_name.entry(change.name.clone()).or_default().push(change);
     }
-    let declined = &mapping.provider.hooks.declined;
+    let declined = mapping.declined_offers();
     let mut all = Vec::from_iter(by_name);
     all.sort_by_key(|(_, changes)| changes.iter().all(|one| one.kind != "resource"));
     for (name, mut changes) in all {
@@ -95,7 +95,7 @@ fn id(change: &Change) -> String {
 pub(crate) fn check_declined(model: &Provider, mapping: &Mapping, sink: &mut Sink) {
     let prefix = format!("{}_", model.name);
     let known = type_names(model).filter_map(|name| name.strip_prefix(&prefix));
-    for (name, entry) in &mapping.provider.hooks.declined {
+    for (name, entry) in mapping.declined_offers() {
         if known.clone().all(|one| one != name) && !model.candidates.contains_key(name) {
             let help = nearest(known.clone(), name).map_or("remove the entry".to_owned(), |near| {
                 format!("did you mean `{near}`?")

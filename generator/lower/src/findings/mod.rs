@@ -1,14 +1,17 @@
 //! The one list of what may be wrong with a provider. It is computed in each run and never stored.
 //!
-//! A `question` comes from a finding of `crate::audit`, from the model's `doubts` and candidates, or from a diagnostic
-//! (`warned`); reports of one fault are merged. The mapping answers some, `trial` keeps the repairs that work, `lines`
-//! spells those, and `entry` joins the questions that resources share.
+//! A `question` comes from a finding of `crate::audit` or `checks`, from the model's `doubts` and candidates, or from a
+//! diagnostic (`warned`); reports of one fault are merged. The mapping answers some, `repairs` keeps the repairs that
+//! work, `lines` spells those, and `entry` joins the questions that resources share.
+//!
+//! Nothing here changes a model. It serves `gen-review`, and is in this crate because it lowers resources again.
 
+mod checks;
 mod doubts;
 mod entry;
 mod lines;
 mod question;
-mod trial;
+mod repairs;
 pub(crate) mod warned;
 
 pub use doubts::would_orphan;
@@ -104,7 +107,7 @@ fn of_types(
     let audit = Audit::new(api, model);
     let mut by_type = BTreeMap::<String, Vec<Question>>::new();
     for (type_name, resource) in model.resources.iter().filter(|(name, _)| is_wanted(name)) {
-        let findings = audit.resource(type_name, resource).into_iter();
+        let findings = checks::findings(&audit, type_name, resource).into_iter();
         let mut own =
             Vec::from_iter(findings.map(|one| Question::of_finding(model, type_name, one)));
         doubts::add(model, type_name, resource, &mut own);
@@ -133,7 +136,7 @@ fn of_analysis(analysis: &Analysis, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Que
 
 fn unmatched(mapping: &Mapping, all: &[Question]) -> Vec<String> {
     let mut lines = Vec::new();
-    for (name, ids) in &mapping.provider.hooks.dismissed {
+    for (name, ids) in mapping.dismissed_questions() {
         let own = all.iter().filter(|one| name == ALL || one.name == *name);
         let known = BTreeSet::from_iter(own.flat_map(Question::ids));
         let unknown = ids.iter().filter(|id| !known.contains(id));
@@ -196,7 +199,7 @@ impl Findings {
 
     fn with_repairs(analysis: &Analysis, mut all: Vec<Question>) -> Self {
         let is_open = |one: &Question| !one.is_answered(&analysis.mapping);
-        trial::verify(analysis, &mut all, &|one| {
+        repairs::verify(analysis, &mut all, &|one| {
             is_open(one) && (is_asked(one) || one.is_finding)
         });
         all.retain(is_open);

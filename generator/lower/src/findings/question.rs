@@ -1,6 +1,6 @@
 //! One thing that may be wrong with one type, whichever part of `gen` has noticed it.
 
-use crate::audit::{ALL, Finding, Kind, Repair};
+use crate::audit::{Finding, Kind, Repair};
 use crate::mapping::{Mapping, Step};
 use crate::model::Provider;
 use crate::source::Position;
@@ -105,7 +105,7 @@ impl Question {
 
     /// Whether the mapping dismisses it, or has a key that says the same.
     pub fn is_answered(&self, mapping: &Mapping) -> bool {
-        let mut dismissed = dismissals(mapping, &self.name);
+        let mut dismissed = mapping.dismissals(&self.name);
         dismissed.any(|id| self.ids().any(|own| own == id)) || self.is_decided(mapping)
     }
 
@@ -121,16 +121,6 @@ impl Question {
             _ => false,
         }
     }
-}
-
-/// The ids under `declined` that apply to a type.
-pub fn dismissals<'a>(
-    mapping: &'a Mapping,
-    name: &str,
-) -> impl Iterator<Item = &'a String> + use<'a> {
-    let dismissed = &mapping.provider.hooks.dismissed;
-    let lists = [name, ALL].map(|name| dismissed.get(name));
-    lists.into_iter().flatten().flatten()
 }
 
 fn weight(kind: Kind) -> Weight {

@@ -1,7 +1,7 @@
 //! Gives each diagnostic about a type the id of a question, so that one dismissal ends both.
 
 use super::doubts::{NO_DELETE, NO_READ};
-use super::question::{Question, Topic, Weight, dismissals};
+use super::question::{Question, Topic, Weight};
 use crate::audit::{Kind, Repair};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, Target};
 use crate::mapping::Mapping;
@@ -110,7 +110,9 @@ pub(super) fn of_diagnostic(diagnostic: &Diagnostic) -> Vec<Warned> {
 
 impl Warned {
     fn is_dismissed(&self, mapping: &Mapping) -> bool {
-        dismissals(mapping, &self.name).any(|id| self.fault.has_id(id))
+        mapping
+            .dismissals(&self.name)
+            .any(|id| self.fault.has_id(id))
     }
 
     pub(super) fn type_name(&self, model: &Provider) -> String {

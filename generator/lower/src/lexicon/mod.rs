@@ -1,5 +1,5 @@
 //! What the names and the prose of a document mean, to mapping version 5 and to the audit. Nothing here decides about a
-//! resource. Schemas depend on these words, so they never change; the audit's further words are in `audit/words.rs`.
+//! resource. Schemas depend on these words, so they never change; further words are in `findings/checks/words.rs`.
 
 pub mod deletion;
 pub mod secrets;

@@ -5,9 +5,11 @@
 //! Rules that change a schema depend on the mapping's version (see `mapping::version`). `cargo test --workspace --test
 //! lowering` checks a changed rule against all cases.
 //!
-//! Each folder uses only those listed before it, which `tests/it/layers.rs` checks. `resource` lists its passes.
+//! Each folder uses only those listed before it, which `tests/it/layers.rs` checks. `resource::phases` has the
+//! order in which they run, and `generator/lower/rules.md` leads from a line of `gen review` to its rule.
 //!
-//! - `previous`: the names of types that the previous model pins
+//! - `decided`: whether the mapping has decided something, so that a rule stands back
+//! - `previous`: the names and shapes that the previous model pins, which the other folders read as `Pinned`
 //! - `schema`: validators, formats and values of one schema
 //! - `reference`: operations and response properties that the mapping names
 //! - `field`: each field's location and shape in every body
@@ -16,7 +18,7 @@
 //! - `overrides`: the mapping's `attributes` and `rules`
 //! - `body`: media types, envelopes and lists
 //! - `provider`: the provider block
-//! - `context`: the inputs of all passes
+//! - `context`: the inputs of all passes, and trial lowerings
 //! - `released`: keeps the names and schemas of earlier mapping versions
 //! - `selection`: which proposals are generated
 //! - `operation`: requests, parameters and pagination
@@ -35,6 +37,7 @@ mod attribute;
 mod body;
 mod context;
 mod data_source;
+mod decided;
 mod field;
 mod identity;
 mod invocation;

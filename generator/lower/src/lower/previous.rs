@@ -2,6 +2,7 @@
 //! keeps its name, also under `--update` and another mapping version, and a new type cannot take that name.
 
 use crate::infer::{self, Proposal};
+use crate::lower::decided::{self, Aspect, OperationKey};
 use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{
     Argument, Attribute, AttributeMap, Attributes, Fact, Lookup, Operation, Provider,
@@ -214,10 +215,7 @@ impl Pinned {
     pub fn proposals(&self, api: &Api, mapping: &Mapping, mut all: Vec<Proposal>) -> Vec<Proposal> {
         let gives_name = |entry: &ResourceMapping| {
             entry.at.is_some()
-                || entry
-                    .create
-                    .as_ref()
-                    .is_some_and(|create| create.call.is_some())
+                || decided::in_operation(entry.create.as_ref(), &[OperationKey::Call])
         };
         let is_inferred = |name: &String| !mapping.resources.get(name).is_some_and(gives_name);
         // A resource's name must not go to another proposal that only has its data source's read.
@@ -289,7 +287,9 @@ impl Pinned {
         let (outer, name) = address.rsplit_once('.').unwrap_or(("", address));
         self.any_at(outer, |object| {
             member(object, name).is_some_and(|one| {
-                one.sent == crate::model::Sent::Always && !one.replaces && one.has_mapped("replace")
+                one.sent == crate::model::Sent::Always
+                    && !one.replaces
+                    && decided::on_attribute(one, Aspect::Replacement)
             })
         })
     }

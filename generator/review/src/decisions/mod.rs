@@ -2,6 +2,8 @@
 //!
 //! `lifecycle` has a resource's steps and their consequences, `request` the details of one request, `attributes` a row
 //! for each attribute, and `provider` the servers, credentials and scopes.
+//!
+//! `generator/lower/rules.md` leads from each row to the rule that decided it.
 
 mod attribute_text;
 mod attributes;

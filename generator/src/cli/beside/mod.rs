@@ -46,12 +46,13 @@ impl OldProvider {
         let mapping = inputs
             .mapping
             .map(|number| mapping::read(sources, number, &mut sink));
-        let provider = mapping.unwrap_or_default().provider;
+        let mapping = mapping.unwrap_or_default();
+        let (provider, stated) = (&mapping.provider, mapping.beside().cloned());
         // The pipeline reports the errors.
-        if sink.has_errors() || input.beside.is_none() && provider.hooks.beside.is_none() {
+        if sink.has_errors() || input.beside.is_none() && stated.is_none() {
             return Ok(None);
         }
-        let mapping = provider.hooks.beside.unwrap_or_default();
+        let mapping = stated.unwrap_or_default();
         let (executable, schema) = match &input.beside {
             Some(path) => (path.clone(), schema(path)?),
             None => {

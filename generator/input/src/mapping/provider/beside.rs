@@ -2,7 +2,7 @@
 //! serves the types that have not been migrated.
 
 use crate::mapping::read::Reader;
-use crate::mapping::{Placed, keys};
+use crate::mapping::{Mapping, Placed, keys};
 use crate::model::Beside;
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
@@ -28,6 +28,14 @@ pub struct BesideMapping {
 pub struct PlatformMapping {
     pub file: Placed<String>,
     pub sha256: Option<String>,
+}
+
+impl Mapping {
+    /// `provider.beside`
+    #[doc(hidden)]
+    pub fn beside(&self) -> Option<&BesideMapping> {
+        self.provider.hooks.beside.as_ref()
+    }
 }
 
 impl Reader<'_> {

@@ -1,14 +1,36 @@
 //! Parses `declined` in the mapping: the offers of a regeneration, and the questions that the author has dismissed.
 
 use super::hooks::HooksMapping;
-use crate::mapping::Placed;
 use crate::mapping::read::Reader;
+use crate::mapping::{Mapping, Placed};
 use crate::source::{Position, Tree};
+use std::collections::BTreeMap;
 
 /// Stands for all resources.
 const ALL: &str = "*";
 const QUESTION: &str = "a question with its reason, as in `{key.missing/id: REASON}`";
 const ELEMENT: &str = "an offer as its note names it, or a question with its reason";
+
+impl Mapping {
+    /// The offers under `declined`, by type name.
+    #[doc(hidden)]
+    pub fn declined_offers(&self) -> &BTreeMap<String, Placed<Vec<String>>> {
+        &self.provider.hooks.declined
+    }
+
+    /// The ids of the questions under `declined`, by type name or `*`.
+    #[doc(hidden)]
+    pub fn dismissed_questions(&self) -> &BTreeMap<String, Vec<String>> {
+        &self.provider.hooks.dismissed
+    }
+
+    /// Those that apply to the type `name`.
+    #[doc(hidden)]
+    pub fn dismissals<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a String> + use<'a> {
+        let lists = [name, ALL].map(|name| self.dismissed_questions().get(name));
+        lists.into_iter().flatten().flatten()
+    }
+}
 
 impl Reader<'_> {
     /// `declined: {drink: [size-5c1e, {state.gone: a deleted drink can be restored}]}`

@@ -3,8 +3,22 @@
 
 use super::hooks::HooksMapping;
 use crate::mapping::read::Reader;
-use crate::mapping::{Placed, keys};
+use crate::mapping::{Placed, ProviderMapping, keys};
 use crate::source::{Position, Tree};
+
+impl ProviderMapping {
+    /// The addresses under `default_values`.
+    #[doc(hidden)]
+    pub fn default_values(&self) -> &[Placed<String>] {
+        &self.hooks.default_values
+    }
+
+    /// The `lists` flag of that address, if it is set.
+    #[doc(hidden)]
+    pub fn default_in_lists(&self, address: &str) -> Option<bool> {
+        self.hooks.defaults_in_lists.get(address).copied()
+    }
+}
 
 impl Reader<'_> {
     /// `[labels, metadata.labels, {at: tags, lists: true}]`

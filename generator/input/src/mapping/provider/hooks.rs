@@ -6,7 +6,8 @@ use crate::model::BEFORE_REQUEST;
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// The provider's hook. It also holds settings of other structs, which are public and cannot gain fields.
+/// The provider's hook. It also holds settings of other structs, which are public and cannot gain fields. Read
+/// those through the methods of `Mapping` and `ProviderMapping`.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct HooksMapping {

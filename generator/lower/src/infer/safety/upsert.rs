@@ -51,7 +51,7 @@ pub(super) fn correct_update(api: &Api, proposal: &mut Proposal) {
         );
         proposal
             .reasons
-            .push(Topic::UPDATE.because("upsert", because));
+            .push(infer::reason("update.upsert", because));
     }
 }
 

@@ -10,11 +10,11 @@ use crate::lower::attribute::cache::Objects;
 use crate::lower::attribute::presence;
 use crate::lower::body::restated;
 use crate::lower::context::Context;
+use crate::lower::context::trial::{self, Isolation, Trial};
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral};
 use crate::lower::locked::Locked;
 use crate::lower::overrides::renaming;
-use crate::lower::overrides::rules::Rules;
 use crate::lower::reference::lookup;
 use crate::mapping::Mapping;
 use crate::model::{self, AttributeMap, Body, Fact, Method, PlanRule, Presence, Provider, Reason};
@@ -94,17 +94,16 @@ pub fn report(
         if keys.is_empty() || locked.is_contested(&name) {
             continue;
         }
-        let trial = Trial {
-            context: Context {
-                objects: &shared.1,
-                ..context
-            },
-            base: &shared.0,
+        let (base, objects) = &*shared;
+        let variations = Variations {
+            context,
+            objects,
+            base,
             proposals,
             empty,
             position,
         };
-        let Ok(with_all_keys) = trial.outcome(entry) else {
+        let Ok(with_all_keys) = variations.outcome(entry) else {
             continue;
         };
         let resources = with_all_keys.0.resources.values();
@@ -121,8 +120,8 @@ pub fn report(
             keys.retain(|pointer| pointer.as_str() != "/wait");
         }
         for pointer in keys {
-            if trial.is_same_without(entry, &pointer, &with_all_keys)
-                && !trial.restates(entry, &pointer, &with_all_keys)
+            if variations.is_same_without(entry, &pointer, &with_all_keys)
+                && !variations.restates(entry, &pointer, &with_all_keys)
             {
                 let at = Position {
                     file: position.file,
@@ -139,7 +138,7 @@ pub fn report(
             }
         }
         // Schemas derived from the entry are cached by position, and later reports read them: restore them.
-        trial.outcome(entry).ok();
+        variations.outcome(entry).ok();
     }
 }
 
@@ -192,8 +191,10 @@ fn without_types(mapping: &Mapping) -> Mapping {
 }
 
 /// Lowers modified copies of one mapping entry.
-struct Trial<'a> {
+struct Variations<'a> {
     context: Context<'a>,
+    objects: &'a Rc<Objects>,
+    /// The mapping without its types.
     base: &'a Mapping,
     proposals: &'a [Proposal],
     empty: &'a Provider,
@@ -211,7 +212,7 @@ enum Invalid {
     Meaning,
 }
 
-impl Trial<'_> {
+impl Variations<'_> {
     /// Whether the entry gives `outcome` without the key at `pointer`, and without an attribute's entry that has no other.
     fn is_same_without(&self, entry: &Tree, pointer: &Pointer, outcome: &Outcome) -> bool {
         let is_same_without = |pointer: &Pointer| {
@@ -241,11 +242,11 @@ impl Trial<'_> {
             match self.lower(&changed) {
                 Ok((mut provider, messages)) => {
                     let is_valid =
-                        !other.is_word || provider.resources.values().all(check::is_sound);
+                        !other.is_enum_value || provider.resources.values().all(check::is_sound);
                     normalize(&mut provider);
                     is_valid && (provider, messages) != *outcome
                 }
-                Err(invalid) => invalid == Invalid::Meaning && !other.is_word,
+                Err(invalid) => invalid == Invalid::Meaning && !other.is_enum_value,
             }
         })
     }
@@ -281,14 +282,31 @@ impl Trial<'_> {
     }
 
     fn lower(&self, entry: &Tree) -> Result<Outcome, Invalid> {
+        let (mapping, diagnostics) = self.mapping_with(entry)?;
+        let isolation = Isolation::Mapping {
+            mapping: &mapping,
+            objects: self.objects,
+        };
+        let Trial { outcome, sink } = trial::run(self.context, isolation, |context, sink| {
+            *sink = diagnostics;
+            self.types(context, sink)
+        });
+        if sink.has_errors() {
+            return Err(Invalid::Meaning);
+        }
+        let diagnostics = sink.diagnostics().iter();
+        let messages = diagnostics.map(|diagnostic| diagnostic.message.clone());
+        Ok((outcome?, messages.collect()))
+    }
+
+    /// The mapping whose only type is `entry`, and the diagnostics of resolving its property paths.
+    fn mapping_with(&self, entry: &Tree) -> Result<(Mapping, Sink), Invalid> {
         let (api, pointer) = (self.context.api, &self.position.pointer);
         let (section, name) = (pointer.parent().last(), pointer.last());
-        let (mut mapping, mut provider, mut sink) =
-            (self.base.clone(), self.empty.clone(), Sink::default());
-        mapping
-            .read_entry(&section, &name, entry, self.position.file)
-            .then_some(())
-            .ok_or(Invalid::Syntax)?;
+        let mut mapping = self.base.clone();
+        if !mapping.read_entry(&section, &name, entry, self.position.file) {
+            return Err(Invalid::Syntax);
+        }
         // Without `undocumented` the entry is invalid, although its operation was already added to the API.
         let is_added = |mapped: &crate::mapping::OperationMapping| {
             let index = mapped.named().and_then(|call| lookup::index(api, call));
@@ -296,47 +314,33 @@ impl Trial<'_> {
                 api.operations[index].position == mapped.position.child("undocumented")
             })
         };
-        mapping
+        if mapping
             .calls()
-            .all(|mapped| mapped.undocumented || !is_added(mapped))
-            .then_some(())
-            .ok_or(Invalid::Meaning)?;
+            .any(|mapped| !mapped.undocumented && is_added(mapped))
+        {
+            return Err(Invalid::Meaning);
+        }
+        let mut sink = Sink::default();
         restated::other_types(api, &mut mapping, &mut sink);
-        let without_delete = Default::default();
-        let context = Context {
-            mapping: &mapping,
-            without_delete: &without_delete,
-            skip_reasons: &Default::default(),
-            rules: &Rules::new(api, &mapping),
-            ..self.context
-        };
-        let used = &mut vec![false; api.operations.len()];
-        if mapping.resources.contains_key(&name) {
-            let proposal = self.proposals.iter().find(|one| one.name == name);
+        Ok((mapping, sink))
+    }
+
+    /// The provider with the types of the one entry in the context's mapping.
+    fn types(&self, context: Context<'_>, sink: &mut Sink) -> Result<Provider, Invalid> {
+        let (name, mut provider) = (self.position.pointer.last(), self.empty.clone());
+        let used = &mut vec![false; context.api.operations.len()];
+        if context.mapping.resources.contains_key(&name) {
+            let proposal = self.proposals.iter().find(|proposal| proposal.name == name);
             let proposal = proposal.ok_or(Invalid::Meaning)?;
-            proposals::add(
-                context,
-                &Default::default(),
-                proposal,
-                &mut provider,
-                used,
-                &mut sink,
-            );
+            let unlocked = &Locked::default();
+            proposals::add(context, unlocked, proposal, &mut provider, used, sink);
         }
-        let named = named_sources::claim(context, &mut self.proposals.to_vec(), &mut sink);
-        super::add_named_sources(context, &mut provider, &named, used, &mut sink);
-        ephemeral::add(context, &mut provider, used, &mut sink);
-        action::add(context, &mut provider, used, |_| false, &mut sink);
-        without_delete.report(&provider, &mut sink);
-        let messages = sink
-            .diagnostics()
-            .iter()
-            .map(|one| one.message.clone())
-            .collect();
-        match sink.has_errors() {
-            true => Err(Invalid::Meaning),
-            false => Ok((provider, messages)),
-        }
+        let named = named_sources::claim(context, &mut self.proposals.to_vec(), sink);
+        super::add_named_sources(context, &mut provider, &named, used, sink);
+        ephemeral::add(context, &mut provider, used, sink);
+        action::add(context, &mut provider, used, |_| false, sink);
+        context.without_delete.report(&provider, sink);
+        Ok(provider)
     }
 }
 

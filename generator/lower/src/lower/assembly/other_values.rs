@@ -16,7 +16,7 @@ pub struct OtherValue {
     pub value: Tree,
     /// Whether it is an enum value of the key, which must give a valid model. An error for any other value shows that the key
     /// is used too.
-    pub is_word: bool,
+    pub is_enum_value: bool,
 }
 
 /// The other values for the scalars in `value`, which is at `at`.
@@ -27,14 +27,13 @@ pub fn of(value: &Tree, at: &Pointer) -> impl Iterator<Item = OtherValue> {
         .into_iter()
         .take(MOST_SCALARS)
         .flat_map(|(at, scalar)| {
-            let words = std::iter::once((at.last(), scalar.clone()));
-            let words = words.flat_map(|(key, scalar)| words_for(&key, &scalar));
+            let listed = enum_values(&at.last(), &scalar).into_iter();
             let changed = changed(&scalar).map(|value| (value, false));
-            let all = changed.into_iter().chain(words.map(|value| (value, true)));
-            all.map(move |(value, is_word)| OtherValue {
+            let all = changed.into_iter().chain(listed.map(|value| (value, true)));
+            all.map(move |(value, is_enum_value)| OtherValue {
                 at: at.clone(),
                 value,
-                is_word,
+                is_enum_value,
             })
         })
 }
@@ -66,8 +65,8 @@ fn changed(scalar: &Tree) -> Option<Tree> {
 }
 
 /// The enum values that keys of this name take, except `stated`.
-fn words_for(key: &str, stated: &Tree) -> Vec<Tree> {
-    let mut words = match key {
+fn enum_values(key: &str, stated: &Tree) -> Vec<Tree> {
+    let mut values = match key {
         "type" => vec![Json::from("json"), Json::from("string")],
         _ => Vec::new(),
     };
@@ -76,24 +75,24 @@ fn words_for(key: &str, stated: &Tree) -> Vec<Tree> {
         .into_iter()
         .flat_map(|all| all.values())
     {
-        enumerated(&block["properties"][key], &mut words);
+        collect_enum_values(&block["properties"][key], &mut values);
     }
-    let words = words.iter().filter_map(|word| match word {
+    let values = values.iter().filter_map(|value| match value {
         Json::Bool(flag) => Some(Tree::Boolean(*flag)),
-        word => Some(Tree::String(word.as_str()?.into())),
+        value => Some(Tree::String(value.as_str()?.into())),
     });
-    words.filter(|word| word != stated).collect()
+    values.filter(|value| value != stated).collect()
 }
 
-fn enumerated(schema: &Json, words: &mut Vec<Json>) {
+fn collect_enum_values(schema: &Json, values: &mut Vec<Json>) {
     let listed = schema["enum"].as_array().into_iter().flatten();
-    for word in listed.chain(schema.get("const")) {
-        if !words.contains(word) {
-            words.push(word.clone());
+    for value in listed.chain(schema.get("const")) {
+        if !values.contains(value) {
+            values.push(value.clone());
         }
     }
     let variants = schema["anyOf"].as_array().into_iter().flatten();
     for variant in variants.chain(schema.get("then")).chain(schema.get("else")) {
-        enumerated(variant, words);
+        collect_enum_values(variant, values);
     }
 }

@@ -6,6 +6,7 @@ use crate::diagnostic::Sink;
 use crate::infer::Proposal;
 use crate::lower::attribute::cache::Objects;
 use crate::lower::context::Context;
+use crate::lower::context::trial::{self, Isolation};
 use crate::lower::locked::Locked;
 use crate::lower::reference::operation_index;
 use crate::model::Provider;
@@ -22,27 +23,11 @@ pub fn lower(
     empty: &Provider,
     provider: &mut Provider,
 ) {
-    let trial = Context {
-        without_delete: &Default::default(),
-        skip_reasons: &Default::default(),
-        objects: &Rc::new(Objects::new(context.objects.pinned.clone())),
-        ..context
-    };
-    let (count, sink) = (context.api.operations.len(), &mut Sink::default());
-    let (mut inferred, used) = (empty.clone(), &mut vec![false; count]);
-    for proposal in proposals::select(trial, all_inferred, &mut vec![None; count], sink) {
-        let mut creates = overruled.iter().filter_map(|one| one.create);
-        if creates.any(|create| proposal.create == Some(create)) {
-            proposals::add(
-                trial,
-                &Locked::default(),
-                &proposal,
-                &mut inferred,
-                used,
-                sink,
-            );
-        }
-    }
+    let objects = &Rc::new(Objects::new(context.objects.pinned.clone()));
+    let trial = trial::run(context, Isolation::Notes { objects }, |context, sink| {
+        lower_unlocked(context, all_inferred, overruled, empty, sink)
+    });
+    let inferred = trial.outcome;
     let called = operation_index::called(provider);
     let prefix = format!("{}_", provider.name);
     for (name, mut source) in inferred.data_sources {
@@ -53,7 +38,26 @@ pub fn lower(
         }
     }
     let resources = inferred.resources.into_iter();
-    let resources =
-        resources.filter_map(|(name, one)| Some((name.strip_prefix(&prefix)?.to_owned(), one)));
+    let resources = resources
+        .filter_map(|(name, resource)| Some((name.strip_prefix(&prefix)?.to_owned(), resource)));
     locked.inferred.borrow_mut().resources.extend(resources);
+}
+
+fn lower_unlocked(
+    context: Context<'_>,
+    all_inferred: Vec<Proposal>,
+    overruled: &[Proposal],
+    empty: &Provider,
+    sink: &mut Sink,
+) -> Provider {
+    let count = context.api.operations.len();
+    let (mut inferred, used) = (empty.clone(), &mut vec![false; count]);
+    for proposal in proposals::select(context, all_inferred, &mut vec![None; count], sink) {
+        let mut creates = overruled.iter().filter_map(|other| other.create);
+        if creates.any(|create| proposal.create == Some(create)) {
+            let unlocked = &Locked::default();
+            proposals::add(context, unlocked, &proposal, &mut inferred, used, sink);
+        }
+    }
+    inferred
 }

@@ -6,6 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
 use crate::lower::attribute::tree;
 use crate::lower::body::{envelope, restated};
+use crate::lower::context::trial::{self, Isolation};
 use crate::lower::context::{Context, Subject};
 use crate::lower::data_source;
 use crate::lower::lifecycle::then;
@@ -13,7 +14,7 @@ use crate::lower::lint::confidence;
 use crate::lower::locked::{self, Locked};
 use crate::lower::overrides::renaming;
 use crate::lower::released::same_schema::{self, Update};
-use crate::lower::resource::{self, list_resource, missing_create, unoffered};
+use crate::lower::resource::{self, list_resource, missing_create, refresh, unoffered};
 use crate::lower::selection::{self, extent};
 use crate::mapping::{Extent, Lookups, ResourceMapping};
 use crate::model::{Candidate, Confidence, Fact, Provider, Resource, Skipped, Topic};
@@ -73,8 +74,8 @@ pub fn add(
         proposal,
         entry,
     };
-    let update = same_schema::check(subject, |trial, sink| {
-        resource::lower(trial, None, sink).ok()
+    let update = same_schema::check(subject, |subject| {
+        resource::try_lower(subject, None).valid()
     });
     let proposal = match &update {
         Some(Update::Dropped(released)) => released,
@@ -117,15 +118,8 @@ fn with_former_names(
     entry: &ResourceMapping,
 ) -> Option<ResourceMapping> {
     let respelled = renaming::with_former_names(entry)?;
-    let sink = &mut Sink::default();
-    let entry = restated::resource(context.api, context.mapping, proposal, entry, sink);
-    let subject = Subject {
-        context,
-        proposal,
-        entry: Some(&entry),
-    };
-    let is_valid = resource::lower(subject, None, sink).is_ok() && !sink.has_errors();
-    (!is_valid).then_some(respelled)
+    let trial = resource::try_entry(context, proposal, Some(entry));
+    trial.valid().is_none().then_some(respelled)
 }
 
 /// Whether the mapping's `generate` setting allows the subject's types.
@@ -144,7 +138,7 @@ fn add_resource(
     context.share(&mut resource.attributes);
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.entry, &mut resource);
-    crate::lower::resource::refresh::decide(subject, &mut resource, sink);
+    refresh::decide(subject, &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
     data_source::add_list(subject, provider, Some(&resource), sink);
     data_source::by_name::add(subject, provider, Some(&resource));
@@ -217,7 +211,7 @@ fn lower_if_confident(
     sink: &mut Sink,
 ) -> Result<Resource, String> {
     let (context, proposal, entry) = (subject.context, subject.proposal, subject.user_entry());
-    let is_harmful = proposal.doubts.iter().any(|one| one.is(Fact::Harmful));
+    let is_harmful = proposal.doubts.iter().any(|doubt| doubt.is(Fact::Harmful));
     let least = if is_harmful {
         Confidence::Medium
     } else {
@@ -235,29 +229,27 @@ fn lower_if_confident(
         return locked::resource::lower(subject, locked, None, sink);
     }
     if worst < threshold
-        && let Ok(resource) = resource::lower(subject, None, &mut Sink::default())
+        && let Ok(resource) = resource::try_lower(subject, None).outcome
         && Confidence::despite(&resource.doubts) < threshold
     {
         return Err(add_candidate(&proposal.name, resource, provider));
     }
     // The messages about a resource that is then held back would mislead.
-    let mut messages = Sink::default();
-    let lowered = locked::resource::lower(subject, locked, None, &mut messages);
-    if let Ok(resource) = &lowered
+    let trial = trial::run(context, Isolation::Diagnostics, |_, sink| {
+        locked::resource::lower(subject, locked, None, sink)
+    });
+    if let Ok(resource) = &trial.outcome
         && threshold > Confidence::Low
         && let Some(doubt) = unworkable::doubt(subject, &subject.type_name(provider), resource)
     {
         let mut resource = resource.clone();
         resource
             .doubts
-            .retain(|one| !Topic::CREATE.has_rule(&one.rule));
+            .retain(|other| !Topic::CREATE.has_rule(&other.rule));
         resource.doubts.insert(0, doubt);
         return Err(add_candidate(&proposal.name, resource, provider));
     }
-    for message in messages.diagnostics() {
-        sink.push(message.clone());
-    }
-    lowered
+    trial.adopt(sink)
 }
 
 /// Returns why the resource is only a candidate.

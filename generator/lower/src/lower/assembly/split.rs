@@ -10,7 +10,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::locked::{self, Locked};
 use crate::lower::overrides::{documentation, renaming};
 use crate::lower::reference::lookup::unmatched;
-use crate::lower::resource::{self, list_resource, missing_create};
+use crate::lower::resource::{self, list_resource, missing_create, refresh, unoffered};
 use crate::lower::union::naming::{self, Naming};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
 use crate::model::{Presence, Provider, Reason, Resource};
@@ -117,7 +117,7 @@ fn add_variant(
         );
         return;
     }
-    crate::lower::resource::unoffered::decide(context, &mut resource);
+    unoffered::decide(context, &mut resource);
     context.share(&mut resource.attributes);
     // Only a constant discriminator can filter the other variants out of the list.
     if resource
@@ -127,7 +127,7 @@ fn add_variant(
     {
         list_resource::add(context, proposal, Some(entry), &mut resource);
     }
-    crate::lower::resource::refresh::decide(subject, &mut resource, sink);
+    refresh::decide(subject, &mut resource, sink);
     data_source::of_one(subject, provider, &resource, sink);
     provider.resources.insert(type_name, resource);
     documentation::add(provider, &proposal.name, entry);
@@ -150,15 +150,17 @@ fn entry_for_variant(
         attributes: BTreeMap::new(),
         ..type_entry.clone()
     };
-    // Errors are reported later, when the variant is lowered with its attribute entries.
-    let mut quiet = Sink::default();
+
     let subject = Subject {
         context,
         proposal,
         entry: Some(&plain),
     };
-    let found = resource::lower(subject, Some(variant), &mut quiet);
-    let attributes = found.map(|one| one.attributes).unwrap_or_default();
+    // Errors are reported later, when the variant is lowered with its attribute entries.
+    let found = resource::try_lower(subject, Some(variant)).outcome;
+    let attributes = found
+        .map(|resource| resource.attributes)
+        .unwrap_or_default();
     addresses.extend(attributes.keys().cloned());
     let mut type_entry = type_entry.clone();
     type_entry.attributes.retain(|address, entry| {
@@ -167,7 +169,7 @@ fn entry_for_variant(
             let steps = json_pointer::steps(wire);
             attributes
                 .values()
-                .any(|one| one.wire == *wire || steps.first() == Some(&one.wire))
+                .any(|attribute| attribute.wire == *wire || steps.first() == Some(&attribute.wire))
         };
         let has = entry.extra
             || attributes.contains_key(first)
@@ -183,14 +185,17 @@ fn entry_for_variant(
         .chain(type_entry.attributes.keys())
         .map(|name| renaming::followed(name, &type_entry))
         .collect();
-    type_entry
-        .relations
-        .retain(|one| one.names.iter().all(|name| known.contains(&name.value)));
+    type_entry.relations.retain(|relation| {
+        relation
+            .names
+            .iter()
+            .all(|name| known.contains(&name.value))
+    });
     matched.extend(
         type_entry
             .relations
             .iter()
-            .map(|one| one.names[0].position.pointer.to_string()),
+            .map(|relation| relation.names[0].position.pointer.to_string()),
     );
     type_entry
 }

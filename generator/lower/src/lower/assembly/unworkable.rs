@@ -10,8 +10,8 @@ use crate::model::{Confidence, Doubt, Resource};
 pub fn doubt(subject: Subject<'_>, type_name: &str, resource: &Resource) -> Option<Doubt> {
     let context = subject.context;
     let mut found = context.audit?.certain(type_name, resource).into_iter();
-    let dismissed = &context.mapping.provider.hooks.dismissed;
-    let finding = found.find(|one| !one.is_dismissed(dismissed, &subject.proposal.name))?;
+    let dismissed = Vec::from_iter(context.mapping.dismissals(&subject.proposal.name));
+    let finding = found.find(|finding| !dismissed.contains(&&finding.id()))?;
     let create = context.operation(subject.proposal.create)?;
     let rule = match finding.kind {
         Kind::KeyMissing => "create.untracked",

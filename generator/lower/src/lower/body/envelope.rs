@@ -4,6 +4,7 @@
 use super::list_response;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::reference::response_property;
@@ -61,7 +62,7 @@ pub fn request_of_update(
 ) -> (String, Option<Position>) {
     let found = request(api, update, object, entry);
     let is_field = created.is_some_and(|created| created.property(&found.0).is_some());
-    match is_field && entry.is_none_or(|entry| entry.wrap.is_none()) {
+    match is_field && !decided::in_operation(entry, &[OperationKey::Wrap]) {
         true => {
             let schema = update.body().and_then(|body| body.schema.clone());
             (String::new(), schema)

@@ -3,6 +3,7 @@
 use super::envelope;
 use crate::infer::json_pointer;
 use crate::infer::{self, responses};
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::field::projection::EACH;
 use crate::mapping::OperationMapping;
 use crate::openapi::{Api, Operation, Shape};
@@ -37,7 +38,7 @@ fn array(
         return Some((pointer, infer::elements_of_part(api, &array)?.1));
     }
     let response = list.success()?;
-    let is_named = entry.is_some_and(|entry| entry.call.is_some() || entry.list.is_some());
+    let is_named = decided::in_operation(entry, &[OperationKey::Call, OperationKey::List]);
     located(api, list, response, entry)
         .or_else(|| is_named.then(|| in_union(api, response, entry))?)
 }

@@ -3,8 +3,9 @@
 
 use crate::infer::places::{self, Place};
 use crate::infer::reason;
+use crate::lower::decided::{self, PropertyPaths};
 use crate::lower::field::conventions::{self, noise};
-use crate::mapping::{Id, ResourceMapping};
+use crate::mapping::ResourceMapping;
 use crate::model::Reason;
 use crate::naming;
 use crate::openapi::{Api, Shape};
@@ -142,21 +143,7 @@ impl Search<'_> {
     }
 
     fn is_mapped(&self, inner: &Place) -> bool {
-        let (Some(entry), Some(outermost)) = (self.entry, inner.steps.first()) else {
-            return false;
-        };
-        let ids = match entry.identity.id.as_ref().map(|id| &id.value) {
-            Some(Id::Attributes(names)) => &names[..],
-            _ => &[],
-        };
-        let sources = entry
-            .attributes
-            .values()
-            .filter_map(|one| one.from.as_ref());
-        let mut paths = entry.attributes.keys().chain(sources).chain(ids);
-        paths.any(|path| {
-            let first = path.trim_start_matches('/').split(['.', '/']).next();
-            first.map(naming::fold) == Some(naming::fold(outermost))
-        })
+        let outermost = inner.steps.first();
+        outermost.is_some_and(|name| decided::names_property(self.entry, name, PropertyPaths::From))
     }
 }

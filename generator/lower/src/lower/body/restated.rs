@@ -6,6 +6,7 @@ use super::{assumed, envelope, list_steps, shared_envelope, template};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, json_pointer};
 use crate::lower::attribute::relocated::is_called;
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::reference::lookup;
 use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::version::Rule;
@@ -260,10 +261,7 @@ pub fn resource(
 fn list_as_read(api: &Api, proposal: &Proposal, entry: &mut ResourceMapping) -> Option<()> {
     let read = entry.read.as_ref().filter(|read| read.unwrap.is_some())?;
     let index = lookup::index(api, &read.list.as_ref()?.value)?;
-    let has_own_unwrap = entry
-        .list
-        .as_ref()
-        .is_some_and(|list| list.unwrap.is_some());
+    let has_own_unwrap = decided::in_operation(entry.list.as_ref(), &[OperationKey::Unwrap]);
     if proposal.list != Some(index) || has_own_unwrap {
         return None;
     }

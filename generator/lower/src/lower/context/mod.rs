@@ -1,7 +1,8 @@
-//! The inputs and shared state of all passes.
+//! The inputs and shared state of all passes. `trial` lowers a type apart from some of that state.
 
 pub mod relatives;
 pub mod skip_reasons;
+pub mod trial;
 pub mod undeleted;
 
 use self::relatives::Relatives;

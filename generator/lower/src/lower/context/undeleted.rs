@@ -31,9 +31,9 @@ impl WithoutDelete {
             .insert(resource.to_owned(), delete);
     }
 
-    /// Warns of the recorded resources that the provider has.
-    pub fn report(self, provider: &Provider, sink: &mut Sink) {
-        let all = self.creates.into_inner().into_iter();
+    /// Warns of the recorded resources that the provider has, and forgets all.
+    pub fn report(&self, provider: &Provider, sink: &mut Sink) {
+        let all = self.creates.take().into_iter();
         let is_generated = |name: &String| {
             let type_name = format!("{}_{name}", provider.name);
             provider.resources.contains_key(&type_name)
@@ -62,7 +62,7 @@ impl WithoutDelete {
             };
             warning = warning.at(create, label);
         }
-        let deletes = self.deletes.into_inner();
+        let deletes = self.deletes.take();
         let entry = |name: &str| {
             Suggestion::resource(provider.entry_of(&format!("{}_{name}", provider.name)))
         };

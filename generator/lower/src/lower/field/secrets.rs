@@ -1,6 +1,7 @@
 //! Recognises secrets by name, description and schema. A *certain* secret is marked sensitive; for a *likely* one, the
 //! generator asks the provider's author to decide.
 
+use crate::lower::decided::{self, Aspect};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Validator};
 use crate::openapi::Schema;
 use crate::source::Tree;
@@ -35,7 +36,9 @@ pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
         )
     };
     (is_suspect(name) || is_suspect(&original))
-        && !(attribute.sensitive || attribute.write_only || attribute.is_sensitivity_mapped())
+        && !(attribute.sensitive
+            || attribute.write_only
+            || decided::on_attribute(attribute, Aspect::Sensitivity))
         && !attribute.is(Fact::PathParameter)
         && !attribute.validators.iter().any(is_enum)
 }

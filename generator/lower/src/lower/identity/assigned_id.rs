@@ -4,6 +4,7 @@ use super::{missing_id, path_parameters};
 use crate::infer::{self, Form, server_words};
 use crate::lower::attribute::presence;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, EntryKey};
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
@@ -30,9 +31,7 @@ pub fn withhold(
     settings: &Settings<'_>,
     resource: &mut Resource,
 ) {
-    let is_mapped = subject
-        .user_entry()
-        .is_some_and(|entry| entry.identity.id.is_some() || entry.identity.on_conflict.is_some());
+    let is_mapped = decided::in_entry(subject.user_entry(), &[EntryKey::Id, EntryKey::OnConflict]);
     if !subject.context.mapping.follows(Rule::ServerValues) || is_mapped {
         return;
     }

@@ -5,6 +5,7 @@ use super::{list_match, untracked};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::body::list_response;
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::operation::{pagination, request};
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::{lookup, methods, stated_path};
@@ -130,7 +131,7 @@ impl Finder<'_> {
         let list = self.list.filter(|list| self.call(list, None).is_some())?;
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
         let (wire, name) = self.key(&element)?;
-        let is_stated = own_list.is_some_and(|entry| entry.unwrap.is_some());
+        let is_stated = decided::in_operation(own_list, &[OperationKey::Unwrap]);
         let unwrap = is_stated.then(|| ("unwrap", pointer.into()));
         let keys = [("list", list.call().into())].into_iter().chain(unwrap);
         Some(Value::object(

@@ -3,10 +3,8 @@
 
 use super::path_parameters::{self, Paths};
 use super::{id_evidence, own_id};
-use crate::infer::id_names;
-use crate::model::{
-    Attribute, AttributeMap, Fact, Kind, Presence, Reason, Returned, Sent, Told, Topic,
-};
+use crate::infer::{id_names, reason};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Reason, Returned, Sent, Told};
 use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
 use std::collections::BTreeMap;
@@ -87,7 +85,7 @@ pub fn runners_up(
         format!("`{name}` {origin}{objection}")
     };
     let because = Vec::from_iter(names.iter().map(evidence)).join("; runner-up ");
-    (names.len() > 1).then(|| Topic::IDENTITY.because("candidates", because))
+    (names.len() > 1).then(|| reason("identity.candidates", because))
 }
 
 /// The attribute that wins over all candidate names: the one at the mapping's `id` pointer, or the server's id if the

@@ -6,6 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, EntryKey};
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
@@ -40,8 +41,7 @@ pub fn decide(
         && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
     let is_tracked =
         id.is_some() && !context.is_pairing && context.mapping.follows(Rule::TrackedCreates);
-    let is_mapped = type_entry
-        .is_some_and(|entry| entry.identity.id.is_some() || entry.identity.find.is_some());
+    let is_mapped = decided::in_entry(type_entry, &[EntryKey::Id, EntryKey::Find]);
     let mut parent = None;
     if is_tracked && !is_mapped {
         parent = untracked::returned_parent(subject, create, shapes);

@@ -3,6 +3,7 @@
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, EntryKey};
 use crate::lower::reference::response_property::{self, Wanted};
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, PlanRule, Presence, Sent, Told};
@@ -138,7 +139,7 @@ pub fn check_mapped(
 
 /// Whether the mapping has a `find` or a wait, either of which may yield the id.
 fn looks_it_up(entry: &ResourceMapping) -> bool {
-    entry.identity.find.is_some() || entry.waiting.waits.is_some()
+    decided::in_entry(Some(entry), &[EntryKey::Find, EntryKey::Wait])
 }
 
 /// Whether the create documents a `Location` header, which the runtime reads the id from by default.

@@ -32,6 +32,7 @@ use self::path_parameters::Paths;
 use crate::diagnostic::Sink;
 use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, EntryKey};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
 use crate::model::{AttributeMap, Reason};
@@ -60,7 +61,7 @@ impl Identity {
     ) -> Self {
         let (context, proposal, entry) = (subject.context, subject.proposal, subject.entry);
         let item = crud.reading.named;
-        let is_mapped = entry.is_some_and(|entry| entry.identity.id.is_some());
+        let is_mapped = decided::in_entry(entry, &[EntryKey::Id]);
         let unbound =
             (is_mapped && !stated_keys::are_keys(subject, crud)).then(|| attributes.clone());
         let marked = extensions::identity(context.api, shapes, attributes);

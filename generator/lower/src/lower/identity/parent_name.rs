@@ -2,6 +2,7 @@
 
 use super::standalone_name;
 use crate::lower::context::Subject;
+use crate::lower::decided;
 use crate::mapping::version::Rule;
 use crate::{infer, naming};
 use tfsdk_conventions::id;
@@ -26,7 +27,7 @@ pub fn of(subject: Subject<'_>, path: &str, parameter: &str) -> Option<String> {
 pub(super) fn is_mentioned(subject: Subject<'_>, parameter: &str) -> bool {
     let full = naming::attribute(parameter).unwrap_or_default();
     let provider = &subject.context.mapping.provider;
-    (subject.entry).is_some_and(|entry| entry.attributes.contains_key(&full))
+    decided::has_attribute_entry(subject.entry, &full)
         || provider.parameters.contains_key(parameter)
 }
 

@@ -4,7 +4,8 @@
 use super::id_evidence;
 use super::path_parameters::{Paths, scalar};
 use crate::infer;
-use crate::lower::operation::shared_parameters::{mentions, request_steps};
+use crate::lower::decided;
+use crate::lower::operation::shared_parameters::request_steps;
 use crate::mapping::ParameterPlace;
 use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Presence, Sent, Told};
@@ -20,10 +21,7 @@ fn is_open(paths: &Paths<'_>, name: &str) -> bool {
             .provider
             .default_for(name, ParameterPlace::Path)
             .is_none()
-        && paths
-            .subject
-            .user_entry()
-            .is_none_or(|entry| !mentions(entry, name))
+        && !decided::refers_to(paths.subject.user_entry(), name)
 }
 
 /// The argument of the create that has the value of the parameter whose attribute would be `name`.

@@ -5,6 +5,7 @@ use super::ephemeral;
 use crate::diagnostic::Sink;
 use crate::infer::{self, roles};
 use crate::lower::context::Context;
+use crate::lower::context::trial::{self, Isolation};
 use crate::lower::reference::{lookup, operation_index};
 use crate::mapping::{EphemeralMapping, Extent, OperationMapping, ResourceMapping};
 use crate::model::{Fact, Presence, Provider};
@@ -25,10 +26,7 @@ pub fn add(
         return;
     }
     let called = operation_index::called(provider);
-    let actions = mapping.actions.values();
-    let actions: Vec<usize> = actions
-        .filter_map(|own| lookup::find(api, &own.operation, &mut Sink::default()))
-        .collect();
+    let actions = action_operations(context);
     let free = (0..api.operations.len()).filter(|index| {
         let call = &api.operations[*index];
         is_open(*index)
@@ -46,20 +44,18 @@ pub fn add(
             .filter(|index| is_open(*index));
         let own = entry(api, open, close);
         // A failure is not the mapping's fault: the operation stays under `skipped`.
-        let mut trial = Sink::default();
-        let Ok(Some(tried)) = ephemeral::lower(context, &name, &own, &mut trial) else {
+        let trial = trial::run(context, Isolation::Diagnostics, |context, sink| {
+            ephemeral::lower(context, &name, &own, sink)
+        });
+        let Some(Some(tried)) = trial.valid() else {
             continue;
         };
         let has_secret = tried
             .attributes
             .values()
-            .any(|one| one.sensitive && one.presence == Presence::Computed);
+            .any(|attribute| attribute.sensitive && attribute.presence == Presence::Computed);
         let expires_or_closes = tried.close.is_some() || tried.expires.is_some();
-        if trial.has_errors()
-            || !has_secret
-            || !expires_or_closes
-            || provider.ephemeral.contains_key(&type_name)
-        {
+        if !has_secret || !expires_or_closes || provider.ephemeral.contains_key(&type_name) {
             continue;
         }
         let Ok(Some(mut session)) = ephemeral::lower(context, &name, &own, sink) else {
@@ -76,6 +72,14 @@ pub fn add(
             used[index] = true;
         }
     }
+}
+
+/// The operations that the mapping lists as actions.
+fn action_operations(Context { api, mapping, .. }: Context<'_>) -> Vec<usize> {
+    let actions = mapping.actions.values();
+    actions
+        .filter_map(|action| lookup::find(api, &action.operation, &mut Sink::default()))
+        .collect()
 }
 
 /// The mapping entry that would declare this ephemeral resource.

@@ -4,6 +4,7 @@
 use crate::infer::{self, json_pointer};
 use crate::lower::body::template;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::operation::crud::Crud;
 use crate::lower::operation::pagination;
 use crate::model::{
@@ -35,7 +36,7 @@ pub fn name_element(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resour
     }
     let stated = subject.step(|entry| &entry.read);
     if reads_first_element(resource)
-        && stated.is_none_or(|read| read.unwrap.is_none())
+        && !decided::in_operation(stated, &[OperationKey::Unwrap])
         && let Some(key) = key(&resource.attributes)
     {
         search_by(&key, resource);

@@ -29,7 +29,7 @@ use crate::mapping::version::Rule;
 use crate::model::Resource;
 use crate::openapi::{Operation, Schema};
 
-/// Runs the lifecycle decisions on a resource whose attributes and identity are final.
+/// Runs the lifecycle decisions on a resource whose names and identity are final.
 pub fn decide(
     subject: Subject<'_>,
     crud: &Crud<'_>,

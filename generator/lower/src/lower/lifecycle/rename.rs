@@ -4,6 +4,7 @@
 use super::subpaths::update_in_place;
 use super::then::FollowUps;
 use crate::infer::{self, Form, prose};
+use crate::lower::decided;
 use crate::mapping::version::Rule;
 use crate::model::{self, AttributeMap, Kind, Operations, Presence, Returned, Sent};
 use crate::naming;
@@ -108,11 +109,7 @@ impl<'a> FollowUps<'a> {
             .iter()
             .find(|one| is_new(one, name, key))?;
         let new_name = naming::attribute(&property.name).ok()?;
-        let is_mapped = self
-            .subject
-            .entry
-            .is_some_and(|entry| entry.attributes.contains_key(&new_name));
-        if is_mapped
+        if decided::has_attribute_entry(self.subject.entry, &new_name)
             || call.mask.is_some()
             || !matches!(call.body, model::Body::ByMethod | model::Body::Changed)
         {

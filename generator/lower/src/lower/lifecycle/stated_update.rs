@@ -2,6 +2,7 @@
 
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, Aspect};
 use crate::lower::overrides::renaming;
 use crate::mapping::version::Rule;
 use crate::model::{
@@ -108,9 +109,11 @@ fn keep_in_create(subject: Subject<'_>, resource: &mut Resource) -> Vec<String> 
 }
 
 fn is_option(attribute: &Attribute) -> bool {
-    let is_secret = |one: &Attribute| {
-        let name = crate::naming::attribute(&one.wire).unwrap_or_default();
-        one.sensitive || one.write_only || !one.is_sensitivity_mapped() && secret::is_likely(&name)
+    let is_secret = |attribute: &Attribute| {
+        let name = crate::naming::attribute(&attribute.wire).unwrap_or_default();
+        let is_likely =
+            !decided::on_attribute(attribute, Aspect::Sensitivity) && secret::is_likely(&name);
+        attribute.sensitive || attribute.write_only || is_likely
     };
     attribute.returned == Returned::Never
         && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
@@ -157,7 +160,7 @@ fn make_members_updatable(attribute: &mut Attribute) {
             member.sent = Sent::Always;
             Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut member.reasons);
         }
-        member.replaces &= member.is_mapped();
+        member.replaces &= decided::on_attribute(member, Aspect::Any);
         make_members_updatable(member);
     }
 }

@@ -3,9 +3,9 @@
 
 use super::then::FollowUps;
 use crate::infer::{self, evidence::sets_property};
+use crate::lower::decided::{self, EntryKey};
 use crate::lower::operation::request;
 use crate::lower::reference::lookup;
-use crate::mapping::Step;
 use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Body, Kind, Operations, Presence, Sent, Then, Topic, When,
@@ -22,10 +22,7 @@ impl<'a> FollowUps<'a> {
         attributes: &mut AttributeMap,
     ) {
         let mapping = self.subject.context.mapping;
-        let is_skipped = self
-            .subject
-            .entry
-            .is_some_and(|entry| entry.skip.contains(&Step::Update));
+        let is_skipped = decided::in_entry(self.subject.entry, &[EntryKey::SkippedUpdate]);
         if is_skipped || !mapping.follows(Rule::UpdatesInPlace) {
             return;
         }

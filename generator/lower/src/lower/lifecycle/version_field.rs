@@ -4,6 +4,7 @@
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, server_fields::is_version};
 use crate::lower::attribute::address;
+use crate::lower::decided;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::reference::lookup::unmatched;
@@ -39,11 +40,10 @@ pub fn settle(
         }
         Some((_, Etag::Never | Etag::Required)) => return,
         Some((_, Etag::Auto)) | None => {
-            let decided = |name: &str| entry.is_some_and(|one| one.attributes.contains_key(name));
-            let certain = |(name, one): &(&String, &Attribute)| {
-                !decided(name)
-                    && is_version(&one.wire)
-                    && Field::named(shapes, &one.wire).is_only_for_updates()
+            let certain = |(name, attribute): &(&String, &Attribute)| {
+                !decided::has_attribute_entry(entry, name)
+                    && is_version(&attribute.wire)
+                    && Field::named(shapes, &attribute.wire).is_only_for_updates()
             };
             let (name, because) = match attributes.iter().find(certain) {
                 Some((name, _)) => (

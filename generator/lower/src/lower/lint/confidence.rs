@@ -4,10 +4,11 @@
 use super::{reasons, unused_delete};
 use crate::infer::{self, Form, Proposal, line, responses};
 use crate::lower::context::Context;
+use crate::lower::decided::{self, EntryKey};
 use crate::lower::identity::missing_id;
 use crate::lower::reference::lookup;
+use crate::mapping::ResourceMapping;
 use crate::mapping::version::Rule;
-use crate::mapping::{ResourceMapping, Step};
 use crate::model::{
     Attribute, Confidence, Doubt, Fact, Kind, Presence, Resource, Returned, Sent, Topic,
 };
@@ -66,22 +67,17 @@ pub fn doubts(
 
 /// Whether the entry has the key that the doubt is about.
 fn is_settled(doubt: &Doubt, entry: &ResourceMapping) -> bool {
-    let skips = |step| entry.skip.contains(&step);
-    let identity = &entry.identity;
-    let settled = [
-        (Topic::CREATE, entry.create.is_some()),
-        (Topic::PARAMETERS, !entry.parameters.is_empty()),
-        (Topic::READ, entry.read.is_some()),
-        (Topic::UPDATE, entry.update.is_some() || skips(Step::Update)),
-        (Topic::DELETE, skips(Step::Delete)),
-        (
-            Topic::IDENTITY,
-            identity.id.is_some() || identity.find.is_some(),
-        ),
+    const SETTLING: [(Topic, &[EntryKey]); 6] = [
+        (Topic::CREATE, &[EntryKey::Create]),
+        (Topic::PARAMETERS, &[EntryKey::Parameters]),
+        (Topic::READ, &[EntryKey::Read]),
+        (Topic::UPDATE, &[EntryKey::Update, EntryKey::SkippedUpdate]),
+        (Topic::DELETE, &[EntryKey::SkippedDelete]),
+        (Topic::IDENTITY, &[EntryKey::Id, EntryKey::Find]),
     ];
-    settled
+    SETTLING
         .iter()
-        .any(|(topic, is_set)| *is_set && topic.has_rule(&doubt.rule))
+        .any(|(topic, keys)| topic.has_rule(&doubt.rule) && decided::in_entry(Some(entry), keys))
 }
 
 fn medium(rule: &str, because: String, alternatives: Vec<String>) -> Doubt {

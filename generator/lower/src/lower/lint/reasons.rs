@@ -1,7 +1,11 @@
 //! Completes a resource's reasons (the explanations that `gen explain` prints), so that each decision has one.
+//!
+//! These reasons only describe a result. The rules are in `operation::bodies` for envelopes, in `identity` for path
+//! parameters, in `lifecycle::wait` for waits, and in `infer::operations` for a missing update.
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal, reason};
+use crate::lower::decided::{self, EntryKey, OperationKey};
 use crate::lower::operation::pagination;
 use crate::mapping::ResourceMapping;
 use crate::mapping::version::Version;
@@ -28,7 +32,7 @@ pub fn record(
         };
         reasons.push(reason(rule, format!("`{name}` fills `{{{parameter}}}`")));
     }
-    if entry.is_some_and(|entry| entry.waiting.waits.is_some()) {
+    if decided::in_entry(entry, &[EntryKey::Wait]) {
         reasons.push(reason("wait.mapping", "the mapping sets `wait`"));
     } else if !reasons.iter().any(|one| one.is_about(Topic::WAIT)) {
         reasons.push(reason(
@@ -81,11 +85,11 @@ fn operations(
     ];
     for (position, (step, chosen)) in steps.into_iter().enumerate() {
         let stated = mapped.and_then(|all| all[position].as_ref());
-        let is_named = stated.is_some_and(|stated| stated.call.is_some());
+        let is_named = decided::in_operation(stated, &[OperationKey::Call]);
         if is_named || chosen.is_none() {
             reasons.retain(|one| !(one.is_about(step) && proposal.reasons.contains(one)));
         }
-        if let Some(index) = chosen.filter(|_| is_named) {
+        if is_named && let Some(index) = chosen {
             let because = format!("the mapping names `{}`", api.operations[index].call());
             reasons.push(step.because("mapping", because));
         }
@@ -97,19 +101,19 @@ fn operations(
 
 fn envelopes(resource: &Resource, reasons: &mut Vec<Reason>) {
     let (operations, before) = (&resource.operations, reasons.len());
-    for (step, call) in [
-        ("create", Some(&operations.create)),
-        ("read", operations.read.as_ref()),
-        ("update", operations.update.as_ref()),
+    for (call, wrap_rule, unwrap_rule) in [
+        (Some(&operations.create), "create.wrap", "create.unwrap"),
+        (operations.read.as_ref(), "read.wrap", "read.unwrap"),
+        (operations.update.as_ref(), "update.wrap", "update.unwrap"),
     ] {
         let Some(call) = call else { continue };
         for (rule, body, place) in [
-            ("wrap", "request", &call.wraps),
-            ("unwrap", "response", &call.unwraps),
+            (wrap_rule, "request", &call.wraps),
+            (unwrap_rule, "response", &call.unwraps),
         ] {
             if !place.is_empty() {
                 let because = format!("the {body} is an envelope around `{place}`");
-                reasons.push(reason(&format!("{step}.{rule}"), because));
+                reasons.push(reason(rule, because));
             }
         }
     }

@@ -12,6 +12,7 @@ use crate::lower::body::bare_list::BareList;
 use crate::lower::body::located::{Located, Search};
 use crate::lower::body::{assumed, envelope, template, unsupported, untyped};
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::OperationMapping;
@@ -160,7 +161,9 @@ impl<'a> Bodies<'a> {
             }
         }
 
-        if bodies.read_pointer.is_empty() && own_read.is_none_or(|entry| entry.unwrap.is_none()) {
+        if bodies.read_pointer.is_empty()
+            && !decided::in_operation(own_read, &[OperationKey::Unwrap])
+        {
             let resource = (subject.entry_name(), &bodies.shapes);
             envelope::warn_possible_envelope(
                 api,
@@ -307,15 +310,13 @@ impl<'a> Bodies<'a> {
             .envelopes
             .of_response(response)
             .map(|one| one.schema.clone());
+        let is_unwrap_mapped = decided::in_operation(entry, &[OperationKey::Unwrap]);
         let (pointer, created) = match named.or_else(|| self.as_located(api, response)) {
-            Some(object) if entry.is_none_or(|entry| entry.unwrap.is_none()) => {
-                (self.read_pointer.clone(), object)
-            }
+            Some(object) if !is_unwrap_mapped => (self.read_pointer.clone(), object),
             _ => envelope::response(api, response, &self.inside, entry),
         };
         // The envelope of a list is no evidence for that of one object.
-        let is_comparable =
-            crud.reading.listed.is_none() && entry.is_none_or(|entry| entry.unwrap.is_none());
+        let is_comparable = crud.reading.listed.is_none() && !is_unwrap_mapped;
         if is_comparable && pointer != self.read_pointer {
             return None;
         }
@@ -355,7 +356,7 @@ fn locate(
 ) -> Located {
     let context = subject.context;
     let is_mapped = matches!(context.api.envelope, Some(Envelope::Documented(_)))
-        || (subject.step(|entry| &entry.read)).is_some_and(|entry| entry.unwrap.is_some());
+        || decided::in_operation(subject.step(|entry| &entry.read), &[OperationKey::Unwrap]);
     let applies = context.mapping.follows(Rule::CorrectedFields)
         && !is_mapped
         && crud.reading.listed.is_none()

@@ -4,6 +4,7 @@ use crate::infer::{self, Form, Proposal, bulk, responses};
 use crate::lower::body::assumed;
 use crate::lower::body::{list_response, unsupported};
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, EntryKey, OperationKey};
 use crate::mapping::ResourceMapping;
 use crate::mapping::version::Rule;
 use crate::openapi::{Api, Envelope, MediaType, Operation};
@@ -86,9 +87,7 @@ impl<'a> Crud<'a> {
             None => "",
         };
         let is_inferred = self.reading.listed.is_none()
-            && subject
-                .step(|entry| &entry.read)
-                .is_none_or(|entry| entry.unwrap.is_none());
+            && !decided::in_operation(subject.step(|entry| &entry.read), &[OperationKey::Unwrap]);
         let request = self.create.body().and_then(|body| body.schema.as_ref());
         let is_taken = |name: &str| {
             let request = request.map(|request| infer::flat(api, request));
@@ -113,16 +112,12 @@ pub fn single_variant(subject: Subject<'_>, request: Position) -> Position {
         .context
         .mapping
         .follows(Rule::ConventionalOperations)
-        && subject
-            .entry
-            .is_none_or(|entry| entry.variants.is_none() && entry.relations.is_empty());
+        && !decided::in_entry(subject.entry, &[EntryKey::Variants, EntryKey::Relations]);
     let single = applies.then(|| bulk::single_variant(subject.context.api, &request));
     // Keep both variants if the mapping has an entry for the bulk variant's list attribute.
     let is_mapped = |list: &str| {
         let name = crate::naming::attribute(list).unwrap_or_default();
-        subject
-            .entry
-            .is_some_and(|entry| entry.attributes.contains_key(&name))
+        decided::has_attribute_entry(subject.entry, &name)
     };
     let single = single.flatten().filter(|(_, list)| !is_mapped(list));
     single.map_or(request, |(single, _)| single)

@@ -5,11 +5,11 @@ use crate::infer::evidence::address::Producer;
 use crate::infer::evidence::fields::{self, Input, Names};
 use crate::infer::{Form, json_pointer};
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, OperationKey};
 use crate::mapping::version::Rule;
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{Body, Fact};
+use crate::model::Fact;
 use crate::openapi::{Location, Operation, Parameter, Written};
-use tfsdk_conventions::placeholder;
 
 /// Selects one operation's entry in the mapping, with the fact that is set if `infer::evidence` chose that operation.
 pub type Step = (fn(&ResourceMapping) -> &Option<OperationMapping>, Fact);
@@ -21,20 +21,11 @@ pub const DELETE: Step = (|entry| &entry.delete, Fact::DeleteByEvidence);
 /// Whether the operation's keys are inferred. A mapping that specifies the body has placed them itself.
 pub fn are_inferred(subject: Subject<'_>, (pick, fact): Step) -> bool {
     let entry = subject.step(pick);
-    let is_placed = entry.is_some_and(|entry| {
-        matches!(
-            entry.body,
-            Some(Body::Only(_) | Body::Fixed(_) | Body::None)
-        ) || entry
-            .query
-            .values()
-            .any(|value| placeholder::address(value).is_some())
-    });
-    let applies = match entry.is_some_and(|entry| entry.call.is_some()) {
+    let applies = match decided::in_operation(entry, &[OperationKey::Call]) {
         true => subject.context.mapping.follows(Rule::OperationsByEvidence),
         false => subject.proposal.is(fact),
     };
-    applies && !is_placed
+    applies && !decided::key_locations(entry)
 }
 
 /// The operation that addresses the object, as if its keys were further parameters of its path.
@@ -84,12 +75,8 @@ pub fn find(subject: Subject<'_>, operation: &Operation, key: &str) -> Option<In
 
 /// Whether the mapping gives the input a constant or an attribute of its own.
 pub fn is_mapped(subject: Subject<'_>, (pick, _): Step, input: &Input) -> bool {
-    let of_entry = subject.entry.iter().flat_map(|entry| &entry.parameters);
-    let mut listed = of_entry.chain(&subject.context.mapping.parameters);
-    let is_constant = subject
-        .step(pick)
-        .is_some_and(|entry| entry.query.contains_key(&input.name));
-    input.is_in_query && (is_constant || listed.any(|one| one.value == input.name))
+    let (mapping, operation) = (subject.context.mapping, subject.step(pick));
+    input.is_in_query && decided::query_parameter(mapping, subject.entry, operation, &input.name)
 }
 
 fn parameter(subject: Subject<'_>, item: &Operation, input: &Input, key: &str) -> Parameter {

@@ -5,6 +5,7 @@ use super::crud::Crud;
 use crate::infer;
 use crate::infer::evidence::fields::Names;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, OperationKey};
 use crate::mapping::version::Rule;
 use crate::model::Fact;
 use crate::openapi::{Method, Shape};
@@ -40,7 +41,7 @@ pub fn enter(subject: Subject<'_>, crud: &Crud<'_>, bodies: &mut Bodies<'_>) {
         // Any other request may replace the whole list, with the objects of others.
         let is_of_one = operation.method == Method::Post
             || operation.path.ends_with('}') && crud.reading.listed.is_none();
-        let is_mapped = entry.is_some_and(|entry| entry.wrap.is_some() || entry.body.is_some());
+        let is_mapped = decided::in_operation(entry, &[OperationKey::Wrap, OperationKey::Body]);
         let fields = Names::of(api, element);
         let is_object = 2 * fields.shared(&Names::of(api, &bodies.position)) > fields.len();
         if !is_of_one || is_mapped || !is_object || !request.wrap.is_empty() {

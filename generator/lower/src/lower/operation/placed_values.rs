@@ -8,6 +8,7 @@ use crate::infer::evidence::fields::{self, Names};
 use crate::infer::evidence::values::Values;
 use crate::infer::{self, server_fields};
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::parameter;
 use crate::model::Fact;
@@ -16,9 +17,8 @@ use std::rc::Rc;
 
 /// Where the update takes its values, unless the mapping or a path convention has chosen or described it.
 pub fn of_update(subject: Subject<'_>, crud: &Crud<'_>) -> Option<Values> {
-    let is_described = subject
-        .step(|entry| &entry.update)
-        .is_some_and(|entry| entry.wrap.is_some() || entry.body.is_some());
+    let entry = subject.step(|entry| &entry.update);
+    let is_described = decided::in_operation(entry, &[OperationKey::Wrap, OperationKey::Body]);
     let update = crud
         .update
         .filter(|_| !is_described && keys::are_inferred(subject, keys::UPDATE))?;

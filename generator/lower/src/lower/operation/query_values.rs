@@ -9,6 +9,7 @@ use crate::infer::evidence::address::Producer;
 use crate::infer::evidence::fields::{self, Object};
 use crate::infer::evidence::values::Values;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, EntryKey, OperationKey};
 use crate::mapping::version::Rule;
 use crate::model::Fact;
 use crate::openapi::Location;
@@ -16,12 +17,9 @@ use crate::openapi::Location;
 /// Whether the read returns an optional parameter of the create, and does not take it as a scope.
 pub fn applies(subject: Subject<'_>, crud: &Crud<'_>) -> bool {
     let api = subject.context.api;
-    let is_mapped = subject
-        .entry
-        .is_some_and(|entry| !entry.parameters.is_empty())
-        || subject
-            .step(|entry| &entry.create)
-            .is_some_and(|create| create.body.is_some() || !create.query.is_empty());
+    let create = subject.step(|entry| &entry.create);
+    let is_mapped = decided::in_entry(subject.entry, &[EntryKey::Parameters])
+        || decided::in_operation(create, &[OperationKey::Body, OperationKey::Query]);
     if !subject.context.mapping.follows(Rule::RequiredInputs)
         || crud.create.request.is_some()
         || is_mapped
@@ -54,9 +52,7 @@ pub fn follow(subject: Subject<'_>, crud: &Crud<'_>, bodies: &mut Bodies<'_>) {
     let producer = Producer::new(subject.context.api, crud.create, &subject.proposal.noun);
     if let Some(update) = crud.update
         && update.request.is_none()
-        && subject
-            .step(|entry| &entry.update)
-            .is_none_or(|entry| entry.body.is_none())
+        && !decided::in_operation(subject.step(|entry| &entry.update), &[OperationKey::Body])
         && Values::of(&producer, update) == Some(Values::Query)
     {
         bodies.values = Some(Values::Query);

@@ -6,6 +6,7 @@ use super::{keys, shared_parameters};
 use crate::infer::evidence::fields;
 use crate::infer::{self, json_pointer};
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, Aspect};
 use crate::mapping::version::Rule;
 use crate::model::{Body, Presence, Resource, Sent};
 use crate::openapi::{Api, Operation, Shape};
@@ -95,7 +96,7 @@ pub fn settle(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
         if let Some(key) = resource.attributes.get_mut(name)
             && id::is_name(property)
             && key.presence == Presence::OptionalComputed
-            && !key.is_mapped()
+            && !decided::on_attribute(key, Aspect::Any)
         {
             shared_parameters::require(key);
             let because =

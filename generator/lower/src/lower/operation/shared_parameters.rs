@@ -5,8 +5,9 @@ use super::arguments::Parameters;
 use super::parameter_names::location_name;
 use crate::infer::json_pointer;
 use crate::lower::attribute::address;
+use crate::lower::decided;
 use crate::lower::field::conventions::is_section_name;
-use crate::mapping::ResourceMapping;
+
 use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Fact, Operation, Operations, PlanRule, Presence, Sent, Topic,
@@ -31,9 +32,7 @@ pub fn find(
     let own_name = own_name(parameters, parameter, attributes)?;
     let shape = &parameters.api.schema(parameter.schema.as_ref()?).shape;
     if !matches!(shape, Shape::String | Shape::Integer)
-        || parameters
-            .entry
-            .is_some_and(|entry| mentions(entry, &own_name))
+        || decided::refers_to(parameters.entry, &own_name)
     {
         return None;
     }
@@ -124,24 +123,6 @@ fn own_name(
         Some(_) => Some(format!("{name}_in_{}", location_name(parameter.location))),
         None => Some(name),
     }
-}
-
-/// Whether the entry refers to the attribute `name`.
-pub fn mentions(entry: &ResourceMapping, name: &str) -> bool {
-    let placeholder = format!("{{{name}}}");
-    entry
-        .attributes
-        .get(name)
-        .is_some_and(|one| !one.written.is_empty())
-        || entry.state.identity.iter().any(|one| one == name)
-        || entry
-            .state
-            .import
-            .iter()
-            .any(|format| format.contains(&placeholder))
-        || entry
-            .calls()
-            .any(|call| call.placeholders().any(|one| one == name))
 }
 
 /// The folded path of an argument in the create's body, without sections such as `spec`. `None` inside an optional object.

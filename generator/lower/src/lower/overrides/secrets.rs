@@ -3,6 +3,7 @@
 
 use super::retype;
 use crate::infer;
+use crate::lower::decided::{self, Aspect};
 use crate::model::{Attribute, AttributeMap, Fact, Kind};
 
 /// Marks each attribute as sensitive that shows a secret of `unshaped`, the same object without the mapping's changes of
@@ -73,7 +74,7 @@ fn showing(attributes: &AttributeMap, path: &[String], secret: &Attribute) -> Ve
             // Another variant has the secret.
             None => !attribute.is_form(),
         };
-        if is_shown && !attribute.is_sensitivity_mapped() {
+        if is_shown && !decided::on_attribute(attribute, Aspect::Sensitivity) {
             found.push(name.clone());
         }
     }
@@ -133,6 +134,10 @@ fn shows_secret(read: &Attribute, source: &Attribute) -> bool {
 
 /// Whether `source` is a secret, or has one for which the mapping has left `read` no attribute.
 fn is_secret_whole(read: &Attribute, source: &Attribute) -> bool {
-    let is_opaque = read.is_mapped() && *read.kind.innermost() == Kind::Json;
-    source.sensitive || is_opaque && !read.is_sensitivity_mapped() && retype::holds_secret(source)
+    let is_opaque =
+        decided::on_attribute(read, Aspect::Any) && *read.kind.innermost() == Kind::Json;
+    source.sensitive
+        || is_opaque
+            && !decided::on_attribute(read, Aspect::Sensitivity)
+            && retype::holds_secret(source)
 }

@@ -1,5 +1,6 @@
 //! Records where a registry page needs another description than the provider's schema has.
 
+use crate::lower::decided::{self, Aspect};
 use crate::lower::locked::{Index, Place};
 use crate::lower::schema::description;
 use crate::model::{Attribute, Fact, Kind, Operation, Provider, Reason};
@@ -55,7 +56,9 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
         let operations = &resource.operations;
         let is_own = |one: &Attribute| {
             let is_property = !one.inline && !one.whole && one.sent_at.is_empty();
-            is_property && !one.has_mapped("description") && !one.is(Fact::BorrowedDescription)
+            is_property
+                && !decided::on_attribute(one, Aspect::Description)
+                && !one.is(Fact::BorrowedDescription)
         };
         for (name, attribute) in resource.attributes.iter().filter(|(_, one)| is_own(one)) {
             let own = attribute.description_and_default().0;

@@ -66,7 +66,7 @@ pub fn add(
     sink: &mut Sink,
 ) {
     let mut arguments = BTreeMap::new();
-    for address in &mapping.hooks.default_values {
+    for address in mapping.default_values() {
         let name = default_name(&address.value);
         if provider.settings().iter().any(|one| one.name == name) {
             let message = format!("the name `{name}` is already taken in the provider block");
@@ -118,8 +118,7 @@ impl<'a> Entry<'a> {
     }
 
     fn stated_lists(&self) -> Option<bool> {
-        let all = &self.mapping.hooks.defaults_in_lists;
-        all.get(&self.address.value).copied()
+        self.mapping.default_in_lists(&self.address.value)
     }
 
     fn is_locked(&self, type_name: &String) -> bool {
@@ -178,12 +177,11 @@ impl<'a> Entry<'a> {
 
     /// The suggested `default_values`, with `lists` set on this entry.
     fn with_lists(&self) -> Suggestion {
-        let hooks = &self.mapping.hooks;
-        let entries = hooks.default_values.iter().map(|one| {
-            let own = (one.value == self.address.value).then_some(&true);
-            let at = Value::from(one.value.as_str());
-            match own.or(hooks.defaults_in_lists.get(&one.value)) {
-                Some(lists) => Value::object([("at", at), ("lists", (*lists).into())]),
+        let entries = self.mapping.default_values().iter().map(|address| {
+            let own = (address.value == self.address.value).then_some(true);
+            let at = Value::from(address.value.as_str());
+            match own.or(self.mapping.default_in_lists(&address.value)) {
+                Some(lists) => Value::object([("at", at), ("lists", lists.into())]),
                 None => at,
             }
         });

@@ -1,9 +1,9 @@
 //! Lets a resource of mapping version 2 gain an update only where its schema can stay as it was released.
 
-use crate::diagnostic::Sink;
 use crate::infer::Proposal;
 use crate::lower::attribute::presence;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, EntryKey, OperationKey};
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Attributes, Fact, Kind, Resource, Topic};
 
@@ -16,31 +16,32 @@ pub enum Update {
 }
 
 /// Lowers the resource with and without its added update, and compares the schemas. `None` if no update was added.
+/// `try_lower` makes a trial lowering.
 pub fn check(
     subject: Subject<'_>,
-    lower: fn(Subject<'_>, &mut Sink) -> Option<Resource>,
+    try_lower: fn(Subject<'_>) -> Option<Resource>,
 ) -> Option<Update> {
     let proposal = subject.proposal;
     let is_added = proposal.is(Fact::UpdateByEvidence)
         && !proposal.is(Fact::Assembled)
         && !subject.context.mapping.follows(Rule::OperationsByEvidence);
-    let mut released = is_added.then(|| proposal.clone())?;
+    if !is_added {
+        return None;
+    }
+    let mut released = proposal.clone();
     Topic::retract(&[Topic::UPDATE], &mut released.reasons);
-    if subject
-        .step(|entry| &entry.update)
-        .is_some_and(|entry| entry.call.is_some())
-    {
+    if decided::in_operation(subject.step(|entry| &entry.update), &[OperationKey::Call]) {
         return Some(Update::Dropped(released));
     }
     released.update = None;
-    let is_split = subject.entry.is_some_and(|entry| entry.variants.is_some());
-    let try_lower = |proposal| {
-        let mut sink = Sink::default();
-        lower(subject.with_proposal(proposal), &mut sink).filter(|_| !sink.has_errors())
-    };
-    let both = try_lower(proposal)
-        .filter(|_| !is_split)
-        .zip(try_lower(&released));
+    let is_split = decided::in_entry(subject.entry, &[EntryKey::Variants]);
+    // Both also run for a split resource, because a trial leaves notes in the context.
+    let with_update = try_lower(subject);
+    let without_update = try_lower(subject.with_proposal(&released));
+    if is_split {
+        return Some(Update::Dropped(released));
+    }
+    let both = with_update.zip(without_update);
     let fitting = both.and_then(|(mut new, old)| {
         let is_same = (&new.import, &new.waiting) == (&old.import, &old.waiting);
         (is_same && conform(&mut new.attributes, &old.attributes)).then_some(old.attributes)

@@ -5,6 +5,7 @@ use crate::infer::evidence::fields::{self, own_key};
 use crate::infer::evidence::meaning::Meaning;
 use crate::infer::{self, Form, json_pointer, safety};
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, EntryKey, OperationKey};
 use crate::lower::field::Occurrence;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::identity::{Identity, path_parameters};
@@ -45,13 +46,11 @@ pub fn make_id_writable(
 
 /// Whether the mapping leaves it to inference what the create sends and which attribute is the id.
 fn is_inferred(subject: Subject<'_>) -> bool {
-    subject.user_entry().is_none_or(|entry| {
-        let has_body = entry.create.as_ref().is_some_and(|one| one.body.is_some());
-        let mut attributes = entry.attributes.iter();
-        !has_body
-            && entry.identity.id.is_none()
-            && !attributes.any(|(name, one)| name == "id" || one.to.is_some())
-    })
+    let entry = subject.user_entry();
+    let create = entry.and_then(|entry| entry.create.as_ref());
+    !decided::in_operation(create, &[OperationKey::Body])
+        && !decided::in_entry(entry, &[EntryKey::Id, EntryKey::To])
+        && !decided::has_attribute_entry(entry, "id")
 }
 
 fn is_on_collection(subject: Subject<'_>, create: &Operation) -> bool {

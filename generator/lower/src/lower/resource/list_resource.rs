@@ -5,6 +5,7 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, Proposal, json_pointer};
 use crate::lower::body::list_response;
 use crate::lower::context::Context;
+use crate::lower::decided::{self, OperationKey};
 use crate::lower::operation::{pagination, parameter, request};
 use crate::lower::overrides::renaming;
 use crate::lower::provider::path_defaults;
@@ -96,7 +97,7 @@ pub fn bind(
     let mut steps = entry
         .into_iter()
         .flat_map(|entry| entry.create.iter().chain(&entry.list));
-    let is_mapped = steps.any(|step| step.call.is_some());
+    let is_mapped = steps.any(|step| decided::in_operation(Some(step), &[OperationKey::Call]));
     let bound = parents(api, (&list.path, is_mapped), resource)?;
     let mut call = request::lower(api, servers, list, &bound, own_list);
     call.unwraps = pointer;
@@ -182,7 +183,7 @@ pub fn set_search_body(
     entry: Option<&OperationMapping>,
     call: &mut model::Operation,
 ) {
-    if call.method == model::Method::Post && entry.is_none_or(|entry| entry.body.is_none()) {
+    if call.method == model::Method::Post && !decided::in_operation(entry, &[OperationKey::Body]) {
         call.body = match list.body() {
             Some(_) => model::Body::Fixed("{}".to_owned()),
             None => model::Body::None,

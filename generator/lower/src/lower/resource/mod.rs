@@ -1,173 +1,109 @@
-//! Lowers managed resources. [`from_crud`] runs these passes, and the other kinds of types reuse them:
+//! Lowers managed resources. [`lower`] chooses one of four forms, rejects a resource that could do harm, and lets `lint`
+//! add its doubts.
 //!
-//! 1. Operations (`operation::crud`): which operations create, read, update and delete.
-//! 2. Bodies (`operation::bodies`): the object in each request and response.
-//! 3. Fields (`field`): where each logical value is in each body.
-//! 4. Attributes (`root`, `attribute`, `union`): type, presence, sensitivity and equality.
-//! 5. Identity (`identity`): the attributes that fill the path, and the source of a new id.
-//! 6. Overrides (`overrides`): the mapping's `attributes` and `rules`.
-//! 7. Lifecycle (`lifecycle`): update style, members, waits, deletion, hooks and layout.
-//! 8. Lints (`lint`): doubts and confidence.
+//! - `phases`: an object with a create and a read, which most resources are
+//! - `unread`: an object that nothing reads, by the same phases
+//! - `association`: a link between two objects, without a body
+//! - `element`: one element of a list or map in a parent object
+//!
+//! `link` and `secrets` serve several phases or forms, and `missing_create` explains a failure. After the lock,
+//! `assembly` runs `unoffered`, `list_resource` and `refresh` on the result, in this order.
 
-mod addressing;
 mod association;
-mod binding;
-mod children;
-mod delete_arguments;
 mod element;
-mod imported_settings;
-mod json_api_copies;
 mod link;
 pub mod list_resource;
 pub mod missing_create;
-mod namesakes;
-mod open_keys;
-mod quiet_plans;
+mod phases;
 pub mod refresh;
-mod required_inputs;
-mod root;
 mod secrets;
-mod shown_once;
 pub mod unoffered;
 mod unread;
-mod whole_set;
 
-use self::binding::Binder;
-use self::root::Root;
 use crate::check::harm;
 use crate::diagnostic::Sink;
-use crate::infer::roles;
-use crate::lower::attribute::extensions;
-use crate::lower::context::Subject;
-use crate::lower::identity::stated_keys;
-use crate::lower::overrides::attribute_paths;
-
-use crate::lower::identity::{Identity, assigned_id, id_source};
-use crate::lower::lifecycle::{self, element_delete, soft_delete, update};
+use crate::infer::{Proposal, roles};
+use crate::lower::body::restated;
+use crate::lower::context::trial::{self, Isolation, Trial};
+use crate::lower::context::{Context, Subject};
+use crate::lower::lifecycle::element_delete;
 use crate::lower::lint;
-use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
-use crate::lower::operation::{import_id, keys, repeated_object};
 use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Settings;
-use crate::lower::schema::description;
-use crate::mapping::version::Rule;
+use crate::mapping::ResourceMapping;
 use crate::model::{
     AttributeMap, Fact, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting,
 };
+use crate::openapi::Operation;
 use std::collections::BTreeMap;
 
+/// Lowers the resource on trial. Even the real lowering starts so, because the lock may replace its result.
+pub fn try_lower(subject: Subject<'_>, variant: Option<&str>) -> Trial<Result<Resource, String>> {
+    trial::run(subject.context, Isolation::Diagnostics, |_, sink| {
+        lower(subject, variant, sink)
+    })
+}
+
+/// Like [`try_lower`], for an entry whose property paths are not yet resolved.
+pub fn try_entry(
+    context: Context<'_>,
+    proposal: &Proposal,
+    entry: Option<&ResourceMapping>,
+) -> Trial<Result<Resource, String>> {
+    trial::run(context, Isolation::Diagnostics, |context, sink| {
+        let Context { api, mapping, .. } = context;
+        let entry = entry.map(|entry| restated::resource(api, mapping, proposal, entry, sink));
+        let subject = Subject {
+            context,
+            proposal,
+            entry: entry.as_ref(),
+        };
+        lower(subject, None, sink)
+    })
+}
+
 /// The resource, or why the proposal cannot be one. `variant` selects one variant of a union.
-pub fn lower(
-    subject: Subject<'_>,
-    variant: Option<&str>,
-    sink: &mut Sink,
-) -> Result<Resource, String> {
-    let (context, proposal, type_entry) = (subject.context, subject.proposal, subject.entry);
+fn lower(subject: Subject<'_>, variant: Option<&str>, sink: &mut Sink) -> Result<Resource, String> {
+    let (context, proposal) = (subject.context, subject.proposal);
     let create = context
         .operation(proposal.create)
         .ok_or_else(|| missing_create::create(context, proposal))?;
-    let mut resource = match type_entry.and_then(|one| Some((one, one.element.as_ref()?))) {
-        Some(entry) => element::lower(subject, create, entry, sink)?,
-        None if roles::is_association(context.api, proposal) => {
-            association::lower(subject, create, sink)?
-        }
-        None if unread::applies(subject, create, variant) => {
-            unread::lower(subject, create, variant, sink)?
-        }
-        None => from_crud(subject, &Crud::of(subject, create)?, variant, sink)?,
+    let mut resource = if let Some(entry) = subject.entry
+        && let Some(element) = &entry.element
+    {
+        element::lower(subject, create, (entry, element), sink)?
+    } else if roles::is_association(context.api, proposal) {
+        association::lower(subject, create, sink)?
+    } else if unread::applies(subject, create, variant) {
+        unread::lower(subject, create, variant, sink)?
+    } else {
+        phases::from_crud(subject, &Crud::of(subject, create)?, variant, sink)?
     };
     link::check(subject, create, &resource)?;
-    if let Some(harm) = harm::changes_others(&resource).filter(|_| subject.user_entry().is_none())
-        && !proposal.doubts.iter().any(|one| one.is(Fact::Harmful))
-    {
-        return Err(format!("`{}` {harm}", create.call()));
-    }
     if subject.user_entry().is_none() {
-        let delete = context.operation(proposal.delete);
-        element_delete::check(context.api, create, delete, &resource)?;
+        reject_harm(subject, create, &resource)?;
     }
     lint::review(subject, &mut resource);
     Ok(resource)
 }
 
-/// Runs the passes. Identity comes after the attributes, because it chooses among them by name, type and presence.
-fn from_crud<'a>(
-    subject: Subject<'a>,
-    crud: &Crud<'a>,
-    variant: Option<&str>,
-    sink: &mut Sink,
-) -> Result<Resource, String> {
-    let create = crud.create;
-    let item = keys::item(subject, create);
-    let crud = &crud.addressed_by(item.as_ref());
-    let mut bodies = Bodies::of(subject, crud, sink)?;
-    let writable_key = link::make_id_writable(subject, create, &mut bodies.shapes);
-    let shapes = &bodies.shapes;
-    let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
-    let envelopes = [bodies.create.wrap.as_str(), &bodies.read_pointer];
-    let resolved = stated_keys::with_resolved_id(subject, crud, envelopes, &root.attributes);
-    let subject = subject.with_entry(resolved.as_ref().or(subject.entry));
-    let identity = Identity::of(subject, crud, shapes, &mut root.attributes, sink);
-    link::separate_id(
-        subject,
-        (shapes, writable_key.as_deref()),
-        &identity,
-        &mut root.attributes,
-    );
-    root.reasons.extend(identity.candidates.clone());
-    let binder = Binder {
-        subject,
-        crud,
-        bodies: &bodies,
-        identity: &identity,
-    };
-    let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
-    if let Some(ids) = &bodies.whole_set {
-        whole_set::settle(subject, crud, ids, &mut resource, sink);
-    }
-    delete_arguments::add(subject, crud.delete, &mut resource);
-    required_inputs::add(subject, crud, &bodies, &mut resource);
-    soft_delete::decide(subject, &bodies, &mut resource, sink);
-    id_source::decide(subject, crud, shapes, &identity, &mut resource, sink);
-    assigned_id::withhold(subject, crud, shapes, &root.settings, &mut resource);
-    if subject
-        .context
-        .mapping
-        .follows(Rule::ConventionalOperations)
+/// Rejects an inferred resource that could change or delete the objects of others.
+fn reject_harm(
+    subject: Subject<'_>,
+    create: &Operation,
+    resource: &Resource,
+) -> Result<(), String> {
+    let (context, proposal) = (subject.context, subject.proposal);
+    let is_held_back = proposal.doubts.iter().any(|doubt| doubt.is(Fact::Harmful));
+    if let Some(harm) = harm::changes_others(resource)
+        && !is_held_back
     {
-        update::keep_create_only(&resource.operations, &mut resource.attributes);
+        return Err(format!("`{}` {harm}", create.call()));
     }
-    namesakes::separate(subject, shapes, &mut resource);
-    open_keys::show(subject, &mut resource);
-    shown_once::add(subject, crud, shapes, &mut resource);
-    secrets::mark_in_context(subject, create, &mut resource);
-    let completed = root.settings.completed(&resource.attributes);
-    let subject = subject.with_entry(completed.as_ref().or(subject.entry));
-    apply_overrides(subject, &root.settings, &mut resource, sink);
-    secrets::mark_copies(subject, &mut resource.attributes);
-    secrets::mark_reshaped(subject, create, &root.settings, &mut resource);
-    let mut entry = subject.entry.cloned();
-    entry
-        .iter_mut()
-        .for_each(|entry| attribute_paths::resolve(entry, &resource.attributes));
-    let subject = subject.with_entry(entry.as_ref());
-    lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
-    children::leave_alone(subject, crud, &mut resource);
-    imported_settings::keep(subject, crud, &mut resource);
-    update::note_kept_secrets(crud.update, shapes, &mut resource);
-    binder.addressing().complete(&mut resource);
-    import_id::add_path_of_list(subject, &mut resource, sink);
-    bodies.envelopes.send_options(subject, &mut resource);
-    repeated_object::settle(subject, crud, &mut resource);
-    required_inputs::send(subject, crud, &mut resource);
-    stated_keys::settle_envelopes(&mut resource);
-    lint::requests::report(subject, crud, &resource, sink);
-    lint::paths::report_attributes(subject, shapes, &resource, sink);
-    quiet_plans::apply(subject, &root.settings, &mut resource);
-    resource.description = describe(subject, crud, &bodies);
-    resource.deprecated = description::deprecation(create.deprecated);
-    Ok(resource)
+    let delete = context.operation(proposal.delete);
+    element_delete::check(context.api, create, delete, resource)?;
+    Ok(())
 }
 
 /// A resource whose lifecycle is yet to be decided.
@@ -219,25 +155,4 @@ fn apply_overrides(
     if let Some(entry) = subject.entry {
         renaming::follow(resource, entry);
     }
-}
-
-fn describe(subject: Subject<'_>, crud: &Crud<'_>, bodies: &Bodies<'_>) -> String {
-    let (api, mapping) = (subject.context.api, subject.context.mapping);
-    let object = api.schema(&bodies.position);
-    let is_only_a_title = object.description.split(' ').count() < 6;
-    let of_tag = (is_only_a_title && mapping.follows(Rule::PublishableAttributes))
-        .then(|| description::of_tag(api, crud.create, &subject.proposal.name));
-    let with_title = |text: String| match object.description.trim() {
-        "" => text,
-        title => format!("{title}\n\n{text}"),
-    };
-    let texts = [
-        extensions::description(&object),
-        of_tag.flatten().map(with_title).unwrap_or_default(),
-        object.description.clone(),
-        description::subject(&crud.reading.call.summary),
-        description::subject(&crud.create.summary),
-    ];
-    let mut texts = texts.iter().map(|text| description::clean(text));
-    texts.find(|text| !text.is_empty()).unwrap_or_default()
 }

@@ -3,6 +3,7 @@
 
 use crate::infer::{self, Form};
 use crate::lower::context::Subject;
+use crate::lower::decided;
 use crate::lower::field::secrets::{is_secret_of, may_hold_secret};
 use crate::lower::overrides::rules::Settings;
 use crate::lower::overrides::secrets::keep_hidden;
@@ -111,15 +112,7 @@ pub fn mark_copies(subject: Subject<'_>, attributes: &mut AttributeMap) {
         return;
     }
     let is_decided = |address: &str| {
-        let entry = subject.entry.and_then(|one| one.attributes.get(address));
-        let mut rules = mapping
-            .rules
-            .iter()
-            .filter(|rule| rule.settings.sensitive == Some(false));
-        entry.is_some_and(|entry| entry.sensitive.is_some())
-            || rules.any(|rule| {
-                rule.matches_resource(&subject.proposal.name) && rule.matches_attribute(address)
-            })
+        decided::sensitivity(mapping, &subject.proposal.name, subject.entry, address)
     };
     let mut found = Vec::new();
     visit(attributes, &mut Vec::new(), &mut |path, attribute, _| {

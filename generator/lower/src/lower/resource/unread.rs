@@ -1,11 +1,14 @@
 //! Lowers resources that no operation reads, such as role bindings and some Speakeasy entities. Their state has what
 //! the create and the update return.
 
-use super::{association, from_crud};
+use super::association;
+use super::phases::from_crud;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
+use crate::lower::context::trial::{self, Isolation};
+use crate::lower::decided::{self, EntryKey};
 use crate::lower::operation::crud::{Crud, Reading};
 use crate::model::{Fact, Resource};
 use crate::openapi::{Operation, Shape};
@@ -14,15 +17,15 @@ use crate::source::Position;
 /// Whether `create` is that of an entity which cannot be read, not even in a list.
 pub fn applies<'a>(subject: Subject<'a>, create: &'a Operation, variant: Option<&str>) -> bool {
     let is_read_in_list = || {
-        let mut sink = Sink::default();
-        Crud::of(subject, create)
-            .and_then(|crud| from_crud(subject, &crud, variant, &mut sink))
-            .is_ok_and(|_| !sink.has_errors())
+        let trial = trial::run(subject.context, Isolation::Diagnostics, |_, sink| {
+            from_crud(subject, &Crud::of(subject, create)?, variant, sink)
+        });
+        trial.valid().is_some()
     };
     let (api, mapping) = (subject.context.api, subject.context.mapping);
     (subject.proposal.is(Fact::Unread) || extensions::is_speakeasy_entity(api, mapping, create))
         && subject.proposal.read.is_none()
-        && subject.entry.is_none_or(|entry| entry.read.is_none())
+        && !decided::in_entry(subject.entry, &[EntryKey::Read])
         && !is_read_in_list()
 }
 

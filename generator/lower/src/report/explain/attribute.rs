@@ -1,4 +1,7 @@
 //! Builds `gen explain` for one attribute: the rules that shaped it, and the mapping lines that override them.
+//!
+//! The rule names that are written here only describe a result. The rules are the tables in `lower::attribute::presence`,
+//! and `naming::attribute` for the name.
 
 use super::{Decision, Explanation, Location, key_at, origin, resource};
 use crate::mapping::AttributeMapping;

@@ -11,13 +11,11 @@ mod score;
 mod settings;
 
 use crate::check;
-use crate::diagnostic::Sink;
 use crate::fit::body::Body;
 use crate::infer::{self, Form, Proposal, line, wording};
 use crate::lower::attribute::cache::Objects;
-use crate::lower::body::restated;
-use crate::lower::context::{Context, Subject};
-use crate::lower::overrides::rules::Rules;
+use crate::lower::context::Context;
+use crate::lower::context::trial::{self, Isolation};
 use crate::lower::resource;
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
@@ -57,22 +55,30 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
         version: context.mapping.version,
         ..Mapping::default()
     };
-    let context = Context {
+    let isolation = Isolation::Mapping {
         mapping: &mapping,
-        is_pairing: true,
-        without_delete: &Default::default(),
-        skip_reasons: &Default::default(),
-        rules: &Rules::new(api, &mapping),
         objects: &Rc::new(Objects::new(Default::default())),
-        ..context
     };
+    trial::run(context, isolation, |context, _| {
+        let context = Context {
+            is_pairing: true,
+            ..context
+        };
+        search(context, provider, proposals);
+    });
+}
+
+fn search(context: Context<'_>, provider: &str, proposals: &mut Vec<Proposal>) {
+    let api = context.api;
     let (mut added, open) = (Vec::new(), gaps::searchable_operations(api, proposals));
     for family in gen_search::families(api, |index| open[index])
         .into_iter()
         .filter(Family::is_complete)
     {
         let create = Some(family.create.index);
-        let at = proposals.iter().position(|one| one.create == create);
+        let at = proposals
+            .iter()
+            .position(|proposal| proposal.create == create);
         let Some(paired) =
             improved_proposal(context, family, at.map(|at| &proposals[at]), proposals)
         else {
@@ -89,7 +95,7 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
     if context.mapping.follows(Rule::SettingsBySchema) {
         for proposal in proposals.iter_mut() {
             let listed = settings::in_list_of_one(api, proposal);
-            if let Some(listed) = listed.filter(|one| try_lower(context, one).is_some()) {
+            if let Some(listed) = listed.filter(|proposal| try_lower(context, proposal).is_some()) {
                 *proposal = listed;
             }
         }
@@ -97,9 +103,9 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
         let found = Vec::from_iter(
             found
                 .into_iter()
-                .filter(|one| try_lower(context, one).is_some()),
+                .filter(|proposal| try_lower(context, proposal).is_some()),
         );
-        added.extend(found.iter().filter_map(|one| one.create));
+        added.extend(found.iter().filter_map(|proposal| proposal.create));
         proposals.extend(found);
     }
     infer::admit(api, proposals, &added, provider);
@@ -290,16 +296,10 @@ fn is_doubtful_create(api: &Api, found: &SearchResult) -> bool {
 
 /// Lowers `proposal` on trial. `None` if it gives no resource, or one with an error.
 fn try_lower(context: Context<'_>, proposal: &Proposal) -> Option<Resource> {
-    let sink = &mut Sink::default();
     let entry = entry::with_paired(context, proposal, None);
-    (entry.is_some() == proposal.is(Fact::Paired)).then_some(())?;
-    let entry =
-        entry.map(|entry| restated::resource(context.api, context.mapping, proposal, &entry, sink));
-    let subject = Subject {
-        context,
-        proposal,
-        entry: entry.as_ref(),
-    };
-    let resource = resource::lower(subject, None, sink).ok()?;
-    (!sink.has_errors() && check::is_sound(&resource)).then_some(resource)
+    if entry.is_some() != proposal.is(Fact::Paired) {
+        return None;
+    }
+    let trial = resource::try_entry(context, proposal, entry.as_ref());
+    trial.valid().filter(check::is_sound)
 }

@@ -47,6 +47,25 @@ struct Member {
     row: Row,
 }
 
+impl Member {
+    /// Whether its section is at the top level.
+    fn is_direct(&self) -> bool {
+        self.steps.len() == 1
+    }
+
+    /// Whether it has the name and the type of `row`: `settings.theme` for `theme`.
+    fn repeats(&self, api: &Api, row: &Row) -> bool {
+        spelling::is_respelled(row, &self.row) && spelling::fits(api, row, &self.row)
+    }
+
+    /// The same with the section's name first: `billing.email` for `billing_email`.
+    fn repeats_with_prefix(&self, api: &Api, row: &Row) -> bool {
+        let rest = row.name.strip_prefix(&self.section);
+        rest.and_then(|rest| rest.strip_prefix('_')) == Some(&self.row.name)
+            && spelling::fits(api, row, &self.row)
+    }
+}
+
 /// Replaces the HAL property `_embedded` with its members, as top-level fields.
 pub fn lift_embedded(table: &mut Table<'_>) {
     let is_embedded = |row: &Row| {
@@ -67,7 +86,8 @@ pub fn lift_embedded(table: &mut Table<'_>) {
     }
 }
 
-/// Lifts the members of a request's object if responses have most of them at their root.
+/// Lifts the members of a request's object if responses have most of them at their root: `{"spec": {"size": 1}}` is
+/// read back from `{"size": 1}`.
 pub fn unwrap_requests(table: &mut Table<'_>) {
     let api = table.api;
     let is_wrapper =
@@ -80,7 +100,7 @@ pub fn unwrap_requests(table: &mut Table<'_>) {
     for at in wrappers {
         let wrapper = table.rows[at].clone();
         let mut members = wrapper.members(api);
-        members.retain(|one| one.sent.is_some());
+        members.retain(|member| member.sent.is_some());
         let partner = |member: &Row| {
             by_letters.get(&letters(&member.name)).find(|other| {
                 let other = &table.rows[*other];
@@ -91,11 +111,13 @@ pub fn unwrap_requests(table: &mut Table<'_>) {
         };
         let partners: Vec<_> = members.iter().map(partner).collect();
         let paired = partners.iter().flatten().count();
-        if 2 * paired <= members.len() {
+        let has_most_paired = 2 * paired > members.len();
+        if !has_most_paired {
             continue;
         }
         let mut pairs = members.iter().zip(&partners);
-        let collides = pairs.any(|(one, partner)| partner.is_none() && table.is_taken(&one.name));
+        let collides =
+            pairs.any(|(member, partner)| partner.is_none() && table.is_taken(&member.name));
         let is_section = SECTIONS.contains(&wrapper.name.as_str())
             || table.select(|row| row.sent.is_some()).len() == 1;
         let is_reference = references::id_steps(api, &api.schema(&schema_of(&wrapper))).is_some();
@@ -130,7 +152,8 @@ fn require_with(member: &mut Row, wrapper: &Row, is_section: bool) {
     }
 }
 
-/// Reads top-level request fields from the response's sections, and removes them from those sections.
+/// Reads top-level request fields from the response's sections, and removes them from those sections: the request
+/// `{"theme": "dark"}` is read back from `{"settings": {"theme": "dark"}}`.
 pub fn read_from_sections(table: &mut Table<'_>) {
     let (api, unread) = (table.api, table.select(Row::is_request_only));
     if unread.is_empty() {
@@ -140,58 +163,90 @@ pub fn read_from_sections(table: &mut Table<'_>) {
     for at in table.select(|row| table.is_spare(row)) {
         collect(api, (at, &table.rows[at]), &[], &mut members);
     }
-    let has = |member: &Member, at: usize| {
-        let own = &table.rows[at];
-        spelling::is_respelled(own, &member.row) && spelling::fits(api, own, &member.row)
-    };
-    let unread_by_letters =
-        Index::new(unread.iter().map(|&at| (at, letters(&table.rows[at].name))));
-    let repeated = Vec::from_iter(members.iter().filter(|one| {
-        let mut alike = unread_by_letters.get(&letters(&one.row.name));
-        alike.any(|at| has(one, at))
-    }));
-    let repeated_by_section =
-        Index::new(repeated.iter().map(|one| one.section.clone()).enumerate());
-    let repeats_known_section = repeated
-        .iter()
-        .any(|one| one.steps.len() == 1 && is_section_name(&one.section));
-    // One matching name in an arbitrary object may be a coincidence, unless known sections have matches too.
-    let is_section = |member: &Member| {
-        let has_several = repeated_by_section.get(&member.section).nth(1).is_some();
-        let is_in_sections = || {
-            member.steps.len() == 1
-                && !noise::names_other_object(table.site.collections, &member.section)
-                && repeats_known_section
+    let sources = sources(table, &unread, &members);
+    move_out_of_sections(table, &sources);
+    let proven = BTreeSet::from_iter(sources.iter().map(|(_, member)| &member.section));
+    let is_proven = |member: &&Member| member.is_direct() && proven.contains(&member.section);
+    read_references(table, &Vec::from_iter(members.iter().filter(is_proven)));
+    table.remove_merged();
+}
+
+/// The position of each `unread` row that exactly one member returns, with that member.
+fn sources<'a>(
+    table: &Table<'_>,
+    unread: &[usize],
+    members: &'a [Member],
+) -> Vec<(usize, &'a Member)> {
+    let repetitions = Repetitions::of(table, unread, members);
+    let by_letters = index_by_letters(members);
+    let mut sources = Vec::new();
+    for &at in unread {
+        let row = &table.rows[at];
+        let returns_row = |member: &&Member| {
+            member.repeats(table.api, row) && repetitions.is_in_section(table, member)
+                || member.repeats_with_prefix(table.api, row)
         };
-        is_section_name(&member.section) || !member.is_foreign && (has_several || is_in_sections())
-    };
-    let is_prefixed = |member: &Member, at: usize| {
-        let own = &table.rows[at];
-        let rest = own.name.strip_prefix(&member.section);
-        rest.and_then(|rest| rest.strip_prefix('_')) == Some(&member.row.name)
-            && spelling::fits(api, own, &member.row)
-    };
-    let by_letters = index_by_letters(&members);
-    let found = unread.iter().filter_map(|&at| {
-        let alike = by_letters.get(&letters(&table.rows[at].name));
-        let mut all = alike
-            .map(|member| &members[member])
-            .filter(|one| has(one, at) && is_section(one) || is_prefixed(one, at));
-        Some((at, all.next().filter(|_| all.next().is_none())?))
-    });
-    let found: Vec<_> = found.collect();
+        let alike = by_letters.get(&letters(&row.name));
+        let mut candidates = alike.map(|index| &members[index]).filter(returns_row);
+        if let Some(member) = candidates.next()
+            && candidates.next().is_none()
+        {
+            sources.push((at, member));
+        }
+    }
+    sources
+}
+
+/// Where the members are that repeat a request's field.
+struct Repetitions {
+    by_section: Index,
+    /// Whether any is directly in one of the [`SECTIONS`].
+    has_known_section: bool,
+}
+
+impl Repetitions {
+    fn of(table: &Table<'_>, unread: &[usize], members: &[Member]) -> Self {
+        let by_letters = Index::new(unread.iter().map(|&at| (at, letters(&table.rows[at].name))));
+        let repeating = Vec::from_iter(members.iter().filter(|member| {
+            let mut alike = by_letters.get(&letters(&member.row.name));
+            alike.any(|at| member.repeats(table.api, &table.rows[at]))
+        }));
+        let sections = repeating.iter().map(|member| member.section.clone());
+        Self {
+            by_section: Index::new(sections.enumerate()),
+            has_known_section: repeating
+                .iter()
+                .any(|member| member.is_direct() && is_section_name(&member.section)),
+        }
+    }
+
+    /// Whether the object around `member` only groups fields. A single match in an arbitrary object, such as `name` in
+    /// `{"plan": {"name": "…"}}`, may be a coincidence, unless known sections have matches too.
+    fn is_in_section(&self, table: &Table<'_>, member: &Member) -> bool {
+        if is_section_name(&member.section) {
+            return true;
+        }
+        if member.is_foreign {
+            return false;
+        }
+        let has_several = self.by_section.get(&member.section).nth(1).is_some();
+        has_several
+            || member.is_direct()
+                && !noise::names_other_object(table.site.collections, &member.section)
+                && self.has_known_section
+    }
+}
+
+fn move_out_of_sections(table: &mut Table<'_>, sources: &[(usize, &Member)]) {
+    let api = table.api;
     let mut moved = BTreeMap::<usize, Vec<&[String]>>::new();
-    for (at, member) in &found {
+    for (at, member) in sources {
         read_from(api, &mut table.rows[*at], member, &[]);
         moved.entry(member.owner).or_default().push(&member.steps);
     }
     for (owner, paths) in moved {
         remove(api, &mut table.rows[owner], &paths);
     }
-    let proven = BTreeSet::from_iter(found.iter().map(|(_, member)| &member.section));
-    let is_proven = |member: &&Member| member.steps.len() == 1 && proven.contains(&member.section);
-    read_references(table, &Vec::from_iter(members.iter().filter(is_proven)));
-    table.remove_merged();
 }
 
 /// The members by the letters of their name, with and without that of their section before it.
@@ -214,7 +269,7 @@ fn read_references(table: &mut Table<'_>, members: &[&Member]) {
     let by_stem = Index::new(
         members
             .iter()
-            .map(|one| stem_key(&one.row.name))
+            .map(|member| stem_key(&member.row.name))
             .enumerate(),
     );
     for at in table.select(|row| !members.is_empty() && row.is_request_only() && is_safe(row)) {
@@ -227,7 +282,8 @@ fn read_references(table: &mut Table<'_>, members: &[&Member]) {
             continue;
         };
         let related = wanted.related(&by_stem).map(|at| members[at]);
-        let mut all = related.filter_map(|one| Some((one, wanted.in_member(table, &one.row)?)));
+        let mut all =
+            related.filter_map(|member| Some((member, wanted.in_member(table, &member.row)?)));
         if let (Some((member, steps)), None) = (all.next(), all.next()) {
             read_from(api, &mut table.rows[at], member, &steps);
         }

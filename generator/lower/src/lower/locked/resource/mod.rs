@@ -14,6 +14,7 @@ use crate::check;
 use crate::compare::equivalence;
 use crate::diagnostic::Sink;
 use crate::lower::context::Subject;
+use crate::lower::context::trial::Trial;
 use crate::lower::operation::needed_parameters;
 use crate::lower::overrides::{self, renaming};
 use crate::lower::provider::path_defaults;
@@ -23,13 +24,9 @@ use crate::model::{Fact, Operation, Resource};
 use crate::openapi::Api;
 use crate::source::Position;
 
-/// A resource with its diagnostics.
-struct Lowered {
-    resource: Resource,
-    sink: Sink,
-}
+type Lowered = Trial<Resource>;
 
-/// Like [`resource::lower`], with the decisions that the lock keeps. If it keeps any, the resource as inferred is
+/// Lowers a resource, with the decisions that the lock keeps. If it keeps any, the resource as inferred is
 /// stored in `locked.inferred`.
 pub fn lower(
     subject: Subject<'_>,
@@ -38,8 +35,8 @@ pub fn lower(
     sink: &mut Sink,
 ) -> Result<Resource, String> {
     let name = &subject.proposal.name;
-    let mut inferred_sink = Sink::default();
-    let inferred = with_defaults(subject, variant, &mut inferred_sink);
+    let unlocked = try_with_defaults(subject, variant);
+    let inferred = &unlocked.outcome;
     let is_same = |old: &Resource| inferred.as_ref().is_ok_and(|new| is_same(old, new));
     let kept = locked
         .differing(name, |model| &model.resources, is_same)
@@ -57,26 +54,25 @@ pub fn lower(
                 .kept()
             };
             let plain = operations::without_gains(subject.proposal, old);
-            let listed = operations::without_read(subject.proposal).filter(|_| inferred.is_err());
+            let listed = match inferred {
+                Ok(_) => None,
+                Err(_) => operations::without_read(subject.proposal),
+            };
             [subject.proposal]
                 .into_iter()
                 .chain(&plain)
                 .chain(&listed)
                 .find_map(attempt)
         });
-    let (resource, messages) = match kept {
-        Some(Lowered { mut resource, sink }) => {
-            needed_parameters::complete(subject.context, &mut resource);
-            let all = &mut locked.inferred.borrow_mut().resources;
-            all.extend(inferred.ok().map(|one| (name.clone(), one)));
-            (Ok(resource), sink)
-        }
-        None => (inferred, inferred_sink),
+    let Some(mut kept) = kept else {
+        return unlocked.adopt(sink);
     };
-    for message in messages.diagnostics() {
-        sink.push(message.clone());
+    needed_parameters::complete(subject.context, &mut kept.outcome);
+    if let Ok(inferred) = unlocked.outcome {
+        let all = &mut locked.inferred.borrow_mut().resources;
+        all.insert(name.clone(), inferred);
     }
-    resource
+    Ok(kept.adopt(sink))
 }
 
 fn respelled(api: &Api, locked: &Locked<'_>, mut old: Resource) -> Resource {
@@ -93,15 +89,16 @@ fn respelled(api: &Api, locked: &Locked<'_>, mut old: Resource) -> Resource {
     old
 }
 
-fn with_defaults(
+fn try_with_defaults(
     subject: Subject<'_>,
     variant: Option<&str>,
-    sink: &mut Sink,
-) -> Result<Resource, String> {
-    let mut resource = resource::lower(subject, variant, sink)?;
-    path_defaults::resource(&subject.context.mapping.provider, &mut resource);
-    needed_parameters::complete(subject.context, &mut resource);
-    Ok(resource)
+) -> Trial<Result<Resource, String>> {
+    let mut trial = resource::try_lower(subject, variant);
+    if let Ok(resource) = &mut trial.outcome {
+        path_defaults::resource(&subject.context.mapping.provider, resource);
+        needed_parameters::complete(subject.context, resource);
+    }
+    trial
 }
 
 /// Ignores the list operation and the state history, which are added later.
@@ -136,14 +133,14 @@ impl<'a> Attempt<'a> {
         let mut followed = Followed::default();
         loop {
             let (mut merged, [plain, enveloped]) = self.merged(&followed)?;
-            let misfits = fit.resource(&merged.resource, [&plain, &enveloped]);
+            let misfits = fit.resource(&merged.outcome, [&plain, &enveloped]);
 
             let (attributes, update) = (
-                &mut merged.resource.attributes,
-                merged.resource.operations.update.as_mut(),
+                &mut merged.outcome.attributes,
+                merged.outcome.operations.update.as_mut(),
             );
             match followed.settle(&misfits, attributes, update, &enveloped.attributes) {
-                Verdict::Fits => return check::is_sound(&merged.resource).then_some(merged),
+                Verdict::Fits => return check::is_sound(&merged.outcome).then_some(merged),
                 Verdict::MergeAgain => {}
                 Verdict::Unfit => return None,
             }
@@ -161,28 +158,38 @@ impl<'a> Attempt<'a> {
         let mut entry = (self.subject.entry.cloned())
             .unwrap_or_else(|| ResourceMapping::at(&Position::default()));
         let mut lowered = self.lowered(self.subject.entry)?;
-        let plain = lowered.resource.clone();
-        if self.add_envelopes(&lowered.resource, &changed, &mut entry) {
+        let plain = lowered.outcome.clone();
+        if self.add_envelopes(&lowered.outcome, &changed, &mut entry) {
             lowered = self.lowered(Some(&entry))?;
-            lowered.resource.doubts.clone_from(&plain.doubts);
+            lowered.outcome.doubts.clone_from(&plain.doubts);
         }
         let mut deferred = ResourceMapping::at(&entry.position);
         if lowered.sink.has_errors() {
             deferred.attributes = self.defer(&mut entry)?;
             lowered = self.lowered(Some(&entry))?;
         }
-        let Lowered { resource, mut sink } = lowered;
+        let Trial {
+            outcome: resource,
+            mut sink,
+        } = lowered;
         let inferred = [plain, resource.clone()];
         let mut resource = merge::merged(self, resource, &changed, followed, &deferred)?;
         let name = &self.subject.proposal.name;
         apply_deferred(&deferred, name, &mut resource, &mut sink);
-        Some((Lowered { resource, sink }, inferred))
+        let merged = Trial {
+            outcome: resource,
+            sink,
+        };
+        Some((merged, inferred))
     }
 
     fn lowered(self, entry: Option<&ResourceMapping>) -> Option<Lowered> {
-        let (subject, mut sink) = (self.subject.with_entry(entry), Sink::default());
-        let resource = with_defaults(subject, self.variant, &mut sink).ok()?;
-        Some(Lowered { resource, sink })
+        let subject = self.subject.with_entry(entry);
+        let Trial { outcome, sink } = try_with_defaults(subject, self.variant);
+        Some(Trial {
+            outcome: outcome.ok()?,
+            sink,
+        })
     }
 
     /// The locked form of `call`, which is one of the [`steps`].
@@ -241,7 +248,7 @@ impl<'a> Attempt<'a> {
             attributes: Default::default(),
             ..type_entry.clone()
         };
-        let inferred = self.lowered(Some(&plain))?.resource.attributes;
+        let inferred = self.lowered(Some(&plain))?.outcome.attributes;
         let all = type_entry.attributes.iter().filter_map(|(address, entry)| {
             let renamed = renaming::followed(address, type_entry);
             let locked = [&renamed, address]

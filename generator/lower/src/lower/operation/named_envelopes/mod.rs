@@ -10,10 +10,11 @@ use super::crud::Crud;
 use crate::infer::evidence::fields::{self, Names, own_key};
 use crate::infer::{self, json_pointer};
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, OperationKey, PropertyPaths};
 use crate::lower::field::secrets;
 use crate::mapping::version::Rule;
-use crate::mapping::{Id, OperationMapping, ResourceMapping};
-use crate::model::{self, Body, Fact};
+use crate::mapping::{OperationMapping, ResourceMapping};
+use crate::model::{self, Fact};
 use crate::naming::{self, fold};
 use crate::openapi::{Api, Operation, Property, Shape};
 use crate::source::Position;
@@ -43,12 +44,12 @@ pub fn enter(subject: Subject<'_>, crud: &Crud<'_>, bodies: &mut Bodies<'_>) {
     let read = search.in_read(bodies, create.as_ref());
     let object = read
         .as_ref()
-        .map_or(&bodies.position, |one| &one.property.schema);
+        .map_or(&bodies.position, |envelope| &envelope.property.schema);
     let returned = Names::of(api, object);
     let fits = |envelope: &Option<Envelope>, entry| {
         envelope
             .as_ref()
-            .is_none_or(|one| search.can_send(one, &returned, entry))
+            .is_none_or(|envelope| search.can_send(envelope, &returned, entry))
     };
     if !fits(&create, subject.step(|entry| &entry.create))
         || !fits(&update, subject.step(|entry| &entry.update))
@@ -98,7 +99,7 @@ impl Envelope {
     }
 
     fn reason(&self, body: &str, fate: &str, undo: &Suggestion) -> model::Reason {
-        let names = Vec::from_iter(self.siblings.iter().map(|one| one.name.as_str()));
+        let names = Vec::from_iter(self.siblings.iter().map(|sibling| sibling.name.as_str()));
         let beside = match names.is_empty() {
             true => String::new(),
             false => format!(" ({fate} beside it: `{}`)", names.join("`, `")),
@@ -120,27 +121,27 @@ impl Search<'_> {
     /// The only object in `body` that is named like the resource, unless the mapping has it as an attribute.
     fn in_body(&self, body: &Position) -> Option<Envelope> {
         let outer = self.api.schema(body);
-        let holds_object = |one: &Property| {
-            let is_generic_union = is_generic(&one.name)
-                && matches!(self.api.schema(&one.schema).shape, Shape::Union(_));
-            (self.is_named(&one.name) || is_generic_union)
-                && !Names::of(self.api, &one.schema).is_empty()
+        let holds_object = |property: &Property| {
+            let is_generic_union = is_generic(&property.name)
+                && matches!(self.api.schema(&property.schema).shape, Shape::Union(_));
+            (self.is_named(&property.name) || is_generic_union)
+                && !Names::of(self.api, &property.schema).is_empty()
         };
         let (named, siblings): (Vec<_>, Vec<_>) =
             outer.properties().iter().cloned().partition(holds_object);
         let [property] = <[Property; 1]>::try_from(named).ok()?;
-        if outer.choice().is_some()
-            || self
-                .subject
-                .entry
-                .is_some_and(|entry| mentions(entry, &property.name))
-        {
+        if outer.choice().is_some() || self.is_mapped(&property) {
             return None;
         }
         Some(Envelope { property, siblings })
     }
 
-    /// Whether `property` is the resource's noun or the end of it, or has more words from its path.
+    fn is_mapped(&self, property: &Property) -> bool {
+        decided::names_property(self.subject.entry, &property.name, PropertyPaths::FromAndTo)
+    }
+
+    /// Whether `property` is the resource's noun or the end of it, or has more words from its path. For the noun
+    /// `static_route` at `/network/static_routes`, these are `staticRoute`, `route` and `network_static_route`.
     fn is_named(&self, property: &str) -> bool {
         let noun = &self.subject.proposal.noun;
         let name = naming::attribute(property).unwrap_or_default();
@@ -162,46 +163,50 @@ impl Search<'_> {
             return None;
         }
         let mut envelope = self.in_body(request.schema.as_ref()?)?;
-        envelope.siblings.retain(|one| self.is_settable(one));
+        envelope
+            .siblings
+            .retain(|sibling| self.is_settable(sibling));
         Some(envelope)
     }
 
-    /// An envelope beside which the response has neither an id, a secret nor a field of the requests.
+    /// An envelope beside which the response has neither an id, a secret nor a field of the requests:
+    /// `{"route": {…}, "request_id": "…"}`, but not `{"route": {…}, "id": 7}`.
     fn in_read(&self, bodies: &Bodies<'_>, create: Option<&Envelope>) -> Option<Envelope> {
-        let is_mapped = self
-            .subject
-            .step(|entry| &entry.read)
-            .is_some_and(|read| read.unwrap.is_some());
+        let entry = self.subject.step(|entry| &entry.read);
+        let is_mapped = decided::in_operation(entry, &[OperationKey::Unwrap]);
         if is_mapped || self.crud.reading.listed.is_some() || !bodies.read_pointer.is_empty() {
             return None;
         }
         let envelope = self.in_body(&bodies.position)?;
         let names = |schema: Option<&Position>| {
             schema
-                .map(|one| Names::of(self.api, one))
+                .map(|schema| Names::of(self.api, schema))
                 .unwrap_or_default()
         };
         let created = names(bodies.create.schema.as_ref());
         let updated = names(bodies.update.schema.as_ref());
-        let is_own = |one: &Property| {
-            created.get(&one.name).or(updated.get(&one.name)).is_some()
-                || self.is_id_or_secret(one)
-                || self
-                    .subject
-                    .entry
-                    .is_some_and(|entry| mentions(entry, &one.name))
+        let is_own = |sibling: &Property| {
+            created
+                .get(&sibling.name)
+                .or(updated.get(&sibling.name))
+                .is_some()
+                || self.is_id_or_secret(sibling)
+                || self.is_mapped(sibling)
         };
         let is_field = create.is_none() && created.get(&envelope.property.name).is_some();
         if is_field || envelope.siblings.iter().any(is_own) {
             return None;
         }
-        let sent = create.map_or(created, |one| Names::of(self.api, &one.property.schema));
+        let sent = create.map_or(created, |envelope| {
+            Names::of(self.api, &envelope.property.schema)
+        });
         let shared = sent.shared(&Names::of(self.api, &envelope.property.schema));
         let is_alone = envelope
             .siblings
             .iter()
-            .all(|one| is_metadata(&one.name) || is_report(&one.name));
-        (is_alone || 2 * shared > sent.len()).then_some(envelope)
+            .all(|sibling| is_metadata(&sibling.name) || is_report(&sibling.name));
+        let has_most_sent_fields = 2 * shared > sent.len();
+        (is_alone || has_most_sent_fields).then_some(envelope)
     }
 
     fn is_id_or_secret(&self, property: &Property) -> bool {
@@ -218,24 +223,25 @@ impl Search<'_> {
         entry: Option<&OperationMapping>,
     ) -> bool {
         let fields = Names::of(self.api, &envelope.property.schema);
-        let is_mapped = entry.is_some_and(|entry| {
-            entry.wrap.is_some()
-                || matches!(entry.body, Some(Body::Fixed(_) | Body::Only(_)))
-                || entry.body.is_some() && !envelope.siblings.is_empty()
-        });
+        let options = &envelope.siblings;
+        let is_mapped =
+            decided::in_operation(entry, &[OperationKey::Wrap, OperationKey::BodyContent])
+                || !options.is_empty() && decided::in_operation(entry, &[OperationKey::Body]);
+        // A response that also has this property describes a field, unless the object has a field of its own name.
         let name = &envelope.property.name;
+        let is_field =
+            returned.get(name).is_some() && (fields.get(name).is_none() || !options.is_empty());
+        let is_half_returned = 2 * fields.shared(returned) >= fields.len();
+        let has_few_options = options.len() <= fields.len();
         !is_mapped
-            && (returned.get(name).is_none()
-                || fields.get(name).is_some() && envelope.siblings.is_empty())
-            && 2 * fields.shared(returned) >= fields.len()
-            && envelope.siblings.len() <= fields.len()
-            && envelope
-                .siblings
-                .iter()
-                .all(|one| self.is_option(one, &fields))
+            && !is_field
+            && is_half_returned
+            && has_few_options
+            && options.iter().all(|option| self.is_option(option, &fields))
     }
 
-    /// A reference is none, because it gets conversions that a template does not apply.
+    /// Whether a template can send `sibling`, such as `"notify": true`. A reference such as `"owner": {"id": 1}` needs
+    /// conversions that a template does not apply.
     fn is_option(&self, sibling: &Property, fields: &Names) -> bool {
         let schema = self.api.schema(&sibling.schema);
         let has_objects = schema
@@ -259,16 +265,16 @@ impl Search<'_> {
             body: None,
             ..
         }) = self.subject.step(step)
-            && stated.is_none_or(|entry| entry.wrap.is_none())
+            && !decided::in_operation(stated, &[OperationKey::Wrap])
             && let Some(mut envelope) =
                 write.and_then(|write| self.in_body(fields::request(write)?))
             && wrap.trim_start_matches('/') == envelope.property.name
         {
             let fields = Names::of(self.api, &envelope.property.schema);
-            envelope.siblings.retain(|one| {
-                self.is_settable(one)
-                    && self.is_option(one, &fields)
-                    && !fold(&one.name).ends_with("id")
+            envelope.siblings.retain(|sibling| {
+                self.is_settable(sibling)
+                    && self.is_option(sibling, &fields)
+                    && !fold(&sibling.name).ends_with("id")
             });
             return envelope.siblings;
         }
@@ -279,6 +285,8 @@ impl Search<'_> {
         !infer::is_mask(&sibling.name) && !self.api.schema(&sibling.schema).read_only
     }
 
+    /// The envelope in the response of a create or update: the read's, or one that has far more of the object's fields
+    /// than the response's root.
     fn in_write_response(
         &self,
         write: &Operation,
@@ -295,32 +303,13 @@ impl Search<'_> {
         let returned = Names::of(self.api, &bodies.position);
         let shared = |schema| Names::of(self.api, schema).shared(&returned);
         let is_as_read = bodies.read_pointer == json_pointer::of(&[&envelope.property.name]);
-        let has_object = returned.get(&envelope.property.name).is_none()
-            && shared(&envelope.property.schema) > 2 * shared(response);
-        let has_more = envelope
+        let has_far_more_fields = shared(&envelope.property.schema) > 2 * shared(response);
+        let has_object = returned.get(&envelope.property.name).is_none() && has_far_more_fields;
+        let has_id_or_secret = envelope
             .siblings
             .iter()
-            .any(|one| self.is_id_or_secret(one));
-        (is_as_read || has_object && !has_more).then(|| (response.clone(), envelope.property))
+            .any(|sibling| self.is_id_or_secret(sibling));
+        (is_as_read || has_object && !has_id_or_secret)
+            .then(|| (response.clone(), envelope.property))
     }
-}
-
-/// Whether an attribute or a property path in the entry starts with `property`.
-fn mentions(entry: &ResourceMapping, property: &str) -> bool {
-    let ids = match entry.identity.id.as_ref().map(|id| &id.value) {
-        Some(Id::Attributes(names)) => &names[..],
-        _ => &[],
-    };
-    let places = entry
-        .attributes
-        .values()
-        .flat_map(|one| one.from.iter().chain(&one.to));
-    let mut paths = entry.attributes.keys().chain(places).chain(ids);
-    paths.any(|path| {
-        path.trim_start_matches('/')
-            .split(['.', '/'])
-            .next()
-            .map(fold)
-            == Some(fold(property))
-    })
 }

@@ -45,7 +45,7 @@ fn in_resource(subject: Subject<'_>, parent: &Parent<'_>, steps: &[String]) -> O
             return None;
         }
         let owner = subject.with_proposal(proposal).with_entry(entry);
-        let lowered = resource::lower(owner, None, &mut Sink::default()).ok()?;
+        let lowered = resource::try_lower(owner, None).outcome.ok()?;
         holder(&lowered.attributes, steps).cloned()
     })
 }

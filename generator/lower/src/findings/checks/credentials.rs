@@ -1,0 +1,77 @@
+//! Do requests have the user's credential, and does it come from the provider?
+
+use crate::audit::subject::Subject;
+use crate::audit::{Finding, Kind};
+use crate::fit::Role;
+use crate::lexicon::{has_phrase, last_word};
+use crate::openapi::{Location, SecurityScheme};
+use tfsdk_conventions::is_listed;
+
+pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
+    Vec::from_iter(in_header(subject).or_else(|| anonymous(subject)))
+}
+
+/// The read declares a credential as a header, which the provider block does not have.
+fn in_header(subject: &Subject<'_>) -> Option<Finding> {
+    let read = subject.step(Role::Read)?;
+    let provider = subject.audit.provider;
+    let is_provided = |header: &str| {
+        let mut schemes = subject.api.security_schemes.values();
+        schemes.any(|one| matches!(one, SecurityScheme::ApiKey { name, .. } if name.eq_ignore_ascii_case(header)))
+            || provider.headers.keys().any(|name| name.eq_ignore_ascii_case(header))
+    };
+    let mut headers = read
+        .documented
+        .parameters_in(Location::Header)
+        .filter(|one| {
+            is_listed(
+                &last_word(&one.name),
+                "apikey auth authentication key secret token",
+            ) && !has_phrase(&one.name, &["idempot", "partition"])
+                && !is_provided(&one.name)
+        });
+    headers.find_map(|header| {
+        let name = &header.name;
+        let is_anonymous = read.call.anonymous || provider.authentication.is_empty();
+        let fault = match read.call.headers.get(name).map(|value| value.attribute()) {
+            Some(Some(address)) => {
+                format!("is the argument `{address}`, so states and import IDs hold it")
+            }
+            Some(None) => "is a constant, so users cannot give their own".to_owned(),
+            None if is_anonymous && has_phrase(&header.description, &["auth"]) => {
+                "is never sent".to_owned()
+            }
+            None => return None,
+        };
+        let message = format!("the credential `{name}` {fault}; it belongs under `provider.auth`");
+        Some(Finding::new(
+            Kind::CredentialUnset,
+            name,
+            &header.position,
+            message,
+        ))
+    })
+}
+
+/// Hardly any API that has credentials lets anybody create and delete.
+fn anonymous(subject: &Subject<'_>) -> Option<Finding> {
+    let create = subject.create;
+    let delete = subject.step(Role::Delete)?;
+    if !create.call.anonymous
+        || !delete.call.anonymous
+        || subject.audit.provider.authentication.is_empty()
+    {
+        return None;
+    }
+    let message = format!(
+        "`{}` and `{}` are sent without the provider's credential, because their `security` is empty",
+        create.documented.call(),
+        delete.documented.call()
+    );
+    Some(Finding::new(
+        Kind::CredentialUnset,
+        "",
+        &create.documented.position,
+        message,
+    ))
+}

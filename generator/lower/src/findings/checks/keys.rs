@@ -1,0 +1,212 @@
+//! Does each request address the object by its own key?
+
+use super::words;
+use crate::audit::certain::key_sources::id_in_response;
+use crate::audit::subject::{Step, Subject};
+use crate::audit::{Finding, Kind, Repair};
+use crate::fit::Role;
+use crate::fit::body::Body;
+use crate::lexicon::{first_sentence, has_phrase, last_word, split, writes};
+use crate::model::{self, Fact, LifeStep, Presence, Sign};
+use crate::naming::{fold, singular};
+use crate::openapi::{Location, Shape};
+use tfsdk_conventions::is_listed;
+
+pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
+    let later = subject.steps.iter().filter(|one| one.role != Role::Create);
+    let mut found = Vec::from_iter(later.clone().filter_map(|step| reused_key(*step)));
+    found.extend(later.filter_map(|step| unlike_parameter(subject, *step)));
+    found.extend(foreign_key(subject));
+    found.extend(key_of_task(subject));
+    found.extend(guessed(subject));
+    found
+}
+
+/// One attribute fills the parameters of both an object and its parent.
+fn reused_key(step: Step<'_>) -> Option<Finding> {
+    let all = &step.call.path_parameters;
+    // The `{id}` of a list's parent is not the `id` of its element.
+    let in_elements = step
+        .call
+        .among
+        .iter()
+        .filter(|(property, _)| *property == "id");
+    let (first, second, address) = all.iter().find_map(|(first, address)| {
+        let others = all.iter().filter(|(other, _)| *other != first);
+        let (second, _) = others
+            .chain(in_elements.clone())
+            .find(|(_, own)| *own == address)?;
+        Some((first, second, address))
+    })?;
+    let message = format!(
+        "`{address}` stands for two objects in `{}`: the `{{{first}}}` of one, and the `{second}` of another",
+        step.documented.call()
+    );
+    Some(Finding::new(
+        Kind::KeyMissing,
+        address,
+        &step.documented.position,
+        message,
+    ))
+}
+
+/// The object's own key is filled with the id of an object that it refers to.
+fn foreign_key(subject: &Subject<'_>) -> Option<Finding> {
+    let read = subject
+        .step(Role::Read)
+        .filter(|one| one.call.among.is_empty())?;
+    let create = subject.create.call;
+    let (collection, last) = read.call.path.trim_end_matches('/').rsplit_once('/')?;
+    let parameter = last.strip_prefix('{')?.split_once('}')?.0;
+    let key = subject.member(read.call.path_parameters.get(parameter)?)?;
+    let noun = |path: &str| {
+        singular(&fold(
+            path.trim_end_matches('/')
+                .rsplit('/')
+                .next()
+                .unwrap_or_default(),
+        ))
+    };
+    let is_collection =
+        create.method == model::Method::Post && noun(&create.path) == noun(collection);
+    if !is_collection {
+        return None;
+    }
+    let address = &key.address;
+    let own = words::owner_of_id(parameter)?;
+    let other = words::owner_of_id(key.name)?;
+    let is_configured = key.is_sent_argument() && key.attribute.presence == Presence::Required;
+    if !is_configured || !noun(collection).ends_with(&own) || noun(collection).ends_with(&other) {
+        return None;
+    }
+    let message = format!(
+        "`{address}` identifies another object, but also fills `{{{parameter}}}` of `{}`, which may then find a wrong one",
+        read.documented.call()
+    );
+    let position = &read.documented.position;
+    Some(Finding::new(Kind::KeyMissing, address, position, message))
+}
+
+/// A name fills a parameter that takes an id, or the reverse.
+fn unlike_parameter(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
+    const NAMES: &str = "alias code email login name slug username";
+    let key = subject.id()?;
+    let address = &key.address;
+    let (parameter, _) = step
+        .call
+        .path_parameters
+        .iter()
+        .find(|(_, own)| *own == address)?;
+    let declared = step.documented.parameter_in(Location::Path, parameter)?;
+    if key.attribute.is_mapped() || subject.create.call.inputs().any(|one| one == address) {
+        return None;
+    }
+    let words = split(&format!(
+        "{parameter} {}",
+        first_sentence(&declared.description)
+    ));
+    let takes_name = words.iter().any(|word| is_listed(word, NAMES));
+    let takes_id = words
+        .iter()
+        .any(|word| writes::is_opaque_id(word) || word == "identifier");
+    let schemas = Body::parameter(subject.api, step.documented, parameter).schemas;
+    let is_typed = schemas
+        .iter()
+        .any(|one| matches!(one.shape, Shape::Integer | Shape::Number) || one.format == "uuid");
+    let is_text = key.is_sent_argument()
+        && key.attribute.kind == model::Kind::String
+        && !writes::is_opaque_id(key.name);
+    let is_other = fold(parameter) != fold(key.name) && key.name == "name";
+    let top = subject
+        .members
+        .iter()
+        .filter(|one| one.outer.is_empty() && one.address != *address);
+    let (wanted, better) = if is_text && takes_id && !takes_name && (is_typed || is_other) {
+        let mut ids = top.filter(|one| one.attribute.presence == Presence::Computed);
+        (
+            "an id",
+            ids.find(|one| is_listed(one.name, "entity_id gid guid id sid uid uuid")),
+        )
+    } else if writes::is_opaque_id(key.name)
+        && is_listed(&last_word(parameter), NAMES)
+        && !takes_id
+        && !is_typed
+    {
+        let mut names = top;
+        (
+            "a name",
+            names.find(|one| last_word(one.name) == last_word(parameter)),
+        )
+    } else {
+        return None;
+    };
+    let message = format!(
+        "`{address}` fills `{{{parameter}}}` of `{}`, which takes {wanted}",
+        step.documented.call()
+    );
+    let finding = Finding::new(Kind::KeyMissing, address, &declared.position, message);
+    Some(finding.repaired_by(better.map(|one| Repair::entry("id", one.name))))
+}
+
+/// The create returns a task, whose id is taken for that of the object.
+fn key_of_task(subject: &Subject<'_>) -> Option<Finding> {
+    const TASKS: &[&str] = &["async", "job", "operation", "task"];
+    let resource = subject.resource;
+    let key = subject.id()?;
+    let is_task = |body: &Body| {
+        let mut names = body.schemas.iter().filter_map(|one| one.name());
+        names.any(|name| has_phrase(&name, TASKS))
+    };
+    let polls_task = resource.waiting.waits.iter().any(|wait| {
+        wait.after.contains(&LifeStep::Create) && !matches!(wait.sign, Sign::Attribute(_))
+    });
+    if polls_task
+        || resource.find.is_some()
+        || subject.create.call.told.is_some()
+        || key.attribute.presence != Presence::Computed
+        || !is_task(&subject.created)
+        || is_task(&subject.read)
+        || has_phrase(subject.type_name, TASKS)
+        || !key.in_response(subject.api, &subject.created).exists()
+    {
+        return None;
+    }
+    let create = subject.create.documented;
+    let message = format!(
+        "`{}` returns a task, whose `{}` is taken for that of the new object",
+        create.call(),
+        key.address
+    );
+    Some(Finding::new(
+        Kind::KeyMissing,
+        &key.address,
+        &create.position,
+        message,
+    ))
+}
+
+/// The id is an attribute that no response has, although the create returns it under another name.
+fn guessed(subject: &Subject<'_>) -> Option<Finding> {
+    let key = subject.id()?;
+    let create = subject.create;
+    if key.attribute.presence != Presence::Computed
+        || !key.attribute.is(Fact::PathParameter)
+        || key.in_response(subject.api, &subject.created).exists()
+        || create.call.told.is_some()
+    {
+        return None;
+    }
+    let place = id_in_response(subject, key)?;
+    let message = format!(
+        "no response has `{}`, so the provider has to guess it; `{}` seems to return the id at `{place}`",
+        key.address,
+        create.documented.call()
+    );
+    let finding = Finding::new(
+        Kind::KeyMissing,
+        &key.address,
+        &create.documented.position,
+        message,
+    );
+    Some(finding.repaired_by([Repair::entry("id", place)]))
+}

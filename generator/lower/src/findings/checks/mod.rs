@@ -1,0 +1,65 @@
+//! The checks of the audit that only report on a finished model. No schema depends on them, so they may change freely.
+//! Like `crate::audit`, they read only the model and the document, and use no rule of inference or lowering.
+//!
+//! Each file asks one question about a [`Subject`], and describes each fault as a [`Finding`] with the repairs that
+//! might end it. `words` and `element_requests` serve the others.
+
+mod arguments;
+mod constraints;
+mod credentials;
+mod element_requests;
+mod envelopes;
+mod examples;
+mod inputs;
+mod keys;
+mod reads;
+mod replacements;
+mod scopes;
+mod secrets;
+mod shared_lists;
+mod states;
+mod updates;
+mod words;
+
+use crate::audit::subject::Subject;
+use crate::audit::{Audit, CERTAIN, Check, Finding, Kind};
+use crate::model::Resource;
+
+const ADVISORY: &[Check] = &[
+    keys::check,
+    shared_lists::check,
+    reads::check,
+    constraints::check,
+    replacements::check,
+    inputs::check,
+    arguments::check,
+    envelopes::check,
+    scopes::check,
+    states::check,
+    updates::check,
+    secrets::check,
+    credentials::check,
+    examples::check,
+];
+
+/// Deeper attributes are mostly copies of other objects.
+const DEEPEST: usize = 5;
+
+/// The findings of a resource, including the certain ones, the worst first.
+pub fn findings(audit: &Audit<'_>, type_name: &str, resource: &Resource) -> Vec<Finding> {
+    let Some(subject) = Subject::new(audit, type_name, resource, DEEPEST) else {
+        return Vec::new();
+    };
+    let checks = CERTAIN.iter().chain(ADVISORY);
+    let mut found = Vec::from_iter(checks.flat_map(|check| check(&subject)));
+    found.sort_by_cached_key(|finding| (finding.kind, finding.subject.clone()));
+    found.dedup_by(|finding, other| finding.id() == other.id());
+    // The envelope is the cause.
+    if found
+        .iter()
+        .any(|finding| finding.kind == Kind::BodyEnvelope)
+    {
+        found.retain(|finding| finding.kind != Kind::ReadUnrelated);
+    }
+    found
+}

@@ -1,0 +1,218 @@
+//! Answers whether the mapping has decided something, in which case a rule of inference stands back.
+//!
+//! | Asked of | When | Functions |
+//! | --- | --- | --- |
+//! | A type's entry | In any phase | [`in_entry`], [`has_attribute_entry`], [`refers_to`], [`names_property`], [`sensitivity`] |
+//! | An operation's entry | In any phase | [`in_operation`], [`key_locations`], [`query_parameter`] |
+//! | An attribute's reasons, which also show the mapping's `rules` | After the overrides | [`on_attribute`] |
+//!
+//! Similar questions differ in their arguments, and released mapping versions depend on each difference. The caller also
+//! chooses the entry: `Subject::entry` includes the keys that the search has found, and `Subject::user_entry` does not.
+//!
+//! Code that applies or validates a key reads the entry itself, and `locked` compares the reasons of two models.
+
+use crate::mapping::{Id, Mapping, OperationMapping, ResourceMapping, Step};
+use crate::model::{Attribute, Body};
+use crate::naming::fold;
+use tfsdk_conventions::{is_listed, placeholder};
+
+/// A key of a type's entry.
+#[derive(Clone, Copy)]
+pub enum EntryKey {
+    Create,
+    Find,
+    Id,
+    OnConflict,
+    OnDestroy,
+    Parameters,
+    Read,
+    Relations,
+    /// `skip: [delete]`
+    SkippedDelete,
+    /// `skip: [update]`
+    SkippedUpdate,
+    /// `to`, for any attribute.
+    To,
+    Update,
+    Variants,
+    Wait,
+}
+
+/// Whether the entry sets any of `keys`.
+pub fn in_entry(entry: Option<&ResourceMapping>, keys: &[EntryKey]) -> bool {
+    let Some(entry) = entry else {
+        return false;
+    };
+    keys.iter().any(|key| match key {
+        EntryKey::Create => entry.create.is_some(),
+        EntryKey::Find => entry.identity.find.is_some(),
+        EntryKey::Id => entry.identity.id.is_some(),
+        EntryKey::OnConflict => entry.identity.on_conflict.is_some(),
+        EntryKey::OnDestroy => entry.on_destroy.is_some(),
+        EntryKey::Parameters => !entry.parameters.is_empty(),
+        EntryKey::Read => entry.read.is_some(),
+        EntryKey::Relations => !entry.relations.is_empty(),
+        EntryKey::SkippedDelete => entry.skip.contains(&Step::Delete),
+        EntryKey::SkippedUpdate => entry.skip.contains(&Step::Update),
+        EntryKey::To => entry.attributes.values().any(|own| own.to.is_some()),
+        EntryKey::Update => entry.update.is_some(),
+        EntryKey::Variants => entry.variants.is_some(),
+        EntryKey::Wait => entry.waiting.waits.is_some(),
+    })
+}
+
+/// Whether `address` is listed under the entry's `attributes`, even without a key.
+pub fn has_attribute_entry(entry: Option<&ResourceMapping>, address: &str) -> bool {
+    entry.is_some_and(|entry| entry.attributes.contains_key(address))
+}
+
+/// Whether the entry sets a key of the attribute `name`, or uses it in the identity, an import ID or a request.
+pub fn refers_to(entry: Option<&ResourceMapping>, name: &str) -> bool {
+    let Some(entry) = entry else {
+        return false;
+    };
+    let own = entry.attributes.get(name);
+    let placeholder = format!("{{{name}}}");
+    let mut formats = entry.state.import.iter();
+    let mut calls = entry.calls();
+    own.is_some_and(|own| !own.written.is_empty())
+        || entry.state.identity.iter().any(|key| key == name)
+        || formats.any(|format| format.contains(&placeholder))
+        || calls.any(|call| call.placeholders().any(|used| used == name))
+}
+
+/// Which property paths of attributes count.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum PropertyPaths {
+    From,
+    FromAndTo,
+}
+
+/// Whether an attribute's address, one of its `paths` or the `id` starts with `property`, in any spelling. Such a
+/// property is no envelope.
+pub fn names_property(
+    entry: Option<&ResourceMapping>,
+    property: &str,
+    paths: PropertyPaths,
+) -> bool {
+    let Some(entry) = entry else {
+        return false;
+    };
+    let mut named = Vec::from_iter(entry.attributes.keys());
+    for attribute in entry.attributes.values() {
+        named.extend(&attribute.from);
+        if paths == PropertyPaths::FromAndTo {
+            named.extend(&attribute.to);
+        }
+    }
+    if let Some(Id::Attributes(names)) = entry.identity.id.as_ref().map(|id| &id.value) {
+        named.extend(names);
+    }
+    named.iter().any(|path| {
+        let first = path.trim_start_matches('/').split(['.', '/']).next();
+        first.map(fold) == Some(fold(property))
+    })
+}
+
+/// Whether the entry sets `sensitive` at `address`, or a rule sets it to false. Unlike [`Aspect::Sensitivity`], this also
+/// works for attributes to which the overrides were not applied.
+pub fn sensitivity(
+    mapping: &Mapping,
+    resource: &str,
+    entry: Option<&ResourceMapping>,
+    address: &str,
+) -> bool {
+    let own = entry.and_then(|entry| entry.attributes.get(address));
+    own.is_some_and(|own| own.sensitive.is_some())
+        || mapping.rules.iter().any(|rule| {
+            rule.settings.sensitive == Some(false)
+                && rule.matches_resource(resource)
+                && rule.matches_attribute(address)
+        })
+}
+
+/// A key of an operation's entry.
+#[derive(Clone, Copy)]
+pub enum OperationKey {
+    Body,
+    /// A `body` that is a template or a list of attributes.
+    BodyContent,
+    Call,
+    List,
+    Query,
+    Unwrap,
+    Wrap,
+}
+
+/// Whether the operation's entry sets any of `keys`.
+pub fn in_operation(entry: Option<&OperationMapping>, keys: &[OperationKey]) -> bool {
+    let Some(entry) = entry else {
+        return false;
+    };
+    keys.iter().any(|key| match key {
+        OperationKey::Body => entry.body.is_some(),
+        OperationKey::BodyContent => matches!(entry.body, Some(Body::Fixed(_) | Body::Only(_))),
+        OperationKey::Call => entry.call.is_some(),
+        OperationKey::List => entry.list.is_some(),
+        OperationKey::Query => !entry.query.is_empty(),
+        OperationKey::Unwrap => entry.unwrap.is_some(),
+        OperationKey::Wrap => entry.wrap.is_some(),
+    })
+}
+
+/// Whether the operation's entry decides where the object's keys are sent: by its body, or a placeholder in its query.
+pub fn key_locations(entry: Option<&OperationMapping>) -> bool {
+    let Some(entry) = entry else {
+        return false;
+    };
+    let mut query = entry.query.values();
+    matches!(
+        entry.body,
+        Some(Body::Only(_) | Body::Fixed(_) | Body::None)
+    ) || query.any(|value| placeholder::address(value).is_some())
+}
+
+/// Whether the query parameter `name` of `operation` gets a constant, or an attribute of its own.
+pub fn query_parameter(
+    mapping: &Mapping,
+    entry: Option<&ResourceMapping>,
+    operation: Option<&OperationMapping>,
+    name: &str,
+) -> bool {
+    let of_entry = entry.iter().flat_map(|entry| &entry.parameters);
+    let mut listed = of_entry.chain(&mapping.parameters);
+    operation.is_some_and(|operation| operation.query.contains_key(name))
+        || listed.any(|parameter| parameter.value == name)
+}
+
+/// What the mapping may have decided about an attribute.
+#[derive(Clone, Copy)]
+pub enum Aspect {
+    /// Anything, including that it exists.
+    Any,
+    Description,
+    /// Whether, and how much of it, is read back.
+    Reading,
+    Replacement,
+    Sensitivity,
+    /// What it means that the argument is not configured.
+    Unconfigured,
+    /// The same for an argument of a singleton, where its syntax and equality also count.
+    UnconfiguredSetting,
+}
+
+/// Whether the attribute's entry or a rule has decided `aspect`.
+pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
+    let keys = match aspect {
+        Aspect::Any => return attribute.is_mapped(),
+        Aspect::Description => "description",
+        Aspect::Reading => "own read",
+        Aspect::Replacement => "replace",
+        Aspect::Sensitivity => "sensitive",
+        Aspect::Unconfigured => "clear computed default optional own read stable volatile",
+        Aspect::UnconfiguredSetting => {
+            "block clear computed default equal optional own read stable volatile"
+        }
+    };
+    attribute.mapped_keys().any(|key| is_listed(key, keys))
+}

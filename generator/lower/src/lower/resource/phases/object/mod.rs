@@ -1,0 +1,38 @@
+//! Phase 1, the object: finds it in each request and response, pairs its fields across those bodies, and lowers the
+//! fields to attributes with their type, presence, sensitivity and equality.
+//!
+//! The mapping's keys that correct a schema, such as `type` and `from`, already apply here. Afterwards the bodies are
+//! final.
+
+mod json_api_copies;
+mod root;
+
+use self::root::Root;
+use crate::diagnostic::Sink;
+use crate::lower::context::Subject;
+use crate::lower::operation::bodies::Bodies;
+use crate::lower::operation::crud::Crud;
+use crate::lower::resource::link;
+
+pub struct Object<'a> {
+    pub bodies: Bodies<'a>,
+    pub root: Root<'a>,
+    /// The read-only id that the create sends, if it links an existing object.
+    pub writable_key: Option<String>,
+}
+
+pub fn lower<'a>(
+    subject: Subject<'a>,
+    crud: &Crud<'a>,
+    variant: Option<&str>,
+    sink: &mut Sink,
+) -> Result<Object<'a>, String> {
+    let mut bodies = Bodies::of(subject, crud, sink)?;
+    let writable_key = link::make_id_writable(subject, crud.create, &mut bodies.shapes);
+    let root = Root::of(subject, crud, &bodies, variant, sink)?;
+    Ok(Object {
+        bodies,
+        root,
+        writable_key,
+    })
+}

@@ -1,0 +1,50 @@
+//! Phase 4, refinement: the rules of inference that need the whole resource, such as the source of a new id.
+//!
+//! They may add attributes, and change any attribute or request. The overrides come next and win, so a new rule of
+//! inference belongs here if it can do without the final names.
+
+mod delete_arguments;
+mod namesakes;
+mod open_keys;
+mod shown_once;
+mod whole_set;
+
+use super::binding::Binder;
+use super::required_inputs;
+use crate::diagnostic::Sink;
+use crate::lower::identity::{assigned_id, id_source};
+use crate::lower::lifecycle::{soft_delete, update};
+use crate::lower::overrides::rules::Settings;
+use crate::lower::resource::secrets;
+use crate::mapping::version::Rule;
+use crate::model::Resource;
+
+pub fn apply(
+    binder: &Binder<'_>,
+    settings: &Settings<'_>,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) {
+    let Binder {
+        subject,
+        crud,
+        bodies,
+        identity,
+    } = *binder;
+    let (mapping, shapes) = (subject.context.mapping, &bodies.shapes);
+    if let Some(ids) = &bodies.whole_set {
+        whole_set::settle(subject, crud, ids, resource, sink);
+    }
+    delete_arguments::add(subject, crud.delete, resource);
+    required_inputs::add(subject, crud, bodies, resource);
+    soft_delete::decide(subject, bodies, resource, sink);
+    id_source::decide(subject, crud, shapes, identity, resource, sink);
+    assigned_id::withhold(subject, crud, shapes, settings, resource);
+    if mapping.follows(Rule::ConventionalOperations) {
+        update::keep_create_only(&resource.operations, &mut resource.attributes);
+    }
+    namesakes::separate(subject, shapes, resource);
+    open_keys::show(subject, resource);
+    shown_once::add(subject, crud, shapes, resource);
+    secrets::mark_in_context(subject, crud.create, resource);
+}
