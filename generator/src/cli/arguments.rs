@@ -38,8 +38,8 @@ pub struct InputArguments {
     #[arg(long, value_name = "EXECUTABLE")]
     pub beside: Option<PathBuf>,
 
-    /// A generated crate whose decisions are kept, and whose hooks `gen test` runs [default: none; `gen provider` takes the one it replaces]
-    #[arg(long, value_name = "FOLDER", value_parser = generated_crate)]
+    /// A generated crate, or the lock file of `gen install`, whose decisions are kept; `gen test` runs a crate's hooks [default: none]
+    #[arg(long, value_name = "PATH", value_parser = lock_path)]
     pub lock: Option<PathBuf>,
 
     /// Take the breaking changes that the lock holds back, for one type or for all; may be repeated
@@ -105,13 +105,30 @@ impl InputArguments {
     }
 }
 
-fn generated_crate(text: &str) -> Result<PathBuf, &'static str> {
-    let folder = PathBuf::from(text);
-    folder
-        .join("model.yaml")
-        .is_file()
-        .then_some(folder)
-        .ok_or("this folder has no model.yaml")
+/// A folder with a `model.yaml`, or a file with a model. A `model.yaml` stands for its folder, which may have hooks.
+fn lock_path(text: &str) -> Result<PathBuf, String> {
+    let path = PathBuf::from(text);
+    if path.join("model.yaml").is_file() {
+        return Ok(path);
+    }
+    if path.is_dir() {
+        return Err("this folder has no model.yaml".to_owned());
+    }
+    if !path.is_file() {
+        return Err("there is no such file or folder".to_owned());
+    }
+    if path.ends_with("model.yaml") {
+        return Ok(match path.parent() {
+            Some(folder) if folder != "" => folder.to_owned(),
+            _ => ".".into(),
+        });
+    }
+    if super::install::is_lock(&path) {
+        super::install::check_lock(&path).map_err(|problem| problem.to_string())?;
+    } else if crate::source::top_level_value(&path, "registry").is_none() {
+        return Err("expected a crate, or the NAME.lock.yaml that `gen install` wrote".to_owned());
+    }
+    Ok(path)
 }
 
 const EXAMPLES: &str = "\
@@ -126,6 +143,7 @@ Exit codes: 0 done, 1 the input has errors, 2 usage, 3 `--check` found differenc
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("spec", |spec| spec.required(false).required_unless_present("model")))]
+#[command(mut_arg("lock", |lock| lock.help("A generated crate, or the lock file of `gen install`, whose decisions are kept [default: the crate of `--out`, or else the project's lock file]")))]
 pub struct ProviderArguments {
     #[command(flatten)]
     pub input: InputArguments,
@@ -134,7 +152,7 @@ pub struct ProviderArguments {
     #[arg(long, value_name = "FILE", conflicts_with_all = OF_DOCUMENTS)]
     pub model: Option<PathBuf>,
 
-    /// Ignore the crate's previous `model.yaml`: for a provider that is not released yet
+    /// Start from the document alone, for a provider that nobody uses yet; warns of what that breaks, and keeps a copy of the lock
     #[arg(long, conflicts_with = "lock")]
     pub no_lock: bool,
 

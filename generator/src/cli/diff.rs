@@ -34,7 +34,7 @@ Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are break
     mut_arg("strict", |strict| strict.hide(true).conflicts_with("old")),
 )]
 pub struct DiffArguments {
-    /// The earlier `model.yaml`, the folder of its crate, or the output of `terraform providers schema -json` [default: the provider of `beside`]
+    /// The earlier `model.yaml`, the folder of its crate, the lock file of `gen install`, or the output of `terraform providers schema -json` [default: the provider of `beside`]
     #[arg(required_unless_present_any = ["spec", "mapping"])]
     old: Option<PathBuf>,
 
@@ -183,7 +183,7 @@ fn nothing_to_compare(input: &InputArguments) -> u8 {
     let problem = Problem {
         sentence: "there is nothing to compare with".to_owned(),
         help:
-            "pass OLD, such as the folder of the released crate, or an old provider with `--beside`"
+            "pass OLD, such as the folder of the released crate or the lock file of `gen install`, or an old provider with `--beside`"
                 .to_owned(),
     };
     report::problem(&problem, input.format);

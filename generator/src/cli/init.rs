@@ -389,8 +389,7 @@ fn print_result(
     report::out(&format!(
         "{}: {}, {} commented out, {}\nnext: gen review {}\n\
          `gen guide` shows how to correct the mapping; yaml-language-server completes it from {SCHEMA_FILE}\n\
-         `gen provider --no-lock` writes the crate; after the first release leave out `--no-lock`,\n\
-         so that names stay and states are upgraded\n",
+         after the review, `gen test` proves each resource, and `gen provider` writes the crate\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
         report::count(model.candidates.len(), "candidate"),

@@ -240,10 +240,16 @@ pub fn mapping_path(input: &InputArguments) -> Option<PathBuf> {
 
 /// The lock that `--lock` names.
 pub fn lock(input: &InputArguments) -> Lock {
-    input.lock.as_deref().map_or_else(
-        || Lock::below(Path::new(GENERATED)).ignored(),
-        Lock::in_crate,
-    )
+    match &input.lock {
+        Some(folder) if folder.is_dir() => Lock::in_crate(folder),
+        Some(file) => super::unused_lock::in_file(file),
+        None => Lock::below(Path::new(GENERATED)).ignored(),
+    }
+}
+
+/// The folder that `--lock` names. A lock file has no hooks, overrides or tests.
+pub fn locked_crate(input: &InputArguments) -> Option<&PathBuf> {
+    input.lock.as_ref().filter(|path| path.is_dir())
 }
 
 /// Completes a command's own `lock`. Where neither that nor the mapping has a version, the project's crate gives it, and
@@ -262,7 +268,10 @@ pub fn crate_folder(input: &InputArguments, model: &Provider) -> PathBuf {
         .is_dir()
         .then(PathBuf::new);
     let default = || Path::new(GENERATED).join(crate::view::package(&model.name));
-    input.lock.clone().or(current).unwrap_or_else(default)
+    locked_crate(input)
+        .cloned()
+        .or(current)
+        .unwrap_or_else(default)
 }
 
 /// Parses the files that the arguments name, or prints why it cannot.

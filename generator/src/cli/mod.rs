@@ -5,11 +5,13 @@ mod arguments;
 mod beside;
 mod commands;
 mod coverage;
+mod crate_lock;
 mod diff;
 mod explain;
 mod findings;
 mod guide;
 mod hand_written;
+mod help;
 mod import;
 mod init;
 mod input;
@@ -29,6 +31,7 @@ mod sdk;
 mod skill;
 mod stubs;
 mod test;
+mod unused_lock;
 mod watch;
 mod whole_file;
 mod yaml_file;
@@ -55,28 +58,6 @@ const GUIDE: &str = "guide";
 const REVIEW: &str = "review";
 const SKILL: &str = "skill";
 
-/// The order in `gen --help`: the commands of the README's tour come first.
-const ORDER: [&str; 18] = [
-    "init",
-    REVIEW,
-    "test",
-    GUIDE,
-    SKILL,
-    INSTALL,
-    "mock",
-    "provider",
-    "diff",
-    "explain",
-    "coverage",
-    "preview",
-    "import",
-    UNINSTALL,
-    "model",
-    "schema",
-    "completions",
-    "man",
-];
-
 /// Runs the command of this process.
 pub fn main() -> ExitCode {
     main_built_from(None)
@@ -99,7 +80,9 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
         Some(commit) => &*format!("{} ({commit:.12})", env!("CARGO_PKG_VERSION")).leak(),
         None => env!("CARGO_PKG_VERSION"),
     };
-    let matches = command().version(release).try_get_matches()?;
+    let matches = help::grouped(command())
+        .version(release)
+        .try_get_matches()?;
     if let Some(own) = matches.subcommand_matches(INSTALL) {
         return Ok(install::run(
             &install::Arguments::from_arg_matches(own)?,
@@ -159,8 +142,5 @@ fn command() -> clap::Command {
     for name in ["coverage", "explain", "mock", REVIEW, "test"] {
         all = all.mut_subcommand(name, without_old_provider);
     }
-    for (position, name) in ORDER.into_iter().enumerate() {
-        all = all.mut_subcommand(name, |command| command.display_order(position));
-    }
-    all
+    help::arranged(all)
 }

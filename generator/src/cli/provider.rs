@@ -1,6 +1,7 @@
 //! `gen provider`: writes, compares or prints the crate.
 
 use super::arguments::{Format, ProviderArguments};
+use super::crate_lock::CrateLock;
 use super::input::{self, Understood};
 use super::progress::Progress;
 use super::proofs::Stale;
@@ -9,7 +10,7 @@ use super::review::{Counts, Reviews};
 use super::stubs::{self, Stubs};
 use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
 use crate::diagnostic::Sink;
-use crate::evolve::{Change, Lock, changelog};
+use crate::evolve::{Change, changelog};
 use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing};
 use crate::mock_resources::Descriptions;
 use crate::model::Provider;
@@ -21,29 +22,35 @@ use crate::view::Sdk;
 use std::path::{Path, PathBuf};
 
 pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
-    // All runs of `--watch` share one previous model, so a change that is undone leaves no state upgrade behind.
-    let (lock, mut changelog) = (regenerate::lock(arguments), Changelog::default());
+    let (mut lock, mut changelog) = (CrateLock::choose(arguments), Changelog::default());
     if !arguments.watch {
-        return generate_once(arguments, commit, lock, &mut changelog, &mut Vec::new());
+        return generate_once(
+            arguments,
+            commit,
+            &mut lock,
+            &mut changelog,
+            &mut Vec::new(),
+        );
     }
     let output = arguments
         .out
         .as_deref()
         .unwrap_or(Path::new(input::GENERATED));
     watch::repeat(arguments.input.format, |read| {
-        generate_once(arguments, commit, lock.clone(), &mut changelog, read);
+        generate_once(arguments, commit, &mut lock, &mut changelog, read);
         read.retain(|path| !(path.starts_with(output) && path.ends_with("model.yaml")));
     })
 }
 
-/// Builds the model, reports breaking changes against `lock`, and outputs the crate. Adds the paths to watch to `read`.
+/// Builds the model, reports breaking changes against the lock, and outputs the crate. Adds the paths to watch to `read`.
 fn generate_once(
     arguments: &ProviderArguments,
     commit: Option<&str>,
-    lock: Lock,
+    crate_lock: &mut CrateLock,
     changelog: &mut Changelog,
     read: &mut Vec<PathBuf>,
 ) -> u8 {
+    let lock = crate_lock.lock.clone();
     let (mut document, mut described) = (None, Descriptions::default());
     let mut findings = gen_lower::findings::Tally::default();
     let mut reviews = Reviews::open(
@@ -69,6 +76,11 @@ fn generate_once(
             },
         ),
     };
+    if let Err(problem) = crate_lock.announce(&arguments.input) {
+        // The next run of `--watch` must read the restored file.
+        *crate_lock = CrateLock::choose(arguments);
+        return report::problem(&problem, arguments.input.format);
+    }
     let Some(Understood {
         mut model,
         complete,
@@ -116,6 +128,7 @@ fn generate_once(
         if let Some(warning) = sdk::nested_workspace(&sdk, &folder) {
             report::message("warning", &warning, arguments.input.format);
         }
+        crate_lock.guard_others(arguments, &model, &folder, &changes)?;
         let news = News {
             changes: &changes,
             findings,

@@ -1,7 +1,7 @@
 //! Handles the `model.yaml` files that `gen provider` reads: the one of `--model`, and the *lock*, the crate's previous
 //! model, against which it reports breaking changes.
 
-use super::arguments::{InputArguments, ProviderArguments};
+use super::arguments::InputArguments;
 use super::beside::OldProvider;
 use super::input::{GENERATED, Understood};
 use super::report;
@@ -11,23 +11,6 @@ use crate::model::Provider;
 use crate::replay;
 use crate::source::Sources;
 use std::path::Path;
-
-/// The lock in the output folder.
-pub fn lock(arguments: &ProviderArguments) -> Lock {
-    let lock = match &arguments.out {
-        _ if arguments.input.lock.is_some() => super::input::lock(&arguments.input),
-        Some(folder) => Lock::in_crate(folder),
-        None => Lock::below(Path::new(GENERATED)),
-    };
-    if arguments.no_lock {
-        return lock.ignored();
-    }
-    lock.read_ahead(&likely_name(&arguments.input));
-    match arguments.watch {
-        true => lock.reused(),
-        false => lock,
-    }
-}
 
 /// Guesses the provider's name before the document is parsed: there is usually only one generated crate.
 pub fn likely_name(input: &InputArguments) -> String {

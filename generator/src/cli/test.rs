@@ -86,14 +86,22 @@ type Found = BTreeMap<String, Vec<Entry>>;
 /// The arguments that no response shows, by type name.
 type NeverRead = BTreeMap<String, Vec<String>>;
 
+/// Why `--record` cannot write the failures on the mock.
+fn record_conflict(arguments: &Arguments) -> Option<&'static str> {
+    if !arguments.record || arguments.live.url.is_some() {
+        None
+    } else if !arguments.resources.is_empty() || arguments.attributes.is_some() {
+        Some("without `--live`, `--record` cannot be used with resources or `--attributes`\n")
+    } else if input::locked_crate(&arguments.input).is_none() {
+        Some("without `--live`, `--record` writes into a crate: pass its folder as `--lock`\n")
+    } else {
+        None
+    }
+}
+
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    if arguments.record
-        && arguments.live.url.is_none()
-        && (!arguments.resources.is_empty() || arguments.attributes.is_some())
-    {
-        let message =
-            "without `--live`, `--record` cannot be used with resources or `--attributes`\n";
+    if let Some(message) = record_conflict(arguments) {
         let error = clap::Error::raw(clap::error::ErrorKind::ArgumentConflict, message);
         report::err(&error.to_string());
         return u8::try_from(error.exit_code()).unwrap_or(WRONG);
@@ -230,7 +238,7 @@ fn test(
         reports.values_mut().for_each(show_further_failure);
     }
     bar.finish_and_clear();
-    if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
+    if let (true, Some(folder)) = (arguments.record, input::locked_crate(&arguments.input)) {
         let unrun = needing_crate(&reports, analysis);
         record(&reports, &unrun, &folder.join(KNOWN_FAILURES))?;
     }
@@ -288,11 +296,7 @@ fn record(reports: &Reports, unrun: &[&str], path: &Path) -> Result<(), Problem>
 }
 
 fn overrides_path(arguments: &Arguments) -> Option<PathBuf> {
-    let of_crate = arguments
-        .input
-        .lock
-        .as_ref()
-        .map(|folder| folder.join(OVERRIDES));
+    let of_crate = input::locked_crate(&arguments.input).map(|folder| folder.join(OVERRIDES));
     arguments
         .overrides
         .clone()

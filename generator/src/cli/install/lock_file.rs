@@ -20,9 +20,13 @@ pub struct LockFile {
     pub model: String,
 }
 
+pub fn file_name(address: &Address) -> String {
+    format!("{}.lock.yaml", address.to_string().replace(['/', ':'], "_"))
+}
+
 /// The existing lock in one of the `folders`, or else a new one in the first.
 pub fn path(folders: &[PathBuf], address: &Address) -> PathBuf {
-    let name = format!("{}.lock.yaml", address.to_string().replace(['/', ':'], "_"));
+    let name = file_name(address);
     let mut paths = folders.iter().map(|folder| folder.join(&name));
     let first = paths.clone().next().unwrap_or_else(|| name.as_str().into());
     paths.find(|path| path.exists()).unwrap_or(first)
@@ -39,6 +43,20 @@ pub fn of_other_address(folders: &[PathBuf], address: &Address) -> Option<PathBu
             .next()
             .filter(|_| names.next().is_none())
             .map(|name| folder.join(name))
+    })
+}
+
+/// Whether the file has the notice of `gen install`, damaged or not.
+pub fn is_lock(path: &Path) -> bool {
+    std::fs::read_to_string(path).is_ok_and(|text| text.contains(NOTICE.trim_end()))
+}
+
+/// Verifies the checksum for another command: a truncated model would still be valid YAML.
+pub fn check_lock(path: &Path) -> Result<(), Problem> {
+    LockFile::read(path).map(drop).map_err(|problem| Problem {
+        sentence: problem.sentence,
+        help: "restore it from version control, or delete it if no state depends on the provider"
+            .to_owned(),
     })
 }
 

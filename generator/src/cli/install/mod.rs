@@ -19,14 +19,16 @@ pub mod uninstall;
 mod version;
 
 pub use address::HOSTS;
-pub use project::installed;
+pub use lock_file::{check_lock, is_lock};
+pub use project::{ProjectLocks, installed};
 pub use serve::serve_if_installed;
 
 use super::arguments::InputArguments;
 use super::input::{self, Understood};
+use super::unused_lock::{self, UnusedLock};
 use super::{DIFFERS, DONE, WRONG, regenerate, report};
 use crate::declared;
-use crate::evolve::Lock;
+use crate::evolve::{Change, Lock};
 use crate::files::Problem;
 use crate::model::Provider;
 use address::Address;
@@ -54,7 +56,7 @@ Exit codes: 0 installed, 1 errors, 2 usage, 3 `--locked` found differences";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("lock", |lock| lock.help("A generated crate or an installed package whose decisions are kept [default: the project's lock]")))]
+#[command(mut_arg("lock", |lock| lock.help("A generated crate, an installed package or a lock file whose decisions are kept [default: the project's lock]")))]
 pub struct Arguments {
     /// The filesystem mirror to write into [default: one in the home folder, which needs no configuration]
     #[arg(long, value_name = "FOLDER")]
@@ -64,7 +66,7 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 
-    /// Ignore the lock and the installed versions: for a provider that no state depends on
+    /// Ignore the lock and the installed versions: for a provider that no state depends on; warns of what that breaks, and keeps a copy of the lock
     #[arg(long, conflicts_with = "lock")]
     no_lock: bool,
 
@@ -127,6 +129,9 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     {
         return Ok(differs(&problem, input));
     }
+    if is_overridden {
+        guard_unused_lock(input, &history, &address, &model, &changes)?;
+    }
     let installed = history.mirror.install(&address, &package, version)?;
     edits.write()?;
     let announcement = Announcement {
@@ -146,6 +151,28 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     // The process ends; freeing a large model takes time.
     std::mem::forget(model);
     Ok(DONE)
+}
+
+/// Warns if `model` breaks the previous install, which `--lock` or `--no-lock` has set aside, and keeps a copy of its lock.
+fn guard_unused_lock(
+    input: &InputArguments,
+    history: &History,
+    address: &Address,
+    model: &Provider,
+    reported: &[Change],
+) -> Result<(), Problem> {
+    // A damaged lock has no model.
+    let path = (history.model(address, &model.name)).unwrap_or_else(|| history.lock_path(address));
+    if !path.is_file() || unused_lock::is_named(&path, input) {
+        return Ok(());
+    }
+    match UnusedLock::compare(&path, model, reported) {
+        // A package stays in its mirror.
+        Some(unused) if path.ends_with(package::MODEL) => unused.warn("nothing is lost", input),
+        Some(unused) => unused.keep_copy(input)?,
+        None => {}
+    }
+    Ok(())
 }
 
 fn differs(problem: &Problem, input: &InputArguments) -> u8 {

@@ -1,10 +1,11 @@
-//! Finds the lock of an install for the other commands, which keep its mapping version.
+//! Finds the lock of an install for the other commands, which keep its mapping version. A new crate takes it over.
 
 use super::address::Address;
 use super::lock_file;
 use crate::cli::arguments::InputArguments;
 use crate::evolve::Lock;
 use crate::source::top_level_value;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// They hold other people's files, and many of them.
@@ -26,8 +27,72 @@ pub fn installed(input: &InputArguments) -> Lock {
         let address = Address::parse(source).ok()?;
         existing(&folders, &address)
             .or_else(|| of_former_address(&folders, &address, name))
-            .or_else(|| beside_configuration(&address))
+            .or_else(|| existing(&configuration_folders(), &address))
     })
+}
+
+/// Searches a project for the locks that `gen install` has written.
+pub struct ProjectLocks {
+    folders: Vec<PathBuf>,
+}
+
+impl ProjectLocks {
+    pub fn of(input: &InputArguments) -> Self {
+        Self {
+            folders: folders(input),
+        }
+    }
+
+    /// The different locks of the provider with this source address and name. Subfolders count only if the project's
+    /// own folders have none.
+    pub fn find(&self, source: &str, name: &str) -> Vec<PathBuf> {
+        let mut locks = locks_in(&self.folders, source, name);
+        if locks.is_empty() {
+            locks = locks_in(&configuration_folders(), source, name);
+        }
+        let mut contents = BTreeSet::new();
+        locks.retain(|path| contents.insert(std::fs::read(path).ok()));
+        locks
+    }
+
+    /// The lock of the provider `name`, if there is no choice.
+    pub fn only(&self, source: &str, name: &str) -> Option<PathBuf> {
+        let [path] = <[PathBuf; 1]>::try_from(self.find(source, name)).ok()?;
+        // A lock without a name is damaged, which the caller reports.
+        let is_same = provider_name(&path).is_none_or(|other| other == name);
+        is_same.then_some(path)
+    }
+}
+
+/// The locks of the address, or else those that the provider had under other addresses.
+fn locks_in(folders: &[PathBuf], source: &str, name: &str) -> Vec<PathBuf> {
+    let mut all = Vec::new();
+    for folder in folders {
+        let entries = super::sorted_entries(&Path::new(".").join(folder));
+        let names = entries.iter().filter_map(|path| path.file_name()?.to_str());
+        let names = names.filter(|name| name.ends_with(".lock.yaml"));
+        let folder = folder.strip_prefix(".").unwrap_or(folder);
+        all.extend(names.map(|name| folder.join(name)));
+    }
+    all.retain(|path| path.is_file());
+
+    let own_name = Address::parse(source).map(|address| lock_file::file_name(&address));
+    let (own, mut others): (Vec<_>, Vec<_>) = all
+        .into_iter()
+        .partition(|path| own_name.as_ref().is_ok_and(|own| path.ends_with(own)));
+    if !own.is_empty() {
+        return own;
+    }
+    others.retain(|path| {
+        provider_name(path).is_some_and(|other| other == name) && lock_file::is_lock(path)
+    });
+    others
+}
+
+/// A YAML formatter may have quoted it.
+fn provider_name(lock: &Path) -> Option<String> {
+    let value = top_level_value(lock, "name")?;
+    Some(value.trim_matches(['"', '\'']).to_owned())
 }
 
 fn existing(folders: &[PathBuf], address: &Address) -> Option<PathBuf> {
@@ -41,11 +106,10 @@ fn of_former_address(folders: &[PathBuf], address: &Address, name: &str) -> Opti
 }
 
 /// A new lock goes beside the file of `--out`, such as `infra/prod/versions.tf`, a flag that only `gen install` has.
-fn beside_configuration(address: &Address) -> Option<PathBuf> {
+fn configuration_folders() -> Vec<PathBuf> {
     let children = subfolders(Path::new("."));
     let grandchildren = children.iter().flat_map(|child| subfolders(child));
-    let all = Vec::from_iter(children.iter().cloned().chain(grandchildren));
-    existing(&all, address)
+    Vec::from_iter(children.iter().cloned().chain(grandchildren))
 }
 
 fn subfolders(folder: &Path) -> Vec<PathBuf> {

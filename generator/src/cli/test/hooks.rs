@@ -59,7 +59,9 @@ impl Crate {
 
 /// Lets the providers of this process run the hooks of `model`, or warns why the crate of `--lock` cannot.
 pub fn connect(input: &InputArguments, model: &Provider) {
-    let Some(folder) = &input.lock else { return };
+    let Some(folder) = input::locked_crate(input) else {
+        return;
+    };
     if hook_points(model).is_empty() {
         return;
     }
@@ -206,7 +208,12 @@ pub fn compile_for_server<'a>(
 /// The present command line with the crate.
 pub fn command(input: &InputArguments, model: &Provider) -> String {
     let mut words = Vec::from_iter(std::env::args_os().skip(1));
-    if input.lock.is_none() {
+    if input::locked_crate(input).is_none() {
+        // The crate takes the place of a lock file.
+        if let Some(position) = words.iter().position(|word| word == "--lock") {
+            words.drain(position..words.len().min(position + 2));
+        }
+        words.retain(|word| !word.to_string_lossy().starts_with("--lock="));
         let folders = [input::crate_folder(input, model), ".".into()];
         let found = folders
             .into_iter()

@@ -1,0 +1,146 @@
+//! Chooses the lock that `gen provider` continues: that of `--lock`, else the crate's `model.yaml`, else the one that
+//! `gen install` wrote. The others are guarded as unused locks.
+
+use super::arguments::{InputArguments, ProviderArguments};
+use super::input::{self, GENERATED};
+use super::install::{self, ProjectLocks};
+use super::unused_lock::{self, UnusedLock};
+use super::{regenerate, report};
+use crate::evolve::{Change, Lock};
+use crate::files::Problem;
+use crate::model::Provider;
+use crate::view;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex};
+
+const MODEL: &str = "model.yaml";
+
+/// The lock that a new crate takes over. Only the pipeline knows the provider's name, so its search sets this.
+type TakenOver = Arc<Mutex<Option<PathBuf>>>;
+
+/// All runs of `--watch` share it, so a change that is undone leaves no state upgrade behind.
+pub struct CrateLock {
+    pub lock: Lock,
+    taken_over: TakenOver,
+    /// Whether an earlier run of `--watch` has reported on the locks.
+    is_settled: bool,
+}
+
+impl CrateLock {
+    pub fn choose(arguments: &ProviderArguments) -> Self {
+        let taken_over = TakenOver::default();
+        let mut lock = match &arguments.out {
+            _ if arguments.input.lock.is_some() => input::lock(&arguments.input),
+            _ if may_take_over(arguments) => of_crate_or_install(arguments, taken_over.clone()),
+            Some(folder) => Lock::in_crate(folder),
+            None => Lock::below(Path::new(GENERATED)),
+        };
+        if arguments.no_lock {
+            lock = lock.ignored();
+        }
+        if arguments.watch {
+            lock = lock.reused();
+        }
+        lock.read_ahead(&regenerate::likely_name(&arguments.input));
+        Self {
+            lock,
+            taken_over,
+            is_settled: false,
+        }
+    }
+
+    fn taken_over(&self) -> Option<PathBuf> {
+        self.taken_over.lock().ok()?.clone()
+    }
+
+    /// Says which lock the crate takes over, once the pipeline has run. A damaged one is an error.
+    pub fn announce(&self, input: &InputArguments) -> Result<(), Problem> {
+        let Some(path) = self.taken_over().filter(|_| !self.is_settled) else {
+            return Ok(());
+        };
+        install::check_lock(&path)?;
+        let note = format!(
+            "the new crate takes over the names and state upgrades of `{}`",
+            path.display()
+        );
+        report::note(&crate::diagnostic::harmless(&note), input.format);
+        Ok(())
+    }
+
+    /// Warns of each lock of the provider that `model` breaks without having read it, and keeps a copy of the one that
+    /// writing into `folder` replaces. The run has already `reported` some changes.
+    pub fn guard_others(
+        &mut self,
+        arguments: &ProviderArguments,
+        model: &Provider,
+        folder: &Path,
+        reported: &[Change],
+    ) -> Result<(), Problem> {
+        if self.is_settled {
+            return Ok(());
+        }
+        let input = &arguments.input;
+        let own = folder.join(MODEL);
+        let is_bypassed = arguments.no_lock || input.lock.is_some();
+        if is_bypassed
+            && own.is_file()
+            && !unused_lock::is_named(&own, input)
+            && let Some(unused) = UnusedLock::compare(&own, model, reported)
+        {
+            match arguments.check || arguments.print {
+                true => unused.warn("nothing is lost", input),
+                false => unused.keep_copy(input)?,
+            }
+        }
+
+        let installed = ProjectLocks::of(input).find(&model.registry, &model.name);
+        if installed.len() > 1 && may_take_over(arguments) && !own.exists() {
+            report::message("warning", &ambiguity(&installed), input.format);
+        }
+        let taken_over = self.taken_over();
+        for path in &installed {
+            if Some(path) != taken_over.as_ref()
+                && !unused_lock::is_named(path, input)
+                && let Some(unused) = UnusedLock::compare(path, model, reported)
+            {
+                unused.warn("delete the file", input);
+            }
+        }
+        self.is_settled = true;
+        Ok(())
+    }
+}
+
+/// Whether no flag decides the lock, and `--out` has none.
+fn may_take_over(arguments: &ProviderArguments) -> bool {
+    let has_own = (arguments.out.as_ref()).is_some_and(|folder| folder.join(MODEL).exists());
+    !has_own && !arguments.no_lock && arguments.input.lock.is_none() && arguments.model.is_none()
+}
+
+fn of_crate_or_install(arguments: &ProviderArguments, taken_over: TakenOver) -> Lock {
+    let project = ProjectLocks::of(&arguments.input);
+    let out = arguments.out.clone();
+    Lock::by_name(move |source, name| {
+        let default = || Path::new(GENERATED).join(view::package(name));
+        let own = out.clone().unwrap_or_else(default).join(MODEL);
+        let installed = match own.exists() {
+            true => None,
+            false => project.only(source, name),
+        };
+        let path = installed.as_deref().map_or(own, unused_lock::link_target);
+        *taken_over.lock().ok()? = installed;
+        Some(path)
+    })
+}
+
+fn ambiguity(locks: &[PathBuf]) -> Problem {
+    let paths = Vec::from_iter(locks.iter().map(|path| format!("`{}`", path.display())));
+    Problem {
+        sentence: format!(
+            "the project has several locks of this provider, so the new crate takes over none: {}",
+            paths.join(", ")
+        ),
+        help: "run again with `--lock` and the one whose provider has last written your state"
+            .to_owned(),
+    }
+}
