@@ -292,7 +292,8 @@ fn the_examples_of_the_guide_are_valid() {
     let pages = [
         "mapping",
         "regeneration",
-        "testing",
+        "live",
+        "reference/testing",
         "extending",
         "reference/inference",
         "reference/runtime",

@@ -4,7 +4,8 @@ use super::{Project, assert_has};
 
 const INFERENCE: &str = include_str!("../../../docs/reference/inference.md");
 const RUNTIME: &str = include_str!("../../../docs/reference/runtime.md");
-const TESTING: &str = include_str!("../../../docs/testing.md");
+const LIVE: &str = include_str!("../../../docs/live.md");
+const TESTING: &str = include_str!("../../../docs/reference/testing.md");
 
 /// The YAML blocks of `page` that begin with `start`.
 fn examples<'p>(page: &'p str, start: &str) -> Vec<&'p str> {
@@ -32,7 +33,8 @@ fn the_live_test_accepts_each_example_of_overrides() {
     let project = Project::new(include_str!("inventory.yaml"));
     let port = tests::real_server::free_ports();
     let command = format!("test --overrides overrides.yaml --live http://127.0.0.1:{port}");
-    for overrides in examples(TESTING, "# overrides.yaml") {
+    let examples = [LIVE, TESTING].map(|page| examples(page, "# overrides.yaml"));
+    for overrides in examples.concat() {
         project.write("overrides.yaml", overrides);
         assert_has(&project.error(&command), &["was not confirmed"]);
     }

@@ -36,9 +36,9 @@ fn assert_matches(sample: &str, text: &str) {
     assert!(matches(&sample, &lines), "{sample:#?} is not:\n{text}");
 }
 
-/// The block in `language` above the first section.
+/// The block in `language` above the tour.
 fn opening(language: &str) -> &'static str {
-    let (top, _) = README.split_once("\n## ").expect("a section");
+    let (top, _) = README.split_once("\n## Tour").expect("a tour");
     let (_, rest) = top.split_once(&format!("```{language}\n")).expect(language);
     rest.split_once("```").expect("the block's end").0
 }
@@ -171,6 +171,7 @@ fn the_tour_prints_its_samples() {
         }
     }
     assert_eq!(checked, 11);
+    assert!(!tour.contains("--no-lock") && !tour.contains("--lock"));
     super::assert_has(&project.read("main.tf"), &[opening("hcl")]);
     assert_matches(&format!("…\n{}…", opening("text")), &plan);
 }
