@@ -5,9 +5,7 @@ use super::send::LastResort;
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::removal::null_members;
-use crate::convergence::{
-    Against, Theirs, compare, own_part, replace_lowered, restore_blanked, restore_filled,
-};
+use crate::convergence::{Against, Theirs, compare, own_part, replace_lowered, restore_blanked};
 use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
 use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
@@ -59,15 +57,19 @@ impl RestResource {
             return None;
         }
         let refreshed = self.as_refreshed(content.plan, observed);
-        let decided = self.with_removals(content);
+        let decided = written.decision.with_removals(content.plan);
         let planned = compare(attributes, &decided, &refreshed, Against::Plan);
         let mut target = planned.value;
         // Only a plan that shows them may remove the elements that the server has added.
-        for one in attributes
+        for attribute in attributes
             .iter()
-            .filter(|one| observed.compared.learned.has_additions(one))
+            .filter(|attribute| observed.compared.learned.has_additions(attribute))
         {
-            put(&mut target, one.name, member(&refreshed, one.name).clone());
+            put(
+                &mut target,
+                attribute.name,
+                member(&refreshed, attribute.name).clone(),
+            );
         }
         follow_server(attributes, [content.config, &refreshed], &mut target);
         let write = (content, &observed.stored);
@@ -106,12 +108,12 @@ impl RestResource {
             self.changed_by_others(written, [&target, &refreshed], restored != target);
         if View::of(update) == View::Merge && content.phase == Phase::Update {
             // A merge patch lacks the unchanged members of a changed object too.
-            let unsent = differences.iter().filter(|one| {
-                one.mismatch == Mismatch::Changed
-                    && content.plan.get(&one.path) == content.prior.get(&one.path)
+            let unsent = differences.iter().filter(|difference| {
+                difference.mismatch == Mismatch::Changed
+                    && content.plan.get(&difference.path) == content.prior.get(&difference.path)
             });
             for difference in unsent {
-                let names = attributes.iter().map(|one| one.name);
+                let names = attributes.iter().map(|attribute| attribute.name);
                 drifted.extend(names.filter(|name| difference.is_in(name)));
             }
         }
@@ -127,7 +129,7 @@ impl RestResource {
         own_part(attributes, &memory, content.plan, &mut prior);
         for attribute in attributes
             .iter()
-            .filter(|one| !one.replaces && carries(update, one, Phase::Update))
+            .filter(|attribute| !attribute.replaces && carries(update, attribute, Phase::Update))
         {
             let name = attribute.name;
             // A refresh hides the members of a subset that the plan lacks.
@@ -135,12 +137,12 @@ impl RestResource {
                 true => &observed.stored,
                 false => &refreshed,
             };
-            let values = [&first, &prior, stored].map(|one| member(one, name));
+            let values = [&first, &prior, stored].map(|object| member(object, name));
             repair.clear_again(attribute, values);
             let has = |mismatch| {
                 differences
                     .iter()
-                    .any(|one| one.is_in(name) && one.mismatch == mismatch)
+                    .any(|difference| difference.is_in(name) && difference.mismatch == mismatch)
             };
             let is_blank =
                 has(Mismatch::Missing) || member(&restored, name) != member(&target, name);
@@ -150,22 +152,22 @@ impl RestResource {
                 && (self.can_send_more(written, update) || is_blank && left_out.contains(&name))
             {
                 repair.lost.push(name);
-                let [new, old] = [content.plan, content.prior].map(|one| member(one, name));
+                let [new, old] = [content.plan, content.prior].map(|object| member(object, name));
                 repair.was_blanked |=
                     is_blank && written.exchange.is_main(update) && !changed(attribute, new, old);
             }
         }
         if repair.was_blanked {
-            (repair.decision).send_back(|plan| self.undo_resets(written, plan));
+            self.undo_resets(written, &mut repair.decision);
         }
         let learned = &observed.compared.learned;
-        (repair.decision).adjust(|object| restore_filled(attributes, learned, &target, object));
+        repair.decision.keep_filled(learned, &target);
         if !repair.lost.is_empty() || memory.blanks_omitted() {
             let blanks = repair.was_blanked || memory.blanks_omitted();
             let mut resent = self.attributes_to_resend(repair.decision.content(), blanks);
             let spared = attributes
                 .iter()
-                .filter(|one| self.needs_no_secret(written, one, blanks));
+                .filter(|attribute| self.needs_no_secret(written, attribute, blanks));
             for attribute in spared {
                 resent.retain(|name| *name != attribute.name);
             }
@@ -192,18 +194,18 @@ impl RestResource {
 
     /// Adds to `repair` the unconfigured values that the plan keeps but the server reset because they were omitted.
     /// A lowered flag stays lowered.
-    fn undo_resets(&self, written: Written<'_>, repair: &mut Value) {
+    fn undo_resets(&self, written: Written<'_>, repair: &mut Decision) {
         let (carried, content) = (self.carried_by(written), written.content);
-        for one in self.declaration.attributes {
-            let planned = member(content.plan, one.name);
-            if one.presence == Presence::OptionalComputed
-                && member(content.config, one.name).is_null()
-                && planned == member(content.prior, one.name)
-                && !matches!(one.kind, Kind::Object(_) | Kind::Boolean)
+        for attribute in self.declaration.attributes {
+            let planned = member(content.plan, attribute.name);
+            if attribute.presence == Presence::OptionalComputed
+                && member(content.config, attribute.name).is_null()
+                && planned == member(content.prior, attribute.name)
+                && !matches!(attribute.kind, Kind::Object(_) | Kind::Boolean)
                 && !is_zero(planned)
-                && !carried.has(one.name)
+                && !carried.has(attribute.name)
             {
-                put(repair, one.name, planned.clone());
+                repair.undo_reset(attribute.name, planned.clone());
             }
         }
     }
@@ -217,7 +219,11 @@ impl RestResource {
         has_lost_filled: bool,
     ) -> Vec<&'static str> {
         let (carried, memory) = (self.carried_by(written), self.memory());
-        let theirs = written.exchange.writes().changes_of_others.clone();
+        let theirs = written
+            .exchange
+            .concurrent_changes()
+            .unconfigured()
+            .cloned();
         let mut names = Vec::from_iter(theirs.iter().flat_map(Theirs::names));
         if has_lost_filled || memory.blanks_omitted() {
             return names;
@@ -264,14 +270,14 @@ impl RestResource {
     /// Whether `update` with all values differs from the requests that were sent. A follow-up request may be an action,
     /// so it only puts back what a main one with a whole body has reset.
     fn can_send_more(&self, written: Written<'_>, update: &Operation) -> bool {
-        let writes = written.exchange.writes();
-        let first = writes.ledger.accepted().next();
-        let first = first.map_or(update, |one| one.operation);
+        let ledger = written.exchange.ledger();
+        let first = ledger.accepted().next();
+        let first = first.map_or(update, |entry| entry.operation);
         match (written.content.phase, written.exchange.is_main(update)) {
             (Phase::Create, true) => (first.method, first.path) != (update.method, update.path),
             (Phase::Update, true) => kind(update) == Body::Changed,
             (Phase::Update, false) => {
-                !writes.ledger.has_accepted(update) && View::of(first) == View::Whole
+                !ledger.has_accepted(update) && View::of(first) == View::Whole
             }
             (Phase::Create, false) => false,
         }
@@ -286,7 +292,8 @@ impl RestResource {
         let (attributes, exchange, known) =
             (self.declaration.attributes, written.exchange, written.known);
         let content = repair.decision.content();
-        let (mut thorough, wanted) = (content.plan.clone(), self.with_removals(written.content));
+        let wanted = written.decision.with_removals(written.content.plan);
+        let mut thorough = content.plan.clone();
         null_members(attributes, [content.prior, &wanted], &mut thorough);
         let mut ways = Vec::new();
         if thorough != *content.plan {
