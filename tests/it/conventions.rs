@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 mod features;
 mod layers;
+mod lexicon;
 mod licences;
 mod links;
 mod lowering;

@@ -1,6 +1,7 @@
 //! Requests that create several objects at once.
 
 use super::{is_single, wording};
+use crate::lexicon::operations;
 use crate::naming;
 use crate::openapi::{Api, Branch, Operation, Schema, Shape};
 use crate::source::Position;
@@ -9,7 +10,7 @@ use crate::source::Position;
 pub fn is_bulk(api: &Api, operation: &Operation) -> bool {
     let is_array = |schema: &Position| matches!(api.schema(schema).shape, Shape::Array(_));
     let request = gen_search::field::request(operation);
-    let words = ["bulk", "batch", "several", "multiple", "many"];
+    let words = operations::BULK_WORDS;
     request.into_iter().chain(operation.success()).any(is_array)
         || takes_only_keys(api, operation)
         || wording::mentions(&wording::title(operation), &words)

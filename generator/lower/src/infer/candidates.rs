@@ -8,42 +8,13 @@ use super::request_fields::RequestFields;
 use super::{
     Form, Proposal, bulk, create, key, names, parameters, path, path_template, settings, wording,
 };
+use crate::lexicon::nouns;
 use crate::model::{Confidence, Doubt, Fact};
 use crate::naming;
 use crate::openapi::{Api, Method};
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashSet};
 
-/// Nouns for something that happened or that a user did, even where it can be edited.
-const OCCURRENCES: [&str; 12] = [
-    "execution",
-    "feedback",
-    "follower",
-    "following",
-    "invocation",
-    "like",
-    "reaction",
-    "run",
-    "star",
-    "starred",
-    "time",
-    "vote",
-];
-/// Nouns for a job. The same noun may name a job's definition, which has an update and is a resource.
-const JOBS: [&str; 12] = [
-    "analysis",
-    "build",
-    "event",
-    "export",
-    "import",
-    "job",
-    "migration",
-    "operation",
-    "restore",
-    "scan",
-    "sync",
-    "task",
-];
 /// With this many objects that can be deleted, a missing delete is by design and not an omission.
 const MANY_DELETES: usize = 8;
 
@@ -110,7 +81,7 @@ fn references(api: &Api, proposals: &[Proposal]) -> HashSet<String> {
 /// Whether `noun` names an event or a job.
 pub fn names_event(noun: &str) -> bool {
     let noun = noun.rsplit('_').next().unwrap_or_default();
-    OCCURRENCES.contains(&noun) || JOBS.contains(&noun)
+    nouns::OCCURRENCES.contains(&noun) || nouns::JOBS.contains(&noun)
 }
 
 pub fn is_candidate(proposal: &Proposal) -> bool {
@@ -162,12 +133,14 @@ impl Document<'_> {
             let read = proposal.read.map(|read| &self.api.operations[read]);
             let fields = read.map(|read| create::returned(self.api, read, path));
             let mut names = fields.iter().flatten().map(|name| naming::fold(name));
-            names.any(|name| ["status", "state", "phase", "timestamp"].contains(&name.as_str()))
+            names.any(|name| nouns::EVENT_FIELDS.contains(&name.as_str()))
         };
         let is_final = proposal.update.is_none() && (proposal.delete.is_none() || has_progress());
         let is_conversation = self.has_many_deletes && noun == "comment";
         proposal.form == Form::Item
-            && (is_conversation || OCCURRENCES.contains(&noun) || JOBS.contains(&noun) && is_final)
+            && (is_conversation
+                || nouns::OCCURRENCES.contains(&noun)
+                || nouns::JOBS.contains(&noun) && is_final)
     }
 
     fn is_action(&self, proposal: &Proposal, create: usize) -> bool {

@@ -5,6 +5,7 @@ use super::{
     Form, Proposal, candidates, elements, fixed_segments, flat, is_page_parameter, is_resource,
     key, settings, without_format,
 };
+use crate::lexicon::ids;
 use crate::model::Fact;
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation};
@@ -99,10 +100,8 @@ pub fn unique_name(noun: &str, has: impl Fn(&str) -> bool) -> Option<String> {
     let noun_name = format!("{noun}_name");
     // The `domain` of a domain is its name, but the `key` of a key is not.
     let itself = Some(noun).filter(|noun| !id::UNIQUE.contains(noun));
-    let is_person = ["user", "member", "account"]
-        .iter()
-        .any(|one| noun.ends_with(one));
-    let logins = ["username", "login", "email"];
+    let is_person = ids::PERSON_NOUNS.iter().any(|one| noun.ends_with(one));
+    let logins = ids::LOOKUP_LOGINS;
     let first = ["name", noun_name.as_str(), "slug"]
         .into_iter()
         .chain(logins.into_iter().filter(|_| is_person));

@@ -7,24 +7,12 @@ use super::safety::is_search;
 use super::score::{self, Scored};
 use super::wording::{self, mentions, only_updates};
 use super::{Proposal, bulk, fixed_segments, key, names, parameters};
+use crate::lexicon::{nouns, scopes};
 use crate::model::{Confidence, Doubt, Fact, crosses_parents};
 use crate::naming::{self, verbs};
 use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeSet;
 use tfsdk_conventions::id;
-
-/// Nouns for the record of something that happened once.
-const EVENTS: [&str; 9] = [
-    "action",
-    "batch",
-    "execution",
-    "export",
-    "import",
-    "job",
-    "payment",
-    "run",
-    "task",
-];
 
 struct Search<'a> {
     api: &'a Api,
@@ -254,16 +242,8 @@ fn is_below_parent(create: &Operation, read: &Operation) -> bool {
 /// Whether the only parent of `create` is the first part of the item's key: `/orgs/{org}/repos` for
 /// `/repos/{owner}/{repo}`.
 pub fn names_owner(create: &Operation, read: &Operation) -> bool {
-    const OWNERS: [&str; 6] = [
-        "owner",
-        "namespace",
-        "ownername",
-        "ownerid",
-        "scope",
-        "account",
-    ];
     let (create_parameters, read_parameters) = (parameters(&create.path), parameters(&read.path));
-    matches!((&create_parameters[..], &read_parameters[..]), ([_], [owner, _]) if OWNERS.contains(&naming::fold(owner).as_str()))
+    matches!((&create_parameters[..], &read_parameters[..]), ([_], [owner, _]) if scopes::OWNER_PARAMETERS.contains(&naming::fold(owner).as_str()))
         && key(&read.path).ends_with("/{}/{}")
         && !key(&create.path).ends_with("{}")
         && super::shared_parameters(&create.path, &read.path) == 0
@@ -355,7 +335,7 @@ pub fn doubt(api: &Api, proposal: &Proposal, ranked: &[Scored], around: Around) 
             confidence,
             "is described as an update and may create nothing",
         )
-    } else if is_final && EVENTS.contains(&noun.as_str()) {
+    } else if is_final && nouns::EVENTS.contains(&noun.as_str()) {
         (
             "create.event",
             Confidence::Low,

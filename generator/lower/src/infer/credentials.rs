@@ -1,22 +1,9 @@
 //! Turns credentials that the document declares as ordinary parameters, such as `X-Api-Key`, into security schemes.
 
-use crate::lexicon::has_phrase;
+use crate::lexicon::{credentials, has_phrase};
 use crate::naming;
 use crate::openapi::{Api, Location, Parameter, SecurityScheme};
 use std::collections::BTreeMap;
-
-/// The ends of the folded names of credentials.
-const NAMES: [&str; 9] = [
-    "accesskey",
-    "accesstoken",
-    "apikey",
-    "apisecret",
-    "apitoken",
-    "authkey",
-    "authorization",
-    "authtoken",
-    "secretkey",
-];
 
 /// Turns each credential parameter that most operations have into a security scheme. As a resource argument, a revoked
 /// credential could not be replaced.
@@ -99,29 +86,25 @@ fn credential(parameter: &Parameter) -> Option<Key> {
     let is_plain = ["key", "token"].contains(&name.as_str())
         && location == "header"
         && !is_idempotency_key(parameter);
-    (is_plain || NAMES.iter().any(|end| name.ends_with(end)))
-        .then(|| (location, parameter.name.to_lowercase()))
+    (is_plain
+        || credentials::PARAMETER_ENDINGS
+            .iter()
+            .any(|end| name.ends_with(end)))
+    .then(|| (location, parameter.name.to_lowercase()))
 }
 
 fn session_header(parameter: &Parameter) -> Option<Key> {
-    const ENDINGS: [&str; 5] = ["auth", "authentication", "key", "secret", "token"];
-    const HOLDERS: &[&str] = &[
-        "account",
-        "app",
-        "auth",
-        "server",
-        "session",
-        "subscription",
-        "user",
-    ];
     if parameter.location != Location::Header {
         return None;
     }
     let name = naming::fold(&parameter.name);
     let is_described = has_phrase(&parameter.description, &["authenticat"]);
-    let is_named =
-        parameter.required && (credential(parameter).is_some() || has_phrase(&name, HOLDERS));
-    let is_credential = ENDINGS.iter().any(|end| name.ends_with(end)) && (is_named || is_described);
+    let is_named = parameter.required
+        && (credential(parameter).is_some() || has_phrase(&name, credentials::SESSION_HOLDERS));
+    let is_credential = credentials::SESSION_HEADER_ENDINGS
+        .iter()
+        .any(|end| name.ends_with(end))
+        && (is_named || is_described);
     let is_certain = credential(parameter).is_some();
     (is_credential && (is_certain || !is_idempotency_key(parameter)))
         .then(|| ("header", parameter.name.to_lowercase()))
@@ -129,15 +112,6 @@ fn session_header(parameter: &Parameter) -> Option<Key> {
 
 /// With one value for all requests, the server would answer each create with the first object.
 fn is_idempotency_key(parameter: &Parameter) -> bool {
-    const PURPOSES: &[&str] = &[
-        "dedup",
-        "duplicate",
-        "idempoten",
-        "repeatab",
-        "replay",
-        "retried",
-        "retries",
-        "retry",
-    ];
-    has_phrase(&parameter.name, PURPOSES) || has_phrase(&parameter.description, PURPOSES)
+    has_phrase(&parameter.name, credentials::IDEMPOTENCY_STEMS)
+        || has_phrase(&parameter.description, credentials::IDEMPOTENCY_STEMS)
 }

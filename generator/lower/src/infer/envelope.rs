@@ -1,6 +1,7 @@
 //! Finds envelopes: wrappers around the object in a body, as in `{"drink": {…}}` and `{"data": {…}, "errors": []}`.
 
 use super::{Proposal, json_pointer};
+use crate::lexicon::envelopes;
 use crate::naming::fold;
 use crate::openapi::{Api, Envelope, Object, Property, Shape};
 use crate::source::{Pointer, Position, Tree};
@@ -259,12 +260,12 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
 
 /// Whether the only array is the payload despite a name such as `links`, because the response has nothing else.
 fn is_payload_named_like_metadata(object: &Object, arrays: &[(&String, Position)]) -> bool {
-    const LISTED: [&str; 3] = ["actions", "links", "messages"];
     let [(name, _)] = arrays else { return false };
     let known = |name: &str| is_metadata(name) || is_report(name);
-    let reports = |name: &str| ["success", "errors", "error"].contains(&name);
+    let reports = |name: &str| envelopes::OUTCOME_FIELDS.contains(&name);
     let mut names = object.properties.iter().map(|one| one.name.as_str());
-    LISTED.contains(&name.as_str()) && names.all(|name| known(name) && !reports(name))
+    envelopes::PAYLOADS_LIKE_METADATA.contains(&name.as_str())
+        && names.all(|name| known(name) && !reports(name))
 }
 
 fn array_properties<'a>(

@@ -2,47 +2,27 @@
 
 use super::json_pointer;
 use crate::infer;
+use crate::lexicon::credentials;
 use crate::model::Names;
 use crate::openapi::{Api, Operation, Schema};
-
-const USERNAMES: [&str; 8] = [
-    "username",
-    "user_name",
-    "userName",
-    "user",
-    "login",
-    "email",
-    "name",
-    "identifier",
-];
-const PASSWORDS: [&str; 4] = ["password", "passwd", "pass", "pwd"];
-const TOKENS: [&str; 8] = [
-    "access_token",
-    "accessToken",
-    "token",
-    "auth_token",
-    "authToken",
-    "jwt",
-    "id_token",
-    "idToken",
-];
 
 /// The request's property names, if they are unambiguous and differ from `username` and `password`.
 pub fn names(api: &Api, call: &Operation) -> Option<Names> {
     let body = infer::flat_request(api, call)?;
     let names = Names {
-        username: unambiguous_property(&body, &USERNAMES)?,
-        password: unambiguous_property(&body, &PASSWORDS)?,
+        username: unambiguous_property(&body, &credentials::USERNAMES)?,
+        password: unambiguous_property(&body, &credentials::PASSWORDS)?,
     };
-    let usual = names.username == USERNAMES[0] && names.password == PASSWORDS[0];
+    let usual =
+        names.username == credentials::USERNAMES[0] && names.password == credentials::PASSWORDS[0];
     (!usual).then_some(names)
 }
 
 /// The pointer to the token in the response, unless it is OAuth 2's `access_token`.
 pub fn token(api: &Api, call: &Operation) -> Option<String> {
     let answer = infer::flat(api, call.success()?);
-    let name = unambiguous_property(&answer, &TOKENS)?;
-    (name != TOKENS[0]).then(|| json_pointer::normalize(&name))
+    let name = unambiguous_property(&answer, &credentials::TOKENS)?;
+    (name != credentials::TOKENS[0]).then(|| json_pointer::normalize(&name))
 }
 
 /// The first of `names` if the schema has it, or else the only one of them that it has.

@@ -1,6 +1,7 @@
 //! Infers how a list operation is paginated (cursor, page number, offset, next URL or `Link` header) from the names of
 //! its query parameters and response properties.
 
+use crate::lexicon::pagination;
 use crate::model::{Pages, Paging, Reason, Size};
 use crate::naming::fold;
 use crate::openapi::{Api, Location, Method, Operation, Parameter, Schema, Shape};
@@ -8,122 +9,6 @@ use crate::source::{Position, Tree};
 use std::rc::Rc;
 use tfsdk_conventions::folds_to;
 
-// All names are folded (lower case, no separators), best first.
-const CURSORS: &[&str] = &[
-    "cursor",
-    "pagecursor",
-    "nextcursor",
-    "pagetoken",
-    "nextpagetoken",
-    "nexttoken",
-    "paginationtoken",
-    "continuationtoken",
-    "continue",
-    "marker",
-    "pageafter",
-    "after",
-    "startingafter",
-    "next",
-    "bookmark",
-];
-const NUMBERS: &[&str] = &[
-    "page",
-    "pagenumber",
-    "pagenum",
-    "pageno",
-    "pageindex",
-    "currentpage",
-];
-const OFFSETS: &[&str] = &[
-    "offset",
-    "pageoffset",
-    "skip",
-    "startat",
-    "start",
-    "startindex",
-];
-const SIZES: &[&str] = &[
-    "limit",
-    "perpage",
-    "pagesize",
-    "pagelimit",
-    "maxresults",
-    "maxitems",
-    "itemsperpage",
-    "resultsperpage",
-    "maxpagesize",
-    "size",
-    "count",
-    "top",
-];
-/// Parameters for paging backwards.
-const BACKWARDS: &[&str] = &["before", "pagebefore", "endingbefore", "previous"];
-/// Names so common that they count only beside another pagination parameter.
-const COMMON: &[&str] = &["size", "top", "count", "start", "next", "skip", "marker"];
-
-/// Parameters for the page's position, each with its possible size parameters. They are too vague to count alone.
-const PAIRS: &[(&str, &[&str])] = &[
-    ("first", &["max"]),
-    ("firstresult", &["maxresults"]),
-    ("skip", &["take", "top", "count"]),
-    ("start", &["count", "rows", "size"]),
-    ("from", &["size"]),
-    ("offset", SIZES),
-    ("page", SIZES),
-    ("p", &["ps"]),
-];
-
-/// Response properties with the next cursor.
-const NEXT_CURSORS: &[&str] = &[
-    "nextcursor",
-    "nextpagetoken",
-    "nextpagecursor",
-    "nexttoken",
-    "continuationtoken",
-    "continue",
-    "nextmarker",
-    "endcursor",
-    "next",
-    "cursor",
-    "after",
-    "nextpage",
-    "nextoffset",
-];
-/// Response properties with the next page's URL.
-const NEXT_URLS: &[&str] = &[
-    "next",
-    "nexturl",
-    "nextlink",
-    "odatanextlink",
-    "nextpageurl",
-    "nextpageuri",
-    "nexturi",
-    "nextpage",
-];
-const MORE: &[&str] = &["hasmore", "hasnext", "hasnextpage", "istruncated", "more"];
-const TOTALS: &[&str] = &[
-    "total",
-    "totalcount",
-    "totalitems",
-    "totalresults",
-    "totalelements",
-    "totalrecords",
-    "totalentries",
-];
-/// Response objects that may contain the pagination properties.
-const HOLDERS: &[&str] = &[
-    "meta",
-    "metadata",
-    "links",
-    "paging",
-    "pagination",
-    "page",
-    "pages",
-    "pageinfo",
-    "responsemetadata",
-    "cursors",
-    "cursor",
-];
 /// How many levels of `HOLDERS` are searched.
 const DEPTH: usize = 3;
 
@@ -142,18 +27,25 @@ pub fn is_page_parameter(api: &Api, operation: &Operation, parameter: &Parameter
     let schema = parameter.schema.as_ref().map(|schema| api.schema(schema));
     let is_time = schema.is_some_and(|schema| schema.format.starts_with("date"));
     if is_time
-        || ![CURSORS, NUMBERS, OFFSETS, SIZES, BACKWARDS]
-            .iter()
-            .any(|names| listed(names))
+        || ![
+            pagination::CURSORS,
+            pagination::PAGE_NUMBERS,
+            pagination::OFFSETS,
+            pagination::PAGE_SIZES,
+            pagination::BACKWARDS,
+        ]
+        .iter()
+        .any(|names| listed(names))
     {
         return false;
     }
     let others = || {
-        let certain = |other: &&Parameter| !COMMON.contains(&fold(&other.name).as_str());
+        let certain =
+            |other: &&Parameter| !pagination::AMBIGUOUS.contains(&fold(&other.name).as_str());
         let mut others = operation.parameters.iter().filter(certain);
         others.any(|other| other.name != parameter.name && is_page_parameter(api, operation, other))
     };
-    !listed(COMMON) || others()
+    !listed(pagination::AMBIGUOUS) || others()
 }
 
 /// Infers the pagination of the list `operation`, with the reason. `None` if the document is ambiguous or has none.
@@ -173,7 +65,9 @@ pub fn paging(api: &Api, operation: &Operation) -> Option<(Paging, Reason)> {
         size: list.size(is_counted),
         more: list.more().unwrap_or_default(),
         total: match is_counted {
-            true => list.property(TOTALS, is_number).unwrap_or_default(),
+            true => list
+                .property(pagination::TOTALS, is_number)
+                .unwrap_or_default(),
             false => String::new(),
         },
         ..Paging::of(pages)
@@ -192,7 +86,7 @@ pub fn paging_by_pair(api: &Api, operation: &Operation) -> Option<(Paging, Reaso
         operation,
         response,
     };
-    let (parameter, size) = PAIRS
+    let (parameter, size) = pagination::PAIRS
         .iter()
         .find_map(|(position, sizes)| list.pair(position, sizes))?;
     let because = format!("`{parameter}` and `{size}` select a page");
@@ -217,7 +111,9 @@ pub fn paging_by_pair(api: &Api, operation: &Operation) -> Option<(Paging, Reaso
     let paging = Paging {
         size: Some(list.size_by(size, true).unwrap_or(usual)),
         more: list.more().unwrap_or_default(),
-        total: list.property(TOTALS, is_number).unwrap_or_default(),
+        total: list
+            .property(pagination::TOTALS, is_number)
+            .unwrap_or_default(),
         ..Paging::of(pages)
     };
     let rule = format!("pagination.{rule}");
@@ -233,13 +129,15 @@ struct ListOperation<'a> {
 impl ListOperation<'_> {
     /// The pagination style, with its rule name and explanation.
     fn pages(&mut self) -> Option<(Pages, &'static str, String)> {
-        if let Some(pointer) = self.property(NEXT_URLS, |schema| is_url(self.api, schema)) {
+        if let Some(pointer) =
+            self.property(pagination::NEXT_URLS, |schema| is_url(self.api, schema))
+        {
             let because = format!("the response has the next page's URL at `{pointer}`");
             return Some((Pages::NextUrl(pointer), "next_url", because));
         }
-        let cursor = self.parameter(CURSORS, |_| true);
+        let cursor = self.parameter(pagination::CURSORS, |_| true);
         if let Some(parameter) = cursor
-            && let Some(next) = self.property(NEXT_CURSORS, is_cursor)
+            && let Some(next) = self.property(pagination::NEXT_CURSORS, is_cursor)
         {
             let because = format!("`{parameter}` is set from `{next}` in the response");
             return Some((Pages::Cursor { parameter, next }, "cursor", because));
@@ -256,7 +154,9 @@ impl ListOperation<'_> {
             };
             return Some((pages, "after_last", because));
         }
-        let number = self.parameter(NUMBERS, |schema| schema.is_none_or(is_number));
+        let number = self.parameter(pagination::PAGE_NUMBERS, |schema| {
+            schema.is_none_or(is_number)
+        });
         // The number of the next page is as good as a cursor.
         if let Some(parameter) = number.clone()
             && let Some(next) = self.property(&["nextpage"], is_number)
@@ -266,8 +166,11 @@ impl ListOperation<'_> {
         }
         let responses = self.operation.responses.iter();
         let mut headers = responses.flat_map(|response| &response.headers);
-        let cursor = self.parameter(CURSORS, |_| true);
-        let header_names = [(cursor, NEXT_CURSORS), (number.clone(), &["nextpage"][..])];
+        let cursor = self.parameter(pagination::CURSORS, |_| true);
+        let header_names = [
+            (cursor, pagination::NEXT_CURSORS),
+            (number.clone(), &["nextpage"][..]),
+        ];
         for (parameter, names) in header_names {
             let named = |header: &&String| {
                 let name = fold(header);
@@ -290,7 +193,7 @@ impl ListOperation<'_> {
             let pages = Pages::PageNumber { parameter, first };
             return Some((pages, "page_number", because));
         }
-        let offset = self.parameter(OFFSETS, |schema| schema.is_none_or(is_number))?;
+        let offset = self.parameter(pagination::OFFSETS, |schema| schema.is_none_or(is_number))?;
         let (first, because) = match self.start(&offset) {
             None | Some(0) => (0, "is the number of objects to skip"),
             Some(1) if fold(&offset) == "startindex" && self.size(true).is_some() => {
@@ -358,7 +261,9 @@ impl ListOperation<'_> {
     }
 
     fn size(&self, is_counted: bool) -> Option<Size> {
-        let parameter = self.parameter(SIZES, |schema| schema.is_none_or(is_number))?;
+        let parameter = self.parameter(pagination::PAGE_SIZES, |schema| {
+            schema.is_none_or(is_number)
+        })?;
         self.size_by(parameter, is_counted)
     }
 
@@ -385,7 +290,9 @@ impl ListOperation<'_> {
     }
 
     fn more(&self) -> Option<String> {
-        self.property(MORE, |schema| schema.shape == Shape::Boolean)
+        self.property(pagination::MORE_FLAGS, |schema| {
+            schema.shape == Shape::Boolean
+        })
     }
 
     /// The pointer to the id of a list element.
@@ -421,7 +328,7 @@ fn find_property(
     if depth == 0 {
         return None;
     }
-    HOLDERS.iter().find_map(|holder| {
+    pagination::HOLDERS.iter().find_map(|holder| {
         let holder = properties.iter().find(|one| folds_to(&one.name, holder))?;
         let inside = find_property(api, &holder.schema, names, fits, depth - 1)?;
         Some(pointer(&holder.name) + &inside)

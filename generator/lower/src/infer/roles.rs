@@ -1,6 +1,7 @@
 //! Recognises associations, which link two objects, and operations that open a session.
 
 use super::Proposal;
+use crate::lexicon::credentials;
 use crate::openapi::{self, Api, Operation, Shape};
 use crate::{infer, naming};
 
@@ -17,18 +18,8 @@ pub fn is_association(api: &Api, proposal: &Proposal) -> bool {
     same && !sends && !reads.is_some_and(is_object) && at(proposal.update).is_none()
 }
 
-/// Nouns for temporary credentials. Only a whole segment counts: `rotate_token` changes one that others use.
-const NOUNS: [&str; 7] = [
-    "access_token",
-    "auth_token",
-    "credential",
-    "lease",
-    "session",
-    "ticket",
-    "token",
-];
-
 pub fn opens_session(call: &Operation) -> bool {
     let last = infer::fixed_segments(&call.path).pop().unwrap_or_default();
-    naming::attribute(last).is_ok_and(|noun| NOUNS.contains(&naming::singular(&noun).as_str()))
+    naming::attribute(last)
+        .is_ok_and(|noun| credentials::SESSION_NOUNS.contains(&naming::singular(&noun).as_str()))
 }

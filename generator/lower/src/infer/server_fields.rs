@@ -1,5 +1,6 @@
 //! Recognises properties that the server sets, by their names: `created_at`, `etag`, `resource_version`.
 
+use crate::lexicon::{server_values, values};
 use crate::model::Kind;
 use crate::openapi::Schema;
 use tfsdk_conventions::{id, stamp};
@@ -22,45 +23,16 @@ pub fn is_lock_version(name: &str) -> bool {
 
 /// Names of values that a server derives or manages when the request has none.
 pub fn is_chosen(name: &str) -> bool {
-    const CHOSEN: [&str; 13] = [
-        "name",
-        "slug",
-        "key",
-        "code",
-        "identifier",
-        "namespace",
-        "kind",
-        "api_version",
-        "version",
-        "revision",
-        "status",
-        "state",
-        "href",
-    ];
-    CHOSEN.contains(&name)
+    server_values::CHOSEN_NAMES.contains(&name)
         || is_lock_version(name)
         || is_stable(name) && !matches!(name, "url" | "metadata")
 }
 
 /// Names of text for people.
 pub fn is_free_text(name: &str) -> bool {
-    const NOUNS: [&str; 12] = [
-        "description",
-        "comment",
-        "comments",
-        "note",
-        "notes",
-        "summary",
-        "message",
-        "text",
-        "bio",
-        "website",
-        "homepage",
-        "reason",
-    ];
     name.rsplit('_')
         .next()
-        .is_some_and(|noun| NOUNS.contains(&noun))
+        .is_some_and(|noun| values::FREE_TEXT_NOUNS.contains(&noun))
 }
 
 /// Whether a property carries the version that an update applies to.

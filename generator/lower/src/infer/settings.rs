@@ -4,6 +4,7 @@
 use super::paths::Paths;
 use super::request_fields::RequestFields;
 use super::{Form, Proposal, is_single, names, path, wording};
+use crate::lexicon::scopes;
 use crate::model::Fact;
 use crate::naming::fold;
 use crate::openapi::{Api, Method, Operation};
@@ -66,7 +67,7 @@ pub fn doubt(
 /// Whether the path is the authenticated user's own: `/user/blocks/{name}`, `/profile`, or a subscription.
 pub(super) fn is_personal(create: &Operation, path: &str) -> bool {
     let mut segments = path.split('/').take_while(|one| !one.contains('{'));
-    let segment = segments.find(|one| ["user", "me", "profile"].contains(one));
+    let segment = segments.find(|one| scopes::PERSONAL_SEGMENTS.contains(one));
     let noun = names::noun_of(path);
     segment.is_some_and(|segment| !path.contains(&format!("/{segment}/{{")))
         || create.summary.contains("authenticated user")
@@ -118,7 +119,7 @@ fn is_command(api: &Api, proposal: &Proposal, create: usize) -> bool {
 /// `/projects/default` beside `/projects/{id}`.
 fn is_one_of_the_items(paths: &Paths<'_>, key: &str) -> bool {
     key.rsplit_once('/').is_some_and(|(collection, last)| {
-        ["default", "current", "self", "latest"].contains(&last)
+        scopes::ITEM_ALIASES.contains(&last)
             && paths.at(collection, Method::Post).is_some()
             && paths.below(collection).is_some()
     })

@@ -1,5 +1,6 @@
 //! Finds path parameters whose values contain slashes, such as `app/db` in `/secrets/{path}`.
 
+use crate::lexicon::ids;
 use crate::naming::fold;
 use crate::openapi::{Api, Location, Parameter, Written};
 
@@ -17,7 +18,7 @@ pub fn keep_slashes(api: &mut Api) {
 fn is_path(parameter: &Parameter) -> bool {
     let is_encoded = || {
         let description = parameter.description.to_ascii_lowercase();
-        ["encod", "escap", "%2f"]
+        ids::ENCODING_STEMS
             .iter()
             .any(|word| description.contains(word))
     };

@@ -4,22 +4,10 @@
 use super::paths::Paths;
 use super::request_fields::RequestFields;
 use super::{Form, Proposal, create, names, parameters, path, reason, takes_object, wording};
+use crate::lexicon::nouns;
 use crate::model::{Fact, Topic};
 use crate::openapi::{Api, Method};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Segments below an item at which its own properties are written.
-const OWN_PARTS: [&str; 9] = [
-    "tune",
-    "modify",
-    "settings",
-    "config",
-    "configuration",
-    "metadata",
-    "properties",
-    "attributes",
-    "details",
-];
 
 /// Adds to `proposals` the reads, updates and deletes at such other paths, and removes the read-only proposals that it
 /// merges into a resource.
@@ -137,7 +125,7 @@ fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: u
     if has_update || proposal.update.is_some() && !repeats_create {
         return;
     }
-    let writes = OWN_PARTS.iter().flat_map(|part| {
+    let writes = nouns::OWN_PARTS.iter().flat_map(|part| {
         let key = format!("{item}/{part}");
         [Method::Patch, Method::Put, Method::Post].map(|method| paths.at(&key, method))
     });

@@ -2,20 +2,12 @@
 //! them to spell type names.
 
 use super::{Proposal, path};
+use crate::lexicon::{nouns, references};
 use crate::naming;
 use crate::openapi::Api;
 use gen_search::words::{local_id, singulars};
 use std::collections::BTreeMap;
 use tfsdk_conventions::is_listed;
-
-const ABBREVIATIONS: [(&str, &str); 2] = [("org", "organization"), ("repo", "repository")];
-/// Compounds that are one word, however a schema name capitalises them.
-const COMPOUNDS: &str = "allowlist blacklist database dataset endpoint hostname namespace password ruleset \
-    timezone username webauthn webhook whitelist workflow workspace";
-/// Words beside a noun that are no part of an object's name.
-const FILLERS: &str = "a add all an and api attach by create delete detail dto existing fetch find for from full \
-    get id in info item list model namespaced new of on one or patch post put read register remove rep replace \
-    request response retrieve schema set single specific the to update upsert view with write your";
 
 /// The compounds in the names of the document's schemas: `configmap` is `config_map`. Also the abbreviations
 /// that its summaries write out.
@@ -29,12 +21,12 @@ impl Vocabulary {
             let words = singulars(&name);
             let runs = (2..=5).flat_map(|length| words.windows(length));
             for run in runs.filter(|run| run.last().is_some_and(|last| last.len() > 2)) {
-                if !is_listed(&run.concat(), COMPOUNDS) {
+                if !is_listed(&run.concat(), nouns::COMPOUNDS) {
                     compounds.entry(run.concat()).or_insert(run.join("_"));
                 }
             }
         }
-        for (short, long) in ABBREVIATIONS {
+        for (short, long) in nouns::TYPE_ABBREVIATIONS {
             let mut summaries = api.operations.iter().map(|one| one.summary.to_lowercase());
             if summaries.any(|summary| summary.contains(&long[..long.len() - 1])) {
                 compounds.insert(short.to_owned(), long.to_owned());
@@ -131,14 +123,14 @@ impl Evidence {
             |run: &&[String]| run.iter().all(|word| word.len() > 2) && run.concat() == compound;
         let run = runs
             .find(is_split)
-            .filter(|_| !is_listed(compound, COMPOUNDS))?;
+            .filter(|_| !is_listed(compound, nouns::COMPOUNDS))?;
         Some(run.join("_"))
     }
 
     /// The name of the schema and the tag, without the fillers around them.
     pub fn terms(&self) -> impl Iterator<Item = Vec<&str>> {
         [&self.schema, &self.tag].into_iter().filter_map(|source| {
-            let is_meaningful = |word: &String| !is_listed(word, FILLERS);
+            let is_meaningful = |word: &String| !is_listed(word, nouns::FILLERS);
             let term = &source[source.iter().position(is_meaningful)?
                 ..=source.iter().rposition(is_meaningful)?];
             term.iter()
@@ -178,7 +170,7 @@ impl Evidence {
     /// Whether the schema's name is `noun` and at most a suffix such as `Dto`.
     pub fn is_schema_of(&self, noun: &str) -> bool {
         let mut words = self.schema.clone();
-        words.pop_if(|last| is_listed(last, "dto representation response"));
+        words.pop_if(|last| is_listed(last, references::OWN_SCHEMA_SUFFIXES));
         words.join("_") == noun
     }
 
@@ -213,7 +205,7 @@ impl Evidence {
         let pairs = self.summary.windows(2).chain(self.schema.windows(2));
         let mut pairs = pairs.filter(is_agreed);
         let found = pairs.find(|pair| match pair {
-            [before, term] if term == noun => is_new(&before) && !is_listed(before, FILLERS),
+            [before, term] if term == noun => is_new(&before) && !is_listed(before, nouns::FILLERS),
             // A following word counts only if the schema's name starts with the pair and the summary has it too.
             [term, after] if term == noun => {
                 is_new(&after) && self.schema.starts_with(pair) && has(&self.summary, pair)

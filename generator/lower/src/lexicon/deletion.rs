@@ -6,6 +6,38 @@ use crate::openapi::{Api, Method, Operation};
 use crate::source::Tree;
 use tfsdk_conventions::is_listed;
 
+/// Folded names of the time of deletion. Since version 2 (`InferredSoftDelete`).
+pub const TIMES: [&str; 9] = [
+    "datedeleted",
+    "deletedat",
+    "deleteddate",
+    "deletedon",
+    "deletedtime",
+    "deletetime",
+    "destroyedat",
+    "discardedat",
+    "softdeletedat",
+];
+
+/// Folded names of a flag that marks an object as deleted. Since version 2 (`InferredSoftDelete`).
+pub const FLAGS: [&str; 4] = ["deleted", "isdeleted", "softdeleted", "issoftdeleted"];
+
+/// Words in the description of a deletion that is yet to happen, or of another object's. Since version 2
+/// (`InferredSoftDelete`).
+pub const PENDING: [&str; 5] = ["will ", "schedul", "pending", "being deleted", "marked for"];
+
+/// Words that make a state a precondition of the delete. Since version 5.
+const CONDITIONS: &str = "before cannot ensure first if must need needs not only prior require required requires \
+    should unless until";
+
+/// Verbs that make a state the outcome of the delete. Since version 5.
+const CHANGES: &str =
+    "become change enter make mark marked move moved remain set stay transition will";
+
+/// Actions that bring an object back. Since version 5.
+const REVIVING: &str = "activate attach boot poweron provision reactivate recover reinstate reprovision restart \
+    restore revive start unarchive undelete";
+
 /// The part that a state has in the description of a delete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mention {
@@ -65,14 +97,10 @@ fn is_named_after(delete: &Operation, stem: &str) -> bool {
 }
 
 fn is_condition(words: &[String]) -> bool {
-    const CONDITIONS: &str = "before cannot ensure first if must need needs not only prior require required \
-        requires should unless until";
     words.iter().any(|word| is_listed(word, CONDITIONS))
 }
 
 fn is_outcome(words: &[String], stem: &str) -> bool {
-    const CHANGES: &str =
-        "become change enter make mark marked move moved remain set stay transition will";
     let mut before = words.iter().take_while(|word| !word.starts_with(stem));
     has_verb(words, stem) || before.any(|word| is_listed(word.trim_end_matches('s'), CHANGES))
 }
@@ -132,8 +160,6 @@ impl Actions {
 
     /// Whether one of them puts the object back into service.
     pub fn revive(&self) -> bool {
-        const REVIVING: &str = "activate attach boot poweron provision reactivate recover reinstate reprovision \
-            restart restore revive start unarchive undelete";
         let resumes = self.has("resume") && !self.has("suspend") && !self.has("pause");
         resumes || self.0.iter().any(|word| is_listed(word, REVIVING))
     }

@@ -1,9 +1,49 @@
-//! What the names and the prose of a document mean, to mapping version 5 and to the audit. Nothing here decides about a
-//! resource. Schemas depend on these words, so they never change; further words are in `findings/checks/words.rs`.
+//! What the names and the prose of a document mean: the word lists of this crate, by subject. Nothing here decides
+//! about a resource.
+//!
+//! | Module | Subject |
+//! | --- | --- |
+//! | [`server_values`] | Audit values, counters, versions, and descriptions of read-only values |
+//! | [`values`] | Immutable values, defaults, free text and synonyms |
+//! | [`ordering`] | Arrays that are sets |
+//! | [`ids`] | Ids and natural keys |
+//! | [`references`] | Other objects, their keys and their schemas |
+//! | [`envelopes`] | Wrappers and sections of a body |
+//! | [`secrets`] | Sensitive values |
+//! | [`credentials`] | Authentication, logins, expiry and idempotency keys |
+//! | [`states`] | The names and values of a status |
+//! | [`deletion`] | Soft deletion, and the states around a delete |
+//! | [`operations`] | What an operation does, and to which object |
+//! | [`writes`] | Whether a write creates, and who chooses the key |
+//! | [`upserts`] | Creates of an object that exists |
+//! | [`pagination`] | Parameters and properties of pages |
+//! | [`scopes`] | Owners and locations |
+//! | [`nouns`] | Events, jobs, and the names of types |
+//! | [`vendors`] | The provider's name and hosts |
+//!
+//! Released models depend on these lists, so **never merge, reorder, extend or shorten one**, even if its neighbour
+//! looks the same. "Since version" names the mapping version, and the `Rule`, from which a list applies. A list without
+//! it is just as frozen: its callers show when it applies.
+//!
+//! The lists that only findings use are free to change. They are in `findings/checks/words.rs`, which is private to the
+//! checks. Those that the runtime shares are in `tfsdk_conventions`.
 
+pub mod credentials;
 pub mod deletion;
+pub mod envelopes;
+pub mod ids;
+pub mod nouns;
+pub mod operations;
+pub mod ordering;
+pub mod pagination;
+pub mod references;
+pub mod scopes;
 pub mod secrets;
+pub mod server_values;
 pub mod states;
+pub mod upserts;
+pub mod values;
+pub mod vendors;
 pub mod writes;
 
 use crate::naming;

@@ -3,36 +3,99 @@
 use super::{first_sentence, has_phrase, sentences};
 use tfsdk_conventions::is_listed;
 
+/// Last words in the name of a secret. Since version 5.
+const LAST_WORDS: &str = "apikey apisecret apitoken authtoken cvc cvc2 cvv cvv2 kubeconfig passcode privkey \
+    secretkey ssn";
+
+/// Endings of several words in the name of a secret. Since version 5.
+const ENDINGS: &[&str] = &[
+    "access_code",
+    "card_number",
+    "card_security_code",
+    "card_verification_code",
+    "community_string",
+    "connection_string",
+    "key_private",
+    "keystore_encoded",
+    "p12",
+    "p12_cert",
+    "pfx_blob",
+    "pkcs12",
+    "recovery_codes",
+    "snmp_community",
+    "social_security_number",
+    "token_plaintext",
+];
+
+/// Words before `key` in the name of a secret. Since version 5.
+const NAMED_KEYS: &str = "auth authentication cipher decryption encryption hmac license master preshared priv shared \
+    signing stream";
+
+/// Words before "key" in the description of a secret. Since version 5.
+const DESCRIBED_KEYS: &str = "api encryption pre-shared private sdk secret shared";
+
+/// Words before "token" in the description of a secret. Since version 5.
+const DESCRIBED_TOKENS: &str = "access api auth authentication bearer refresh secret session";
+
+/// Words before a `pass` that is no password. Since version 5.
+const OTHER_PASSES: &str = "boarding by day first last multi proxy season second single two";
+
+/// Words for a reference to a secret, or a fact about it. Since version 5.
+const REFERENCES: &str = "arn at by cel date expr expression field file fingerprint hint id identifier ids label \
+    method mode name names path policy prefix ref reference sid status time type username uuid version";
+
+/// Phrases for a value that is no secret. Since version 5.
+const DENIALS: &[&str] = &[
+    "not secret",
+    "not a secret",
+    "non-secret",
+    "not sensitive",
+    "last 4",
+    "last four",
+];
+
+/// The description of a secret contains one of these. Since version 5.
+const HINTS: &[&str] = &["pass", "secret", "key", "token", "sensitive"];
+
+/// Phrases that ask to keep a value secret. Since version 5.
+const WARNINGS: &[&str] = &[
+    "be considered sensitive",
+    "keep it secret",
+    "keep this secret",
+    "kept secret",
+    "like a password",
+    "value is sensitive",
+];
+
+/// Phrases for a value that contains a secret. Since version 5.
+const CONTENTS: &[&str] = &[
+    "contains the password",
+    "includes the password",
+    "including password",
+    "including the password",
+];
+
+/// Words that end the subject of a description. Since version 5.
+const SUBJECT_ENDS: &str = "about above after as at before below by can for from generated if in is must of on or \
+    required sent shared should string that to used when whether which will with without";
+
+/// What precedes the name of an argument in the name of its computed copy. Since version 2 (`SecretsInContext`).
+pub const COPY_PREFIXES: [&str; 6] = [
+    "actual_",
+    "current_",
+    "decoded_",
+    "effective_",
+    "plain_",
+    "raw_",
+];
+
 /// Whether the snake-case name is that of a secret, and the description does not deny it.
 pub fn is_named(name: &str, description: &str) -> bool {
-    const LAST_WORDS: &str = "apikey apisecret apitoken authtoken cvc cvc2 cvv cvv2 kubeconfig passcode privkey \
-        secretkey ssn";
-    const KEYS: &str = "auth authentication cipher decryption encryption hmac license master preshared priv shared \
-        signing stream";
-    const ENDINGS: &[&str] = &[
-        "access_code",
-        "card_number",
-        "card_security_code",
-        "card_verification_code",
-        "community_string",
-        "connection_string",
-        "key_private",
-        "keystore_encoded",
-        "p12",
-        "p12_cert",
-        "pfx_blob",
-        "pkcs12",
-        "recovery_codes",
-        "snmp_community",
-        "social_security_number",
-        "token_plaintext",
-    ];
-    const OTHER_PASSES: &str = "boarding by day first last multi proxy season second single two";
     let mut words = name.rsplit('_');
     let last = words.next().unwrap_or_default();
     let before = words.next().unwrap_or_default();
     let is_secret = match last {
-        "key" => is_listed(before, KEYS) || name.starts_with("private_"),
+        "key" => is_listed(before, NAMED_KEYS) || name.starts_with("private_"),
         "pass" | "pw" if description.is_empty() => !is_listed(before, OTHER_PASSES),
         "pass" | "pw" => has_phrase(description, &["passw", "passphrase"]),
         _ => is_listed(last, LAST_WORDS) || ENDINGS.iter().any(|end| name.ends_with(end)),
@@ -42,16 +105,6 @@ pub fn is_named(name: &str, description: &str) -> bool {
 
 /// Whether the value is public, masked, or only refers to a secret.
 pub fn is_denied(name: &str, description: &str) -> bool {
-    const DENIALS: &[&str] = &[
-        "not secret",
-        "not a secret",
-        "non-secret",
-        "not sensitive",
-        "last 4",
-        "last four",
-    ];
-    const REFERENCES: &str = "arn at by cel date expr expression field file fingerprint hint id identifier ids label \
-        method mode name names path policy prefix ref reference sid status time type username uuid version";
     let subject = subject(first_sentence(description));
     let is_open = |word: &str| is_listed(word, "public publishable masked");
     // A generated description such as "The privKey field" says nothing.
@@ -65,21 +118,6 @@ pub fn is_denied(name: &str, description: &str) -> bool {
 
 /// Whether the subject of the description, or of a sentence that begins with "this", is a secret.
 pub fn is_described(name: &str, description: &str) -> bool {
-    const HINTS: &[&str] = &["pass", "secret", "key", "token", "sensitive"];
-    const WARNINGS: &[&str] = &[
-        "be considered sensitive",
-        "keep it secret",
-        "keep this secret",
-        "kept secret",
-        "like a password",
-        "value is sensitive",
-    ];
-    const CONTENTS: &[&str] = &[
-        "contains the password",
-        "includes the password",
-        "including password",
-        "including the password",
-    ];
     if !has_phrase(description, HINTS) {
         return false;
     }
@@ -115,8 +153,6 @@ pub fn is_private_in_jwk(property: &str) -> bool {
 }
 
 fn is_about_secret(sentence: &str) -> bool {
-    const KEYS: &str = "api encryption pre-shared private sdk secret shared";
-    const TOKENS: &str = "access api auth authentication bearer refresh secret session";
     const MOST_WORDS: usize = 6;
     let words = subject(sentence);
     // An article further on follows a verb: "Requires a bearer token".
@@ -131,8 +167,8 @@ fn is_about_secret(sentence: &str) -> bool {
         )
     });
     let is_secret = match &words[..] {
-        [.., kind, last] if last == "key" => is_listed(kind, KEYS),
-        [.., kind, last] if last == "token" => is_listed(kind, TOKENS),
+        [.., kind, last] if last == "key" => is_listed(kind, DESCRIBED_KEYS),
+        [.., kind, last] if last == "token" => is_listed(kind, DESCRIBED_TOKENS),
         [.., last] => is_listed(last, "passcode passphrase password secret"),
         [] => false,
     };
@@ -141,8 +177,6 @@ fn is_about_secret(sentence: &str) -> bool {
 
 /// The lower-case words of the noun phrase with which a sentence begins.
 fn subject(sentence: &str) -> Vec<String> {
-    const AFTER: &str = "about above after as at before below by can for from generated if in is must of on or \
-        required sent shared should string that to used when whether which will with without";
     let clause = sentence.split([',', ';', ':', '(']).next();
     let words = clause.unwrap_or_default().split_whitespace();
     let words = words.map(|word| word.trim_matches(|one: char| !one.is_alphanumeric()));
@@ -153,7 +187,8 @@ fn subject(sentence: &str) -> Vec<String> {
         words[index].ends_with("ed")
             && next.is_some_and(|next| is_listed(next, "key password secret"))
     };
-    let end = (0..words.len()).find(|at| is_listed(&words[*at], AFTER) && !is_adjective(*at));
+    let end =
+        (0..words.len()).find(|at| is_listed(&words[*at], SUBJECT_ENDS) && !is_adjective(*at));
     words.truncate(end.unwrap_or(words.len()));
     words
 }

@@ -7,6 +7,80 @@ use crate::source::Tree;
 use std::rc::Rc;
 use tfsdk_conventions::{is_listed, status};
 
+/// Last words in the name of a status. Since version 5 (`LifecycleStates`).
+pub const STATUS_NOUNS: &str = "phase stage state status";
+
+/// Names of the status in a copy of another object.
+pub const STATUS_OF_COPY: &str = "state status phase";
+
+/// Names of a status that the server may set. Since version 5 (`ServerValues`).
+pub const SERVER_STATUS_NAMES: &str = "state status phase lifecycle_state provisioning_state provisioning_status \
+    current_state current_status effective_status operational_status";
+
+/// Values of such a status for an object that is ready. Since version 5 (`ServerValues`).
+pub const READY_VALUES: &str = "active ready available";
+
+/// Words in the path of an object's own status. Since version 5.
+const SECTIONS: &str =
+    "attributes current lifecycle metadata phase properties provisioning state status";
+
+/// Further words that may qualify an object's own status. Since version 5.
+const QUALIFIERS: &str = "attachment operation ready stage";
+
+/// Signs that a state waits for a person. Since version 5.
+const ACTS_OF_PEOPLE: &[&str] = &[
+    "accepts",
+    "acceptance",
+    "approv",
+    "confirm",
+    "manual",
+    "review",
+    "verif",
+    "until you",
+];
+
+/// Words of a state that means failure. Since version 5.
+const FAILED: &str = "failed failure error errored rejected cancelled canceled aborted rollback";
+
+/// Folded values whose meaning is that of the whole value. Since version 5.
+const WHOLE_VALUES: [(State, &str); 10] = [
+    (State::Failed, "notprovisioned notdeprovisioned"),
+    (
+        State::Ready,
+        "active activehealthy attached available deployed healthy installed online provisioned ready running",
+    ),
+    (
+        State::Finished,
+        "complete completed created done finished ok succeeded success successful",
+    ),
+    (
+        State::Ended,
+        "deleted deletecomplete deletesucceeded deprovisioned destroyed detached removed terminated",
+    ),
+    (
+        State::Creating,
+        "activating attaching createpending pendingcreate pendingcreation pendingprovisioning",
+    ),
+    (
+        State::Working,
+        "booting building configuring inprogress mounting notready preparing processing queued staging starting",
+    ),
+    (
+        State::Changing,
+        "canceling cancelling deactivating disabling disconnecting enabling goingdown pendingupdate reconciling \
+    renewing reprovisioning shuttingdown suspending unmounting updatepending",
+    ),
+    (
+        State::Deleting,
+        "deletepending detaching pendingdelete pendingdeletion tobedeleted uninstalling",
+    ),
+    (State::Pending, "new"),
+    (State::Unknown, "unknown unspecified"),
+];
+
+/// Last words of a property that explains a status.
+pub const EXPLANATIONS: [&str; 4] = ["message", "reason", "detail", "details"];
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     Creating,
@@ -197,9 +271,6 @@ pub fn means_deleted(value: &str) -> bool {
 
 /// Whether the status at `address` is that of the resource `name` itself, and not of its parent, a payment or a backup.
 pub fn is_own(api: &Api, name: &str, address: &str) -> bool {
-    const SECTIONS: &str =
-        "attributes current lifecycle metadata phase properties provisioning state status";
-    const QUALIFIERS: &str = "attachment operation ready stage";
     let noun = name.rsplit('_').next().unwrap_or_default();
     let is_plain = |word: &str| word == noun || is_listed(word, SECTIONS);
     // `kafka_status` is that of a `kafka_cluster`, but `server_status` is not that of a `server_backup`.
@@ -248,57 +319,11 @@ fn shared_prefix(all: &[Vec<String>]) -> usize {
 }
 
 fn awaits_person(value: &str, description: &str) -> bool {
-    const ACTS: &[&str] = &[
-        "accepts",
-        "acceptance",
-        "approv",
-        "confirm",
-        "manual",
-        "review",
-        "verif",
-        "until you",
-    ];
     let value = value.to_lowercase();
-    sentences(description).any(|one| has_phrase(one, &[&value]) && has_phrase(one, ACTS))
+    sentences(description).any(|one| has_phrase(one, &[&value]) && has_phrase(one, ACTS_OF_PEOPLE))
 }
 
 fn classify(words: &[String]) -> State {
-    const FAILED: &str =
-        "failed failure error errored rejected cancelled canceled aborted rollback";
-    const WHOLE_VALUES: [(State, &str); 10] = [
-        (State::Failed, "notprovisioned notdeprovisioned"),
-        (
-            State::Ready,
-            "active activehealthy attached available deployed healthy installed online provisioned ready running",
-        ),
-        (
-            State::Finished,
-            "complete completed created done finished ok succeeded success successful",
-        ),
-        (
-            State::Ended,
-            "deleted deletecomplete deletesucceeded deprovisioned destroyed detached removed terminated",
-        ),
-        (
-            State::Creating,
-            "activating attaching createpending pendingcreate pendingcreation pendingprovisioning",
-        ),
-        (
-            State::Working,
-            "booting building configuring inprogress mounting notready preparing processing queued staging starting",
-        ),
-        (
-            State::Changing,
-            "canceling cancelling deactivating disabling disconnecting enabling goingdown pendingupdate reconciling \
-             renewing reprovisioning shuttingdown suspending unmounting updatepending",
-        ),
-        (
-            State::Deleting,
-            "deletepending detaching pendingdelete pendingdeletion tobedeleted uninstalling",
-        ),
-        (State::Pending, "new"),
-        (State::Unknown, "unknown unspecified"),
-    ];
     let folded = words.concat();
     let has = |list: &str| words.iter().any(|word| is_listed(word, list));
     if has(FAILED) {

@@ -1,5 +1,6 @@
 //! Do requests have the user's credential, and does it come from the provider?
 
+use super::words;
 use crate::audit::subject::Subject;
 use crate::audit::{Finding, Kind};
 use crate::fit::Role;
@@ -24,10 +25,8 @@ fn in_header(subject: &Subject<'_>) -> Option<Finding> {
         .documented
         .parameters_in(Location::Header)
         .filter(|one| {
-            is_listed(
-                &last_word(&one.name),
-                "apikey auth authentication key secret token",
-            ) && !has_phrase(&one.name, &["idempot", "partition"])
+            is_listed(&last_word(&one.name), words::CREDENTIAL_HEADERS)
+                && !has_phrase(&one.name, &["idempot", "partition"])
                 && !is_provided(&one.name)
         });
     headers.find_map(|header| {

@@ -89,7 +89,6 @@ fn foreign_key(subject: &Subject<'_>) -> Option<Finding> {
 
 /// A name fills a parameter that takes an id, or the reverse.
 fn unlike_parameter(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
-    const NAMES: &str = "alias code email login name slug username";
     let key = subject.id()?;
     let address = &key.address;
     let (parameter, _) = step
@@ -105,7 +104,9 @@ fn unlike_parameter(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
         "{parameter} {}",
         first_sentence(&declared.description)
     ));
-    let takes_name = words.iter().any(|word| is_listed(word, NAMES));
+    let takes_name = words
+        .iter()
+        .any(|word| is_listed(word, words::NATURAL_KEYS));
     let takes_id = words
         .iter()
         .any(|word| writes::is_opaque_id(word) || word == "identifier");
@@ -125,10 +126,10 @@ fn unlike_parameter(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
         let mut ids = top.filter(|one| one.attribute.presence == Presence::Computed);
         (
             "an id",
-            ids.find(|one| is_listed(one.name, "entity_id gid guid id sid uid uuid")),
+            ids.find(|one| is_listed(one.name, words::ASSIGNED_IDS)),
         )
     } else if writes::is_opaque_id(key.name)
-        && is_listed(&last_word(parameter), NAMES)
+        && is_listed(&last_word(parameter), words::NATURAL_KEYS)
         && !takes_id
         && !is_typed
     {
@@ -150,12 +151,11 @@ fn unlike_parameter(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
 
 /// The create returns a task, whose id is taken for that of the object.
 fn key_of_task(subject: &Subject<'_>) -> Option<Finding> {
-    const TASKS: &[&str] = &["async", "job", "operation", "task"];
     let resource = subject.resource;
     let key = subject.id()?;
     let is_task = |body: &Body| {
         let mut names = body.schemas.iter().filter_map(|one| one.name());
-        names.any(|name| has_phrase(&name, TASKS))
+        names.any(|name| has_phrase(&name, words::TASKS))
     };
     let polls_task = resource.waiting.waits.iter().any(|wait| {
         wait.after.contains(&LifeStep::Create) && !matches!(wait.sign, Sign::Attribute(_))
@@ -166,7 +166,7 @@ fn key_of_task(subject: &Subject<'_>) -> Option<Finding> {
         || key.attribute.presence != Presence::Computed
         || !is_task(&subject.created)
         || is_task(&subject.read)
-        || has_phrase(subject.type_name, TASKS)
+        || has_phrase(subject.type_name, words::TASKS)
         || !key.in_response(subject.api, &subject.created).exists()
     {
         return None;

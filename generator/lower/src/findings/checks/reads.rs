@@ -138,7 +138,7 @@ fn name_for_id(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> 
         return None;
     }
     let mut keys = subject.read.at(api, object).names(api).into_iter();
-    let key = keys.find(|name| is_listed(&fold(name), "gid guid id sid uid uuid"))?;
+    let key = keys.find(|name| is_listed(&fold(name), words::FOLDED_IDS))?;
     let how = format!("is described as an id, and is read from `{object}/{property}`");
     let settings = Value::object([("from", format!("{object}/{key}").into())]);
     let repair = Repair::entry("attributes", Value::object([(argument.name, settings)]));

@@ -1,6 +1,7 @@
 //! Does a change replace the object only where the API cannot update it?
 
 use super::element_requests;
+use super::words;
 use crate::audit::finding::listed;
 use crate::audit::subject::{Member, Subject, pointer};
 use crate::audit::{Finding, Kind, Repair};
@@ -146,12 +147,6 @@ fn own_operation(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding
 
 /// The argument is about the request, and is no part of the object.
 fn option(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
-    const OPTIONS: &[&str] = &[
-        "idempotency",
-        "client_request_token",
-        "dry_run",
-        "validate_only",
-    ];
     let address = &argument.address;
     let is_flag_of_read = argument.attribute.kind == model::Kind::Boolean
         && subject.step(Role::Read).is_some_and(|read| {
@@ -159,7 +154,7 @@ fn option(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
                 .arguments()
                 .any(|one| one.attribute() == Some(address))
         });
-    if !is_flag_of_read && !has_phrase(argument.name, OPTIONS) {
+    if !is_flag_of_read && !has_phrase(argument.name, words::REQUEST_OPTIONS) {
         return None;
     }
     let message = format!(

@@ -1,10 +1,153 @@
-//! What the names and the prose of a document mean to the audit. No schema depends on these lists, so they may change
-//! freely, unlike those of `lexicon`.
+//! What the names and the prose of a document mean to the advisory checks. No schema depends on these lists, so they
+//! may change freely, unlike those of `lexicon`. The module is private, so that no rule can come to depend on them.
 
 use crate::lexicon::{first_sentence, has_phrase, last_word, secrets, sentences, split};
 use crate::naming::fold;
 use crate::openapi::Operation;
 use tfsdk_conventions::{id, is_listed, secret};
+
+/// Folded names of the time of the last change.
+const UPDATE_TIMES: &str =
+    "updated updatedat updatedon modified modifiedat modifiedon lastmodified lastupdated";
+
+/// Further folded names of the server's values.
+const SERVER_FIELDS: &str = "self href links object etag";
+
+/// Phrases for a value that never changes.
+const IMMUTABLE: &[&str] = &[
+    "cannot be changed",
+    "can't be changed",
+    "can not be changed",
+    "cannot be modified",
+    "can't be modified",
+    "cannot be updated",
+    "can't be updated",
+    "can not be updated",
+    "can not be modified",
+    "cannot be edited",
+    "create-only",
+    "not updatable",
+    "are immutable",
+    "immutable after",
+    "immutable once",
+    "is immutable",
+    "immutable.",
+    "only be set on creation",
+    "only be set at creation",
+    "only be set during creation",
+];
+
+/// Phrases that cancel [`IMMUTABLE`].
+const IMMUTABLE_HEDGES: &[&str] = &[
+    "if ", "unless", "while ", "when ", "except", "until ", "for ",
+];
+
+/// Starts of a sentence that calls a value optional.
+const OPTIONAL_STARTS: [&str; 5] = [
+    "optional",
+    "(optional)",
+    "required if ",
+    "required when ",
+    "required only ",
+];
+
+/// Phrases that call a value optional.
+const OPTIONAL_PHRASES: &[&str] = &[
+    "is optional",
+    "an optional field",
+    "must be left blank",
+    "must be omitted",
+];
+
+/// Phrases before a list of the properties that an update can change.
+const UPDATABLE_LISTS: &[&str] = &[
+    "editable paths:",
+    "editable fields:",
+    "updatable fields:",
+    "can only update the",
+    "can only change the",
+];
+
+/// Phrases that follow "only the" and such properties.
+const UPDATABLE_ENDS: &[&str] = &[
+    "can be updated",
+    "can be changed",
+    "can be modified",
+    "may be updated",
+    "are updatable",
+    "are mutable",
+];
+
+/// Parts of the name of an option of one request.
+pub const REQUEST_OPTIONS: &[&str] = &[
+    "idempotency",
+    "client_request_token",
+    "dry_run",
+    "validate_only",
+];
+
+/// Last words of arguments that define an object.
+const DEFINING_NOUNS: &str = "scope region location project";
+
+/// Nouns of a scope.
+const OWNERS: &str = "account business company customer environment namespace org organisation organization project \
+    realm space subaccount team tenant workspace";
+
+/// Words that may follow one of [`OWNERS`].
+const OWNER_KEY_SUFFIXES: &str = "id uuid slug name key";
+
+/// Words of a key that the user chooses.
+pub const NATURAL_KEYS: &str = "alias code email login name slug username";
+
+/// Names of an id that the server assigns.
+pub const ASSIGNED_IDS: &str = "entity_id gid guid id sid uid uuid";
+
+/// Folded names of such an id.
+pub const FOLDED_IDS: &str = "gid guid id sid uid uuid";
+
+/// Last words that are as often a setting or a reference as a secret.
+const DOUBTFUL_SECRETS: &str =
+    "authorization cookie credential credentials otp pass pin seed tokens secrets url uri bearer";
+
+/// Keys that are as often an identifier as a secret.
+const DOUBTFUL_KEYS: [&str; 4] = [
+    "access_key",
+    "account_key",
+    "integration_key",
+    "routing_key",
+];
+
+/// Last words of a header that may hold a credential.
+pub const CREDENTIAL_HEADERS: &str = "apikey auth authentication key secret token";
+
+/// Last words in the name of a status.
+const STATUS_NOUNS: &str = "status state phase stage";
+
+/// The words in the path of an object's own status.
+const LIFECYCLE_WORDS: &str = "status state phase stage lifecycle provisioning attachment";
+
+/// Phrases of an operation that finishes after its response.
+const ASYNCHRONOUS: &[&str] = &[
+    "is asynchronous",
+    "an asynchronous",
+    "created asynchronously",
+    "minutes to complete",
+];
+
+/// Words for such a task.
+pub const TASKS: &[&str] = &["async", "job", "operation", "task"];
+
+/// Stems in the description of a delete, each with the flag that it sets and its value.
+const DELETION_FLAGS: [(&[&str], &str, bool); 5] = [
+    (&["deactivat", "inactiv"], "active", false),
+    (&["archiv"], "archived", true),
+    (&["disabl"], "enabled", false),
+    (&["trash"], "trashed", true),
+    (&["soft", "as deleted", "deleted field"], "deleted", true),
+];
+
+/// Words of an operation that lists.
+const LIST_WORDS: &str = "all list lists";
 
 /// `policy` for `legal_policy_id`.
 pub fn owner_of_id(name: &str) -> Option<String> {
@@ -14,50 +157,21 @@ pub fn owner_of_id(name: &str) -> Option<String> {
 }
 
 pub fn is_timestamp(name: &str) -> bool {
-    const UPDATED: &str =
-        "updated updatedat updatedon modified modifiedat modifiedon lastmodified lastupdated";
-    id::is_creation_time(name) || is_listed(&fold(name), UPDATED)
+    id::is_creation_time(name) || is_listed(&fold(name), UPDATE_TIMES)
 }
 
 /// Whether a property of this name has the server's value in most APIs.
 pub fn is_servers_value(name: &str) -> bool {
     let folded = fold(name);
-    id::OPAQUE.contains(&folded.as_str())
-        || is_timestamp(name)
-        || is_listed(&folded, "self href links object etag")
+    id::OPAQUE.contains(&folded.as_str()) || is_timestamp(name) || is_listed(&folded, SERVER_FIELDS)
 }
 
 pub fn says_immutable(description: &str) -> bool {
-    const IMMUTABLE: &[&str] = &[
-        "cannot be changed",
-        "can't be changed",
-        "can not be changed",
-        "cannot be modified",
-        "can't be modified",
-        "cannot be updated",
-        "can't be updated",
-        "can not be updated",
-        "can not be modified",
-        "cannot be edited",
-        "create-only",
-        "not updatable",
-        "are immutable",
-        "immutable after",
-        "immutable once",
-        "is immutable",
-        "immutable.",
-        "only be set on creation",
-        "only be set at creation",
-        "only be set during creation",
-    ];
-    const UNLESS: &[&str] = &[
-        "if ", "unless", "while ", "when ", "except", "until ", "for ",
-    ];
     // A long sentence is mostly about a part of the value, or about something else.
     const MOST_WORDS: usize = 14;
     sentences(description).any(|one| {
         has_phrase(one, IMMUTABLE)
-            && !has_phrase(one, UNLESS)
+            && !has_phrase(one, IMMUTABLE_HEDGES)
             && one.split_whitespace().count() <= MOST_WORDS
             && !one.contains('"')
     })
@@ -70,15 +184,13 @@ pub fn is_tag(name: &str) -> bool {
 
 /// Whether a property says what or where an object is, which hardly any API can change.
 pub fn is_defining(name: &str) -> bool {
-    is_tag(name) || is_listed(&last_word(name), "scope region location project")
+    is_tag(name) || is_listed(&last_word(name), DEFINING_NOUNS)
 }
 
 /// Whether a parameter says whose objects are meant.
 pub fn is_scope(name: &str) -> bool {
-    const OWNERS: &str = "account business company customer environment namespace org organisation organization \
-        project realm space subaccount team tenant workspace";
     let mut words = split(name);
-    words.pop_if(|last| is_listed(last, "id uuid slug name key"));
+    words.pop_if(|last| is_listed(last, OWNER_KEY_SUFFIXES));
     words.last().is_some_and(|last| is_listed(last, OWNERS)) && words.len() <= 3
 }
 
@@ -97,75 +209,37 @@ pub fn paging_style(name: &str) -> Option<&'static str> {
 }
 
 pub fn names_secret(name: &str, description: &str) -> bool {
-    // These words are as often a setting or a reference.
-    const DOUBTFUL: &str = "authorization cookie credential credentials otp pass pin seed tokens secrets url uri bearer";
-    const IDENTIFIERS: [&str; 4] = [
-        "access_key",
-        "account_key",
-        "integration_key",
-        "routing_key",
-    ];
     let last = name.rsplit('_').next().unwrap_or_default();
     let is_doubtful =
-        is_listed(last, DOUBTFUL) || IDENTIFIERS.iter().any(|end| name.ends_with(end));
+        is_listed(last, DOUBTFUL_SECRETS) || DOUBTFUL_KEYS.iter().any(|end| name.ends_with(end));
     secrets::is_named(name, description)
         || !is_doubtful && secret::is_suspected(name) && !secrets::is_denied(name, description)
 }
 
 pub fn is_status(name: &str) -> bool {
-    is_listed(
-        name.rsplit('_').next().unwrap_or_default(),
-        "status state phase stage",
-    )
+    is_listed(name.rsplit('_').next().unwrap_or_default(), STATUS_NOUNS)
 }
 
 /// Whether the status at this address is that of the object itself, and not of a payment or a backup.
 pub fn is_lifecycle(address: &str) -> bool {
-    const OWN: &str = "status state phase stage lifecycle provisioning attachment";
-    address.split(['.', '_']).all(|word| is_listed(word, OWN))
+    address
+        .split(['.', '_'])
+        .all(|word| is_listed(word, LIFECYCLE_WORDS))
 }
 
 pub fn says_optional(description: &str) -> bool {
-    const STARTS: [&str; 5] = [
-        "optional",
-        "(optional)",
-        "required if ",
-        "required when ",
-        "required only ",
-    ];
-    const PHRASES: &[&str] = &[
-        "is optional",
-        "an optional field",
-        "must be left blank",
-        "must be omitted",
-    ];
     sentences(description).any(|one| {
         let one = one.to_lowercase();
-        STARTS.iter().any(|start| one.starts_with(start))
+        OPTIONAL_STARTS.iter().any(|start| one.starts_with(start))
             || one.starts_with("only for ") && one.contains("type")
-            || one.starts_with("this ") && has_phrase(&one, PHRASES)
+            || one.starts_with("this ") && has_phrase(&one, OPTIONAL_PHRASES)
     })
 }
 
 /// Whether a sentence goes on to name all that an update can change.
 pub fn limits_update(sentence: &str) -> bool {
-    const LISTS: &[&str] = &[
-        "editable paths:",
-        "editable fields:",
-        "updatable fields:",
-        "can only update the",
-        "can only change the",
-    ];
-    const ENDS: &[&str] = &[
-        "can be updated",
-        "can be changed",
-        "can be modified",
-        "may be updated",
-        "are updatable",
-        "are mutable",
-    ];
-    has_phrase(sentence, LISTS)
-        || has_phrase(sentence, &["only the ", "only `"]) && has_phrase(sentence, ENDS)
+    has_phrase(sentence, UPDATABLE_LISTS)
+        || has_phrase(sentence, &["only the ", "only `"]) && has_phrase(sentence, UPDATABLE_ENDS)
 }
 
 /// Whether the text has the words of a name, in any spelling.
@@ -178,34 +252,18 @@ pub fn mentions(text: &str, name: &str) -> bool {
 pub fn lists(read: &Operation) -> bool {
     [&read.summary, &read.description].into_iter().any(|text| {
         let words = split(first_sentence(text));
-        words
-            .iter()
-            .take(3)
-            .any(|word| is_listed(word, "all list lists"))
+        words.iter().take(3).any(|word| is_listed(word, LIST_WORDS))
     })
 }
 
 pub fn says_asynchronous(operation: &Operation) -> bool {
-    const PHRASES: &[&str] = &[
-        "is asynchronous",
-        "an asynchronous",
-        "created asynchronously",
-        "minutes to complete",
-    ];
-    has_phrase(&operation.description.replace('[', ""), PHRASES)
+    has_phrase(&operation.description.replace('[', ""), ASYNCHRONOUS)
 }
 
 /// The flags by which a delete that is described so marks its object, each with its value afterwards.
 pub fn deletion_flags(delete: &Operation) -> Vec<(&'static str, &'static str, bool)> {
-    const FLAGS: [(&[&str], &str, bool); 5] = [
-        (&["deactivat", "inactiv"], "active", false),
-        (&["archiv"], "archived", true),
-        (&["disabl"], "enabled", false),
-        (&["trash"], "trashed", true),
-        (&["soft", "as deleted", "deleted field"], "deleted", true),
-    ];
     let text = format!("{} {}", delete.summary, first_sentence(&delete.description));
-    let named = FLAGS.iter().filter_map(|(phrases, flag, value)| {
+    let named = DELETION_FLAGS.iter().filter_map(|(phrases, flag, value)| {
         let phrase = phrases.iter().find(|phrase| has_phrase(&text, &[phrase]))?;
         Some((*phrase, *flag, *value))
     });

@@ -3,12 +3,10 @@
 use super::verb::{self, Verb};
 use crate::infer::path_template::without_format;
 use crate::infer::version::is_version_segment;
+use crate::lexicon::nouns;
 use crate::naming;
 use crate::openapi::{Method, Operation};
 use gen_search::words::{split, suits};
-
-/// Words after a noun that name no other object: `GetBucketInfo`, `WidgetService`.
-const SUFFIXES: [&str; 6] = ["info", "detail", "details", "service", "api", "controller"];
 
 /// What an operation does (`verb`), and to which objects (`route`).
 #[derive(Clone, Debug)]
@@ -187,7 +185,7 @@ impl Route {
 
 fn without_suffix(words: &[String]) -> &[String] {
     match words {
-        [noun @ .., last] if !noun.is_empty() && SUFFIXES.contains(&last.as_str()) => noun,
+        [noun @ .., last] if !noun.is_empty() && nouns::SUFFIXES.contains(&last.as_str()) => noun,
         all => all,
     }
 }

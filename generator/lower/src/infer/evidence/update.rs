@@ -8,6 +8,7 @@ use super::values::Values;
 use super::verb::Verb;
 use crate::infer::score::{self, Scored};
 use crate::infer::{self, line, wording};
+use crate::lexicon::operations;
 use crate::model::{Confidence, Doubt, Fact};
 use crate::openapi::{Method, Operation};
 
@@ -128,7 +129,7 @@ impl Search<'_> {
         one.relation == PathRelation::Collection
             && is_partial
             && required.any(|one| fields::is_same_key(&one.name, id, noun))
-            && !["replac", "overwrit", "remov", "delet"]
+            && !operations::REPLACING_STEMS
                 .iter()
                 .any(|stem| text.contains(stem))
     }

@@ -1,20 +1,18 @@
 //! Decides which verb an operation's summary and id state, for the `evidence` pass.
 
+use crate::lexicon::operations;
 use crate::naming;
 use crate::openapi::Operation;
 use gen_search::words;
 
 pub use crate::naming::Verb;
 
-/// After these, a phrase no longer names the verb or its object.
-const PREPOSITIONS: [&str; 9] = ["by", "for", "from", "if", "in", "of", "on", "to", "with"];
-
 /// The words before the first preposition.
 pub fn phrase(words: &[String]) -> &[String] {
     let end = words
         .iter()
         .skip(1)
-        .position(|one| PREPOSITIONS.contains(&one.as_str()));
+        .position(|one| operations::PREPOSITIONS.contains(&one.as_str()));
     &words[..end.map_or(words.len(), |end| end + 1)]
 }
 

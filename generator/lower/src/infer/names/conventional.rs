@@ -1,18 +1,16 @@
 //! Refines draft names from mapping version 2 on, towards what a provider's author would choose: the document's own
 //! term for the object, prefixed with its product area and its parent.
 
-use super::{Draft, SCOPES, Word};
+use super::{Draft, Word};
 use crate::infer::evidence::rest_path;
 use crate::infer::path_template::{above_key_segment, fragment, without_format};
 use crate::infer::vocabulary::{Evidence, Vocabulary};
 use crate::infer::{Form, Proposal, candidates};
+use crate::lexicon::{nouns, scopes};
 use crate::model::Fact;
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The singulars of segments that only route a request: `apis`, `rest`, `sys`.
-pub const ROUTES: [&str; 3] = ["api", "rest", "sy"];
 
 /// From this many resources on, names have their parents, so that related types sort together.
 pub const LARGE: usize = 8;
@@ -43,7 +41,7 @@ pub fn draft(api: &Api, proposal: &Proposal, vocabulary: &Vocabulary) -> Draft {
     if let Some(noun) = draft.words.pop() {
         draft
             .words
-            .retain(|word| !word.is_group || !ROUTES.contains(&word.singular.as_str()));
+            .retain(|word| !word.is_group || !nouns::ROUTES.contains(&word.singular.as_str()));
         draft.words.push(noun);
     }
     for word in &mut draft.words {
@@ -105,7 +103,7 @@ pub fn refine(draft: &mut Draft, proposal: &Proposal, context: &Context<'_>) {
 fn drop_generic_noun(draft: &mut Draft, context: &Context<'_>) {
     if let [.., group, noun] = draft.words.as_slice()
         && group.is_group
-        && ["instance", "item", "entry", "object"].contains(&noun.singular.as_str())
+        && nouns::PLACEHOLDERS_V2.contains(&noun.singular.as_str())
         && context.evidence.is_schema(&group.singular)
     {
         draft.words.pop();
@@ -151,7 +149,7 @@ fn add_parent(draft: &mut Draft, context: &Context<'_>, has_document_term: bool)
     let [earlier @ .., parent, noun] = draft.words.as_slice() else {
         return;
     };
-    let is_scope = |word: &Word| SCOPES.contains(&word.singular.as_str());
+    let is_scope = |word: &Word| scopes::SEGMENTS.contains(&word.singular.as_str());
     if !noun.above.ends_with("{}") || parent.singular == context.provider {
         return;
     }
@@ -173,7 +171,7 @@ fn add_parent(draft: &mut Draft, context: &Context<'_>, has_document_term: bool)
         && group.singular != context.provider
         && !(context.is_base)(parent)
         && draft.suffix.is_empty()
-        && ["cluster", "instance", "check"].contains(&parent.singular.as_str())
+        && nouns::GENERIC_PARENTS.contains(&parent.singular.as_str())
     {
         draft.words.remove(draft.words.len() - 2);
     } else if draft.width == 1 && is_only_container(parent, noun, context) {

@@ -17,62 +17,11 @@ use super::evidence::rest_path;
 use super::version::is_version_segment;
 use super::vocabulary::{Evidence, Vocabulary};
 use super::{Form, Proposal, fixed_segments, key, parameters, path};
+use crate::lexicon::{nouns, scopes};
 use crate::model::{Fact, Reason};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Segments that say where or for whom an object exists, not what it is.
-const SCOPES: [&str; 17] = [
-    "account",
-    "admin",
-    "core",
-    "location",
-    "manage",
-    "management",
-    "me",
-    "namespace",
-    "org",
-    "organization",
-    "profile",
-    "project",
-    "public",
-    "region",
-    "subscription",
-    "tenant",
-    "workspace",
-];
-/// Nouns that mean little without their parent.
-const DEPENDENT: [&str; 16] = [
-    "alert",
-    "backup",
-    "comment",
-    "config",
-    "credential",
-    "key",
-    "member",
-    "node",
-    "permission",
-    "record",
-    "replica",
-    "route",
-    "rule",
-    "snapshot",
-    "token",
-    "version",
-];
-/// Nouns that name a link already.
-const LINKS: [&str; 9] = [
-    "assignment",
-    "association",
-    "attachment",
-    "binding",
-    "collaborator",
-    "follower",
-    "link",
-    "member",
-    "membership",
-];
 
 /// A fixed segment of a path.
 struct Word {
@@ -205,7 +154,10 @@ impl Draft {
         let is_child = noun.above.ends_with("{}");
         let mut width = 2;
         self.why = if proposal.is(Fact::Association) && noun.above.contains("{}") {
-            if !LINKS.iter().any(|link| noun.singular.ends_with(link)) {
+            if !nouns::LINKS
+                .iter()
+                .any(|link| noun.singular.ends_with(link))
+            {
                 self.suffix = "_association";
             }
             (
@@ -214,7 +166,7 @@ impl Draft {
             )
         } else if proposal.form == Form::Singleton && (is_child || before.is_group) {
             ("name.singleton", "is named after its parent")
-        } else if SCOPES.contains(&before.singular.as_str()) {
+        } else if scopes::SEGMENTS.contains(&before.singular.as_str()) {
             return;
         } else if before.is_group {
             // In `/stages/authenticator/totp`, the plural segment is the collection, and the rest names a subtype.
@@ -224,7 +176,8 @@ impl Draft {
                 .filter(|word| word.is_group && word.is_plural);
             width += usize::from(is_kind && collection.is_some());
             ("name.group", "begins with the group of its path")
-        } else if is_child && (namesakes > 0 || DEPENDENT.contains(&noun.singular.as_str())) {
+        } else if is_child && (namesakes > 0 || nouns::DEPENDENT.contains(&noun.singular.as_str()))
+        {
             (
                 "name.parent",
                 "begins with its parent, because the noun alone is too generic",

@@ -1,9 +1,10 @@
 //! Removes the name of an API module, such as `dcim` in `/dcim/racks`, from type names that are clear without it.
 
-use super::{DEPENDENT, words};
+use super::words;
 use crate::infer::Proposal;
 use crate::infer::evidence::rest_path;
 use crate::infer::vocabulary;
+use crate::lexicon::nouns;
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
@@ -30,7 +31,7 @@ pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
         part.is_module_unmentioned
             && sizes[part.module.as_str()] >= MIN_TYPES
             && wanted[rest] == 1
-            && !DEPENDENT.contains(&rest)
+            && !nouns::DEPENDENT.contains(&rest)
     };
     let clear = Vec::from_iter(parts.iter().map(|part| part.as_ref().filter(is_clear)));
     for (proposal, part) in proposals.iter_mut().zip(clear) {

@@ -2,18 +2,15 @@
 //!
 //! Each of `STEPS` gets the name's words and may propose a new name, which is taken if no other proposal has it.
 
-use super::conventional::ROUTES;
-use super::{DEPENDENT, SCOPES, words};
+use super::words;
 use crate::infer::evidence::rest_path;
 use crate::infer::vocabulary::Evidence;
 use crate::infer::{Form, Proposal};
+use crate::lexicon::{nouns, scopes};
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Segments that hold the configuration of whatever precedes them.
-const SECTIONS: [&str; 5] = ["config", "configuration", "preference", "settings", "setup"];
 
 struct Subject<'a> {
     evidence: Evidence,
@@ -122,9 +119,10 @@ fn subject_for_section(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let (first, rest) = name.split_first()?;
     let at = subject.path.iter().rposition(|word| word == first)?;
     let owner = subject.path[..at].last()?;
-    let is_route = SCOPES.contains(&owner.as_str()) || ROUTES.contains(&owner.as_str());
+    let is_route =
+        scopes::SEGMENTS.contains(&owner.as_str()) || nouns::ROUTES.contains(&owner.as_str());
     let is_subject = !is_route && owner != subject.provider;
-    (SECTIONS.contains(first) && !rest.is_empty() && is_subject)
+    (nouns::SETTINGS_SEGMENTS.contains(first) && !rest.is_empty() && is_subject)
         .then(|| format!("{owner}_{}", rest.join("_")))
 }
 
@@ -148,7 +146,7 @@ fn without_route(name: &[&str], subject: &Subject<'_>) -> Option<String> {
     let evidence = &subject.evidence;
     let is_unmentioned =
         !group.iter().any(|word| evidence.has(word)) && evidence.mentions(rest) > 1;
-    let is_vague = matches!(rest, [noun] if DEPENDENT.contains(noun) || noun.len() < 6);
+    let is_vague = matches!(rest, [noun] if nouns::DEPENDENT.contains(noun) || noun.len() < 6);
     let is_topic = rest.len() > 1 && evidence.is_tag(&rest.join("_"));
     (subject.is_item && !is_vague && (is_unmentioned || is_topic)).then(|| rest.join("_"))
 }
@@ -165,7 +163,8 @@ fn document_term(name: &[&str], subject: &Subject<'_>) -> Option<String> {
         let is_fuller = name.iter().all(|word| term.contains(word));
         // Scopes were left out on purpose.
         let mut added = term.iter().filter(|word| !name.contains(word));
-        let adds_scope = added.any(|word| SCOPES.contains(word) || *word == subject.provider);
+        let adds_scope =
+            added.any(|word| scopes::SEGMENTS.contains(word) || *word == subject.provider);
         let adds_inside = term.first() == name.first() && term.len() <= name.len() + 2;
         (2..=2 * name.len()).contains(&term.len())
             && term.last() == name.last()

@@ -1,23 +1,18 @@
 //! Makes finished type names clear without their paths: a child keeps its parent's qualifier, and no name is a mere
 //! `root` or `resource`.
 
-use super::{SCOPES, Word, conventional, words};
+use super::{Word, conventional, words};
 use crate::infer::evidence::rest_path;
 use crate::infer::version::is_version_segment;
 use crate::infer::vocabulary::Evidence;
 use crate::infer::{Form, Proposal, is_resource, key, parameters};
+use crate::lexicon::{nouns, scopes};
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 
-/// Nouns that fit any object.
-const GENERIC: [&str; 5] = ["data", "entry", "item", "object", "resource"];
-/// Nouns that may only stand for the segment before them.
-const PLACEHOLDERS: [&str; 5] = ["entry", "instance", "item", "model", "object"];
-/// Like scopes, these say whose an object is, and not what it is.
-const OWNERS: [&str; 4] = ["organisation", "repository", "self", "user"];
 /// A longer name is worse than an unclear one.
 const LONGEST: usize = 50;
 
@@ -107,7 +102,7 @@ fn parts(name: &str) -> Vec<&str> {
 }
 
 fn is_owner(word: &str) -> bool {
-    SCOPES.contains(&word) || OWNERS.contains(&word)
+    scopes::SEGMENTS.contains(&word) || scopes::OWNER_SEGMENTS_V5.contains(&word)
 }
 
 /// `/{realm}` gives `realm`, and `/v1/{payment_id}` gives `payment`.
@@ -131,7 +126,8 @@ fn without_placeholder(name: &str, subject: &Subject<'_>) -> Option<String> {
         return None;
     };
     let noun = noun.singular.as_str();
-    let is_placeholder = group.is_group && PLACEHOLDERS.contains(&noun) && name.ends_with(noun);
+    let is_placeholder =
+        group.is_group && nouns::PLACEHOLDERS_V5.contains(&noun) && name.ends_with(noun);
     if !is_placeholder || !subject.evidence.is_schema_of(&group.singular) {
         return None;
     }
@@ -185,5 +181,5 @@ fn with_owner(name: &str, subject: &Subject<'_>) -> Option<String> {
         return None;
     };
     let owner = subject.parent.map_or(&owner.singular, |one| &one.name);
-    (GENERIC.contains(&name) && noun.above.contains("{}")).then(|| format!("{owner}_{name}"))
+    (nouns::GENERIC.contains(&name) && noun.above.contains("{}")).then(|| format!("{owner}_{name}"))
 }

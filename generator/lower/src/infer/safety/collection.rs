@@ -5,13 +5,11 @@ use super::upsert;
 use crate::infer::evidence::fields::{self, Input, Names, Object, own_key};
 use crate::infer::evidence::meaning::{Meaning, Route};
 use crate::infer::{self, keywords, wording};
+use crate::lexicon::operations;
 use crate::naming::{self, Verb};
 use crate::openapi::{Api, Method, Operation, Shape};
 use crate::source::Position;
 use tfsdk_conventions::id;
-
-/// The last words of inputs that hold a condition on objects.
-const CONDITIONS: &str = "all condition criteria filter match q query search selector where";
 
 /// Whether the operation at `write` may change objects of its collection, so that it must not be tried as their create.
 /// `related` are the indexes of the other operations on those objects.
@@ -176,7 +174,7 @@ impl Write<'_> {
         let words = naming::words(&input.name).unwrap_or_default();
         let is_word = |word: &String| {
             let word = naming::singular(word);
-            CONDITIONS
+            operations::SELECTORS
                 .split(' ')
                 .any(|one| naming::singular(one) == word)
         };

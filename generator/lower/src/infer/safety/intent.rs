@@ -1,27 +1,10 @@
 //! Recognises POSTs that are searches, actions or links instead of creates, by their summary, id, path and schemas.
 
 use crate::infer::{self, fixed_segments, wording};
+use crate::lexicon::pagination;
 use crate::naming::{self, Verb, verbs};
 use crate::openapi::{Api, Method, Operation, Shape};
 use gen_search::{field, words};
-
-/// Properties by which a request selects a page of objects.
-const PAGING: [&str; 14] = [
-    "cursor",
-    "filter",
-    "filters",
-    "limit",
-    "offset",
-    "orderby",
-    "page",
-    "pagenumber",
-    "pagesize",
-    "pagetoken",
-    "perpage",
-    "query",
-    "sort",
-    "sortby",
-];
 
 /// A `POST` that is named or shaped like a read.
 pub fn is_search(api: &Api, operation: &Operation) -> bool {
@@ -98,7 +81,9 @@ fn is_shaped_like_search(api: &Api, operation: &Operation) -> bool {
         .properties()
         .iter()
         .map(|one| naming::fold(&one.name));
-    let paging = names.filter(|name| PAGING.contains(&name.as_str())).count();
+    let paging = names
+        .filter(|name| pagination::SEARCH_PROPERTIES.contains(&name.as_str()))
+        .count();
     let lists = || {
         let element = infer::elements(api, response).map(|(_, one)| infer::flat(api, &one));
         element.is_some_and(|one| matches!(one.shape, Shape::Object(_)))

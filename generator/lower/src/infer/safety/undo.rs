@@ -3,14 +3,10 @@
 
 use crate::infer::evidence::fields::own_key;
 use crate::infer::{self, Form, Proposal, create, wording};
+use crate::lexicon::{scopes, upserts};
 use crate::model::{Fact, Topic, crosses_parents};
 use crate::naming::{self, Verb};
 use crate::openapi::{Api, Method, Operation};
-
-/// At a path without parameters, these nouns mean the authenticated user.
-const CALLERS: [&str; 7] = [
-    "account", "current", "me", "member", "profile", "self", "user",
-];
 
 /// Drops an update or delete below another parent, and the delete of a singleton that the create only edits.
 pub fn drop_foreign_writes(api: &Api, create: &Operation, proposal: &mut Proposal) {
@@ -39,7 +35,7 @@ fn existed_before(
     let is_elsewhere = infer::key(&delete.path) != infer::key(&write.path);
 
     let is_root = infer::parameters(&write.path).is_empty();
-    let is_caller = is_root && CALLERS.contains(&noun_of(write).to_lowercase().as_str());
+    let is_caller = is_root && scopes::CALLERS.contains(&noun_of(write).to_lowercase().as_str());
     let has_own_id =
         || read.is_some_and(|read| create::returned(api, read, &read.path).contains("id"));
     let has_other_create = || {
@@ -60,15 +56,7 @@ pub fn edits_by_id(write: &Operation) -> bool {
     let noun = noun_of(write);
     let key = infer::parameters(&write.path).pop().unwrap_or_default();
     let description = write.description.to_lowercase();
-    let may_create = [
-        "or create",
-        "create or",
-        "creates or",
-        "not exist",
-        "n't exist",
-        "creates a",
-        "create a",
-    ];
+    let may_create = upserts::MAY_CREATE;
     own_key(&key, &noun) == Some("id")
         && wording::only_edits(write)
         && !may_create.iter().any(|one| description.contains(one))

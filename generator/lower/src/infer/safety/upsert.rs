@@ -4,6 +4,7 @@
 use crate::infer::evidence::fields::{self, Object};
 use crate::infer::evidence::meaning::Meaning;
 use crate::infer::{self, Form, Proposal, wording};
+use crate::lexicon::upserts;
 use crate::model::Topic;
 use crate::naming::{Verb, verbs};
 use crate::openapi::{Api, Method, Operation};
@@ -112,7 +113,7 @@ fn offers_both(words: &[String]) -> bool {
     // As in "this is not an upsert".
     let denial = words
         .iter()
-        .position(|word| ["not", "no", "never", "t"].contains(&word.as_str()));
+        .position(|word| upserts::OFFER_NEGATIONS.contains(&word.as_str()));
     let words = &words[..denial.unwrap_or(words.len())];
     let creates = |word: &String| matches!(Verb::of(word), Some(Verb::Create | Verb::Add));
     let updates = |word: &String| {
@@ -140,12 +141,10 @@ fn updates_existing(words: &[String]) -> bool {
     let has_word = |list: &[&str]| words.iter().any(|word| list.contains(&word.as_str()));
     has_word(&["if", "when"])
         && has_word(&["exist"])
-        && has(&["updat", "replac", "overwrit"])
-        && !has(&[
-            "fail", "error", "reject", "conflict", "instead", "never", "cannot",
-        ])
+        && has(&upserts::UPDATE_STEMS)
+        && !has(&upserts::UPDATE_HEDGES)
         && !has_word(&["use"])
-        && (has(&["creat"]) || !has_word(&["not", "no", "t"]))
+        && (has(&["creat"]) || !has_word(&upserts::UPDATE_NEGATIONS))
 }
 
 fn words(text: &str) -> Vec<String> {
@@ -226,7 +225,7 @@ pub(crate) fn refuses_key(api: &Api, create: &Operation) -> bool {
             status == "409"
                 && text
                     .iter()
-                    .all(|word| is_listed(word, "409 conflict error http response"))
+                    .all(|word| is_listed(word, upserts::BARE_CONFLICT))
         })
     };
     let mut others = api
@@ -262,12 +261,12 @@ fn client_errors(api: &Api, operation: &Operation) -> Vec<(String, Vec<String>)>
 /// "A note with this key exists", "duplicate key", "the name is already taken".
 fn says_taken(words: &[String]) -> bool {
     let has = |list: &str| words.iter().any(|word| is_listed(word, list));
-    (has("exist duplicate") || has("already") && has("taken used use present created registered"))
-        && !has("not no t non")
+    (has("exist duplicate") || has("already") && has(upserts::TAKEN))
+        && !has(upserts::TAKEN_NEGATIONS)
 }
 
 /// "Fails if it already exists."
 fn refuses_existing(words: &[String]) -> bool {
     let has = |list: &[&str]| words.iter().any(|word| list.contains(&word.as_str()));
-    has(&["exist"]) && has(&["fail", "error", "conflict", "rejected"]) && !has(&["not", "no", "t"])
+    has(&["exist"]) && has(&upserts::REFUSALS) && !has(&upserts::REFUSAL_NEGATIONS)
 }

@@ -3,6 +3,7 @@
 
 use super::presence;
 use crate::infer::{self, json_pointer};
+use crate::lexicon;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{Field, projection};
 use crate::lower::schema::values;
@@ -64,9 +65,10 @@ pub fn reset(api: &Api, field: &Field, parent: &Shapes, name: &str, attribute: &
 
 /// The object around the value in responses, if it has a label.
 fn labelled(api: &Api, field: &Field, parent: &Shapes) -> Option<Rc<Schema>> {
-    const LABELS: [&str; 5] = ["label", "display", "display_name", "displayName", "name"];
     let path = json_pointer::steps(field.wire.strip_suffix("/value")?);
     let object = api.schema(&projection::in_body(api, parent.read.as_ref()?, &path)?.schema);
-    let has_label = LABELS.iter().any(|label| object.property(label).is_some());
+    let has_label = lexicon::values::ENUM_LABELS
+        .iter()
+        .any(|label| object.property(label).is_some());
     has_label.then_some(object)
 }

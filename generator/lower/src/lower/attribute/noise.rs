@@ -4,6 +4,7 @@
 use super::address::is_within;
 use super::scope::Scope;
 
+use crate::lexicon::references;
 use crate::lower::field::conventions::noise::names_other_object;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Presence, Reason};
 use crate::naming;
@@ -38,7 +39,7 @@ pub fn mark_links(
 ) {
     let has = |names: &[&str]| names.iter().any(|name| attributes.contains_key(*name));
     let has_id = has(id::OPAQUE);
-    let has_page = has(&["html_url", "web_url", "display_url"]);
+    let has_page = has(&references::PAGE_LINKS);
     let is_linked = |one: &Property| {
         let target = api.schema(&one.schema);
         target.property("id").is_some() && target.property("url").is_some()

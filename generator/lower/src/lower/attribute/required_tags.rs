@@ -3,6 +3,7 @@
 
 use super::scope::Scope;
 use crate::infer;
+use crate::lexicon::values;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Reason};
@@ -205,13 +206,7 @@ fn described(schema: &Schema) -> Option<&str> {
         .replace('\n', " ")
         + ".";
     let word = value.to_lowercase();
-    let starts = [
-        "always",
-        "always be",
-        "always set to",
-        "must be",
-        "must be set to",
-    ];
+    let starts = values::CONSTANT_STARTS;
     let is_fixed = starts
         .iter()
         .any(|start| text.contains(&format!("{start} {word}.")));

@@ -1,118 +1,12 @@
 //! Guesses from names and descriptions which arrays are sets although they lack `uniqueItems`, such as `tags`.
 
 use crate::infer::prose;
+use crate::lexicon::ordering;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::model::{Attribute, Fact, Kind, Validator};
 use crate::openapi::{Api, Schema, Shape};
 use std::rc::Rc;
-
-/// Last words in the names of unordered arrays of scalars or objects.
-const MEMBERSHIPS: [&str; 17] = [
-    "admins",
-    "assignees",
-    "collaborators",
-    "editors",
-    "grants",
-    "groups",
-    "labels",
-    "maintainers",
-    "members",
-    "owners",
-    "permissions",
-    "recipients",
-    "roles",
-    "scopes",
-    "tags",
-    "teams",
-    "users",
-];
-
-/// Last words in the names of unordered arrays of scalars.
-const SCALARS: [&str; 34] = [
-    "accessors",
-    "allowlist",
-    "assignments",
-    "audiences",
-    "blacklist",
-    "blocklist",
-    "capabilities",
-    "categories",
-    "cidrs",
-    "countries",
-    "denylist",
-    "emails",
-    "events",
-    "features",
-    "ids",
-    "ips",
-    "keywords",
-    "methods",
-    "namespaces",
-    "origins",
-    "policies",
-    "privileges",
-    "ranges",
-    "regions",
-    "slugs",
-    "topics",
-    "types",
-    "units",
-    "uris",
-    "usernames",
-    "uuids",
-    "verbs",
-    "whitelist",
-    "words",
-];
-
-/// Words of lists that are only tested for membership, such as `allowed_headers`.
-const FILTERS: [&str; 9] = [
-    "allowed",
-    "blocked",
-    "denied",
-    "disallowed",
-    "excluded",
-    "exempt",
-    "ignored",
-    "supported",
-    "trusted",
-];
-
-/// Words in the names of ordered arrays.
-const ORDERED: [&str; 31] = [
-    "algorithms",
-    "args",
-    "backends",
-    "chain",
-    "ciphers",
-    "columns",
-    "command",
-    "dns",
-    "fallback",
-    "fields",
-    "hints",
-    "languages",
-    "locales",
-    "nameserver",
-    "order",
-    "ordered",
-    "path",
-    "pipeline",
-    "preferred",
-    "priority",
-    "protocols",
-    "ranking",
-    "rule",
-    "rules",
-    "sequence",
-    "sort",
-    "stage",
-    "stages",
-    "step",
-    "steps",
-    "suites",
-];
 
 /// Why the argument `name` is unordered, if it is.
 pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<&'static str> {
@@ -128,9 +22,15 @@ pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<
     let last = name.rsplit('_').next().unwrap_or_default();
     let because = if prose::is_unordered(&array.description) {
         return Some("its description says that the order does not matter");
-    } else if MEMBERSHIPS.contains(&last) || is_scalar && SCALARS.contains(&last) {
+    } else if ordering::MEMBERSHIPS.contains(&last)
+        || is_scalar && ordering::UNORDERED_SCALARS.contains(&last)
+    {
         "servers often reorder collections of this name"
-    } else if is_scalar && name.split('_').any(|word| FILTERS.contains(&word)) {
+    } else if is_scalar
+        && name
+            .split('_')
+            .any(|word| ordering::FILTERS.contains(&word))
+    {
         "its name suggests that only membership matters"
     } else if is_scalar && field.wire.contains("/*/") {
         "it refers to other objects, which servers often reorder"
@@ -139,7 +39,9 @@ pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<
     } else {
         return None;
     };
-    let is_ordered = name.split('_').any(|word| ORDERED.contains(&word))
+    let is_ordered = name
+        .split('_')
+        .any(|word| ordering::ORDERED_NAMES.contains(&word))
         || shapes
             .all()
             .any(|one| prose::mentions_order(&one.description));

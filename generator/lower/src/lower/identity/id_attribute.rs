@@ -4,6 +4,7 @@
 use super::path_parameters::{self, Paths};
 use super::{id_evidence, own_id};
 use crate::infer::{id_names, reason};
+use crate::lexicon::ids;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Reason, Returned, Sent, Told};
 use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
@@ -148,12 +149,11 @@ fn by_convention(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) 
 
 /// The only argument such as `rule_name` that names the object itself and is not deprecated.
 fn only_name(attributes: &AttributeMap) -> Option<&str> {
-    const FOR_PEOPLE: [&str; 6] = ["display", "first", "friendly", "full", "last", "user"];
     let mut names = attributes.iter().filter(|(name, one)| {
         let is_deprecated =
             !one.deprecated.is_empty() || one.description.to_lowercase().starts_with("deprecated");
         name.strip_suffix("_name")
-            .is_some_and(|stem| !FOR_PEOPLE.contains(&stem))
+            .is_some_and(|stem| !ids::DISPLAY_NAME_STEMS.contains(&stem))
             && one.sent == Sent::OnCreate
             && one.returned == Returned::Always
             && !is_deprecated

@@ -4,6 +4,7 @@
 use super::missing_id;
 use super::path_parameters::Paths;
 use crate::infer::{self, prose};
+use crate::lexicon::{ids, values};
 use crate::lower::attribute::presence;
 use crate::mapping::Id;
 use crate::mapping::version::Rule;
@@ -77,9 +78,7 @@ pub fn accepts_id(paths: &Paths<'_>, parameter: &str) -> bool {
     texts.into_iter().flatten().any(|text| {
         let text = text.to_ascii_lowercase();
         let words = text.split(|one: char| !one.is_alphanumeric());
-        let words: Vec<_> = words
-            .filter(|word| !["", "the", "a", "an", "its"].contains(word))
-            .collect();
+        let words: Vec<_> = words.filter(|word| !ids::ARTICLES.contains(word)).collect();
         let is_name = |word| id::is_name(word) || ["username", "label"].contains(&word);
         let is_id = |word| id::OPAQUE.contains(&word);
         words.windows(3).any(|three| {
@@ -128,7 +127,7 @@ pub fn is_renamable(paths: &Paths<'_>, name: &str, attribute: &Attribute) -> boo
     };
     let description = &paths.subject.context.api.schema(&update.schema).description;
     let is_fixed = prose::is_immutable(description)
-        || ["cannot", "can't", "can not", "must match", "ignored"]
+        || values::FIXED_ID
             .iter()
             .any(|phrase| description.to_ascii_lowercase().contains(phrase));
     create.required

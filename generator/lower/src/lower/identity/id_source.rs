@@ -4,6 +4,7 @@ use super::find::Finder;
 use super::{Identity, missing_id, untracked};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
+use crate::lexicon::upserts;
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, EntryKey};
@@ -115,17 +116,12 @@ pub fn decide(
 
 /// Whether the document says that a create may succeed without creating.
 fn returns_existing(create: &openapi::Operation) -> bool {
-    const PHRASES: [&str; 6] = [
-        "upsert",
-        "get or create",
-        "find or create",
-        "create or get",
-        "create or update",
-        "the existing",
-    ];
     let has = |status| create.responses.iter().any(|one| one.status == status);
     let text = format!("{} {}", create.summary, create.description).to_ascii_lowercase();
-    has("200") && has("201") || PHRASES.iter().any(|phrase| text.contains(phrase))
+    has("200") && has("201")
+        || upserts::RETURNS_EXISTING
+            .iter()
+            .any(|phrase| text.contains(phrase))
 }
 
 /// Whether the create's response resembles an object nested in its request more than the object that reads return.

@@ -2,6 +2,7 @@
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, id_names};
+use crate::lexicon::ids;
 use crate::lower::attribute::address;
 use crate::lower::operation::crud::Reading;
 use crate::lower::reference::lookup::unmatched;
@@ -82,7 +83,7 @@ pub fn alternatives(element: &Schema, operation: &Operation, parameter: &str) ->
             .iter()
             .copied()
             .chain(id::alternatives())
-            .chain(["username", "email", "login"])
+            .chain(ids::ALTERNATIVE_LOGINS)
             .any(|key| key == word)
     };
     let property = |key: &str| {

@@ -2,6 +2,7 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
+use crate::lexicon::ids;
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, EntryKey};
 use crate::lower::reference::response_property::{self, Wanted};
@@ -73,8 +74,7 @@ fn has_self_link(api: &Api, create: &Operation) -> bool {
 fn new_id(subject: Subject<'_>, create: &Operation) -> Option<String> {
     let api = subject.context.api;
     let noun = naming::words(&subject.proposal.noun)?;
-    let is_own =
-        |word: &String| noun.contains(word) || ["new", "created", "inserted"].contains(&&**word);
+    let is_own = |word: &String| noun.contains(word) || ids::NEW_ID_WORDS.contains(&&**word);
     let response = infer::flat(api, create.success()?);
     let mut ids = response.properties().iter().filter(|one| {
         let mut words = naming::words(&one.name).unwrap_or_default();

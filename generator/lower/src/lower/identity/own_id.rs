@@ -2,7 +2,7 @@
 //! that are no keys out of that parameter.
 
 use super::path_parameters::Paths;
-use crate::lexicon::{first_sentence, has_phrase, split, writes};
+use crate::lexicon::{first_sentence, has_phrase, ids, split, writes};
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::naming;
@@ -25,7 +25,7 @@ pub fn correct(
     words.extend(split(parameter));
     let takes_name = words
         .iter()
-        .any(|word| is_listed(word, "alias code name slug"));
+        .any(|word| is_listed(word, ids::NATURAL_KEY_WORDS));
     let takes_id = words.iter().any(|word| writes::is_opaque_id(word));
     let natural = candidates.iter().rposition(|name| name == id::NATURAL[0]);
     if let Some(own) = named_after_object(paths, attributes) {
@@ -90,7 +90,7 @@ fn natural_key(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) ->
         return Some(noun.clone());
     }
     let declared = api.schema(paths.parameter(parameter)?);
-    if !is_listed(&declared.format, "email hostname ipv4 ipv6") {
+    if !is_listed(&declared.format, ids::NATURAL_KEY_FORMATS) {
         return None;
     }
     let mut all = attributes.iter().filter(|(_, one)| {
@@ -117,7 +117,7 @@ fn returns_bare_id(paths: &Paths<'_>) -> bool {
     let is_prose = |text: &str| text.contains(' ') || text.chars().all(char::is_alphabetic);
     let is_message = !schema.values.is_empty()
         || example.is_some_and(is_prose)
-        || has_phrase(&schema.description, &["message", "status", "task", "job"]);
+        || has_phrase(&schema.description, &ids::NOT_AN_ID);
     matches!(schema.shape, Shape::String | Shape::Integer) && !is_message
 }
 

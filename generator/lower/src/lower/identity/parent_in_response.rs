@@ -2,6 +2,7 @@
 
 use super::path_parameters::Paths;
 use crate::infer::{self, json_pointer};
+use crate::lexicon::ids;
 use crate::model::{Attribute, Returned, Sent};
 use crate::naming;
 
@@ -31,7 +32,7 @@ fn find(paths: &Paths<'_>, parameter: &str) -> Option<String> {
     let is_stated = |key: &&str| {
         name.rsplit('_').next() == Some(key) || description.starts_with(&format!("{key} of "))
     };
-    let key = ["id", "uuid", "slug", "name"].into_iter().find(is_stated);
+    let key = ids::PARENT_KEYS.into_iter().find(is_stated);
     let key = key.filter(|_| !name.contains("_or_") && !description.contains(" or "))?;
     let (collection, _) = create.path.split_once(&format!("/{{{parameter}}}"))?;
     let noun = naming::singular(&naming::attribute(collection.rsplit('/').next()?).ok()?);

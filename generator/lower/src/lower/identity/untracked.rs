@@ -2,7 +2,7 @@
 
 use crate::fit::body::{Body, is_sent};
 use crate::infer::{self, json_pointer};
-use crate::lexicon::{split, writes};
+use crate::lexicon::{ids, split, writes};
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Told};
@@ -91,8 +91,6 @@ pub fn children_in(api: &Api, read: &Operation, object: &Schema) -> Option<Strin
 /// The required arguments that identify a new object among the elements of a list, by property: its names, or else all
 /// that its create sends.
 pub fn joint_key(attributes: &AttributeMap, element: &Schema) -> Option<BTreeMap<String, String>> {
-    const NAMES: &str =
-        "address alias display_name domain email host hostname label login title url username";
     let is_shown = |one: &Attribute| {
         one.presence == Presence::Required
             && matches!(one.kind, Kind::String | Kind::Integer)
@@ -105,7 +103,7 @@ pub fn joint_key(attributes: &AttributeMap, element: &Schema) -> Option<BTreeMap
         .filter(|(_, one)| is_sent(one) && one.presence != Presence::Constant);
     let mut keys = Vec::from_iter(
         sent.clone()
-            .filter(|(name, one)| is_listed(name, NAMES) && is_shown(one)),
+            .filter(|(name, one)| is_listed(name, ids::JOINT_KEY_NAMES) && is_shown(one)),
     );
     if keys.is_empty() && sent.clone().all(|(_, one)| is_shown(one)) {
         keys.extend(sent);

@@ -4,6 +4,7 @@
 use super::{Response, keep_arguments};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, reason};
+use crate::lexicon::operations;
 use crate::lower::body::envelope;
 use crate::lower::context::Context;
 use crate::lower::field::secrets;
@@ -20,9 +21,6 @@ use std::collections::BTreeMap;
 
 /// The default timeout in seconds, as for resources.
 const DEFAULT_TIMEOUT: u64 = 20 * 60;
-
-/// The response properties that an action prints unless the mapping sets `tell`.
-const PRINTED_BY_DEFAULT: [&str; 6] = ["message", "detail", "status", "state", "result", "id"];
 
 /// Adds all actions, and marks their operations in `used`. `is_open` says whether an unlisted operation may become one.
 pub fn add(
@@ -167,9 +165,9 @@ fn default_printed(
     let plain = places.iter().filter(|(_, secret)| !**secret);
     let last = |place: &str| place.rsplit('.').next().unwrap_or(place).to_owned();
     let mut printed: Vec<&String> = plain.map(|(place, _)| place).collect();
-    printed.retain(|place| PRINTED_BY_DEFAULT.contains(&last(place).as_str()));
+    printed.retain(|place| operations::PRINTED_BY_DEFAULT.contains(&last(place).as_str()));
     printed.sort_by_key(|place| {
-        PRINTED_BY_DEFAULT
+        operations::PRINTED_BY_DEFAULT
             .iter()
             .position(|one| *one == last(place))
     });

@@ -4,6 +4,7 @@
 use super::Response;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, id_names, reason};
+use crate::lexicon::credentials;
 use crate::lower::body::envelope;
 use crate::lower::context::Context;
 use crate::lower::identity::path_parameters::scalar;
@@ -18,17 +19,6 @@ use crate::model::{
     AttributeMap, Body, Ephemeral, Expires, Fact, Method, Operation, Presence, Provider, Reason,
 };
 use std::collections::BTreeMap;
-
-const EXPIRY_NAMES: [&str; 8] = [
-    "expires_at",
-    "expires_in",
-    "expires",
-    "expiry",
-    "expiration",
-    "expires_on",
-    "expiration_time",
-    "valid_until",
-];
 
 /// Adds the ephemeral resources that the mapping lists.
 pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sink: &mut Sink) {
@@ -240,7 +230,7 @@ fn expires(
             let is_returned = |name: &&&str| {
                 scalar(attributes, name) && attributes[**name].presence == Presence::Computed
             };
-            let name = EXPIRY_NAMES.iter().find(is_returned)?;
+            let name = credentials::EXPIRY_NAMES.iter().find(is_returned)?;
             reasons.push(reason(
                 "expires.name",
                 format!("`{name}` in the response is named like an expiry time"),
@@ -248,16 +238,7 @@ fn expires(
             (*name).to_owned()
         }
     };
-    let duration_words = [
-        "_in",
-        "ttl",
-        "lifetime",
-        "duration",
-        "seconds",
-        "max_age",
-        "left",
-        "valid_for",
-    ];
+    let duration_words = credentials::DURATION_WORDS;
     Some(
         match duration_words.iter().any(|word| found.contains(word)) {
             true => Expires::In(found),

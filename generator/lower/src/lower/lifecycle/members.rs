@@ -15,6 +15,7 @@ pub use settle::settle;
 use super::then::{FollowUps, by_name};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
+use crate::lexicon::envelopes;
 use crate::lower::body::list_response;
 use crate::lower::operation::further_reads::{self, Part, Place, refuse};
 use crate::lower::operation::request;
@@ -399,7 +400,7 @@ fn takes_element(api: &Api, operation: &Operation, list: &str) -> bool {
     let (list, mut names) = (noun(list), body.keys().map(|name| noun(name)));
     names.all(|name| {
         list.ends_with(&name)
-            || ["name", "value", "item"].contains(&name.as_str()) && !list.ends_with("id")
+            || envelopes::ELEMENT_NAMES.contains(&name.as_str()) && !list.ends_with("id")
     })
 }
 

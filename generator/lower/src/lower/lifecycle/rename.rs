@@ -4,6 +4,7 @@
 use super::subpaths::update_in_place;
 use super::then::FollowUps;
 use crate::infer::{self, Form, prose};
+use crate::lexicon::values;
 use crate::lower::decided;
 use crate::mapping::version::Rule;
 use crate::model::{self, AttributeMap, Kind, Operations, Presence, Returned, Sent};
@@ -200,7 +201,7 @@ fn needs_more(body: &Schema, property: &Property) -> bool {
 
 fn is_fixed(schema: &Schema) -> bool {
     let text = schema.description.to_ascii_lowercase();
-    let denials = ["cannot", "can't", "can not", "must match", "ignored"];
+    let denials = values::FIXED_NAME;
     schema.read_only
         || schema.create_only
         || prose::is_immutable(&schema.description)

@@ -4,6 +4,7 @@
 use super::status;
 use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer, keywords};
+use crate::lexicon::deletion;
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
@@ -16,22 +17,6 @@ use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource, Returned, 
 use crate::naming::fold;
 use crate::openapi::{Api, Schema};
 use crate::source::property_path;
-
-/// Folded names of the time of deletion.
-const TIMES: [&str; 9] = [
-    "datedeleted",
-    "deletedat",
-    "deleteddate",
-    "deletedon",
-    "deletedtime",
-    "deletetime",
-    "destroyedat",
-    "discardedat",
-    "softdeletedat",
-];
-const FLAGS: [&str; 4] = ["deleted", "isdeleted", "softdeleted", "issoftdeleted"];
-/// Words in the description of a deletion that is yet to happen, or of another object's.
-const PENDING: [&str; 5] = ["will ", "schedul", "pending", "being deleted", "marked for"];
 
 /// Sets `resource.soft_delete` from the mapping, or else infers it from the read's schema.
 pub fn decide(
@@ -103,8 +88,8 @@ fn final_state(
 fn inferred(api: &Api, read: &Schema, attribute: &Attribute) -> Option<Vec<String>> {
     let name = fold(&attribute.wire);
     let is_mark = match attribute.kind {
-        Kind::Boolean => FLAGS.contains(&name.as_str()),
-        Kind::String => TIMES.contains(&name.as_str()),
+        Kind::Boolean => deletion::FLAGS.contains(&name.as_str()),
+        Kind::String => deletion::TIMES.contains(&name.as_str()),
         _ => false,
     };
     if !(is_mark || name == "status" || name == "state")
@@ -120,7 +105,9 @@ fn inferred(api: &Api, read: &Schema, attribute: &Attribute) -> Option<Vec<Strin
         let is_always_set = attribute.kind == Kind::String
             && property.required
             && !api.schema(&property.schema).nullable;
-        let is_pending = PENDING.iter().any(|word| description.contains(word));
+        let is_pending = deletion::PENDING
+            .iter()
+            .any(|word| description.contains(word));
         return (!is_always_set && !is_pending).then(Vec::new);
     }
     let mut values = keywords::enum_values(api, &property.schema);

@@ -3,6 +3,7 @@
 
 use crate::fit::body::Body;
 use crate::infer::wording;
+use crate::lexicon;
 use crate::lexicon::states::{self, State, States};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::openapi::{Api, Operation, Schema};
@@ -28,7 +29,7 @@ pub fn find(api: &Api, name: &str, read: &Schema, attributes: &AttributeMap) -> 
     let mut all = Vec::new();
     for (address, chain) in computed_strings(attributes) {
         let last = address.rsplit(['.', '_']).next().unwrap_or_default();
-        if !is_listed(last, "phase stage state status") || !states::is_own(api, name, &address) {
+        if !is_listed(last, lexicon::states::STATUS_NOUNS) || !states::is_own(api, name, &address) {
             continue;
         }
         let object = Body::of([Rc::new(read.clone())]);

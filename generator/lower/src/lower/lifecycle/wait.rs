@@ -224,7 +224,7 @@ fn states(facts: Facts<'_>, wire: &str) -> Vec<String> {
 
 /// The attribute that explains `status`, such as `status_message`.
 fn explanation(status: &str, attributes: &AttributeMap) -> Option<String> {
-    let words = ["message", "reason", "detail", "details"];
+    let words = states::EXPLANATIONS;
     let starts = match status.rsplit_once('.') {
         Some((outer, _)) => [
             format!("{status}_"),

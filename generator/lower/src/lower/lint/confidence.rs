@@ -3,6 +3,7 @@
 
 use super::{reasons, unused_delete};
 use crate::infer::{self, Form, Proposal, line, responses};
+use crate::lexicon::ids;
 use crate::lower::context::Context;
 use crate::lower::decided::{self, EntryKey};
 use crate::lower::identity::missing_id;
@@ -208,9 +209,7 @@ fn of_identity(context: Context<'_>, proposal: &Proposal, resource: &Resource) -
             && matches!(one.kind, Kind::String | Kind::Integer)
             && one.returned == Returned::Always
             && !one.sensitive
-            && ["id", "name", "key", "slug", "number"]
-                .iter()
-                .any(|end| other.ends_with(end))
+            && ids::USUAL_KEYS.iter().any(|end| other.ends_with(end))
     };
     let others = resource
         .attributes

@@ -3,12 +3,12 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
+use crate::lexicon::credentials;
 use crate::mapping::{Etag, OperationMapping, ResourceMapping};
 use crate::model::{Argument, IfMatch, Operation, Operations, Reason};
 use crate::openapi::{self, Location, Method, Parameter};
 
 const IF_MATCH: &str = "if-match";
-const IDEMPOTENCY_KEYS: [&str; 2] = ["idempotency-key", "x-idempotency-key"];
 /// The header value in the mapping that asks for a random idempotency key.
 const RANDOM: &str = "uuid";
 
@@ -16,7 +16,7 @@ const RANDOM: &str = "uuid";
 pub fn fills(parameter: &Parameter) -> bool {
     let name = parameter.name.to_ascii_lowercase();
     parameter.location == Location::Header
-        && (name == IF_MATCH || IDEMPOTENCY_KEYS.contains(&name.as_str()))
+        && (name == IF_MATCH || credentials::IDEMPOTENCY_HEADERS.contains(&name.as_str()))
 }
 
 /// Sets these headers on `call`, as the document and the mapping specify.

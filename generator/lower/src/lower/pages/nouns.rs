@@ -1,18 +1,12 @@
 //! Finds the noun by which the registry pages call a type's objects, from operation summaries: `TCP Edge`, where the
 //! type's name comes from the path `/edges/tcp`.
 
+use crate::lexicon::operations;
 use crate::lower::locked::Index;
 use crate::model::{Fact, Operation, Provider, Reason};
 use crate::naming::{self, Verb};
 use crate::openapi::{self, Api};
 
-/// Words between the verb and its object.
-const DETERMINERS: &str = "a all an any available current existing given new one own paginated single specific specified the this your";
-/// Words that say which aspect of the object is returned, as in "details of a key" and "key details".
-const ASPECTS: &str = "detail details entity info information list object objects";
-/// Words that end the object.
-const CONNECTIVES: &str = "about across against and are as at based belonging by for from if in inside into is matching of on or \
-    over per that to under using via when where which who with within without you";
 const MOST_WORDS: usize = 5;
 
 /// Records the noun of each resource and data source as a reason, where it differs from the type's name.
@@ -148,17 +142,21 @@ fn object_in(sentence: &str) -> Option<String> {
     loop {
         rest = match rest {
             ["or" | "and" | "Or" | "And", verb, after @ ..] if is_verb(verb) => after,
-            [aspect, "of" | "about" | "for", after @ ..] if is_in(ASPECTS, aspect) => after,
-            [word, after @ ..] if is_in(DETERMINERS, word) || word.ends_with("'s") => after,
+            [aspect, "of" | "about" | "for", after @ ..] if is_in(operations::ASPECTS, aspect) => {
+                after
+            }
+            [word, after @ ..] if is_in(operations::DETERMINERS, word) || word.ends_with("'s") => {
+                after
+            }
             _ => break,
         };
     }
     let end = rest
         .iter()
-        .position(|word| is_in(CONNECTIVES, word) || word.starts_with('('));
+        .position(|word| is_in(operations::OBJECT_ENDS, word) || word.starts_with('('));
     let mut object = &rest[..end.unwrap_or(rest.len())];
     while let [before @ .., last] = object
-        && (is_in(ASPECTS, last) || last.ends_with("ed") && last.len() > 5)
+        && (is_in(operations::ASPECTS, last) || last.ends_with("ed") && last.len() > 5)
     {
         object = before;
     }
@@ -170,7 +168,7 @@ fn object_in(sentence: &str) -> Option<String> {
             .filter(|two| two[0].is_ascii_lowercase() && two[1].is_ascii_uppercase());
         word.bytes()
             .all(|one| one.is_ascii_alphanumeric() || one == b'-')
-            && !is_in(DETERMINERS, word)
+            && !is_in(operations::DETERMINERS, word)
             && humps.count() <= usize::from(object.len() > 1)
     };
     ((1..=MOST_WORDS).contains(&object.len()) && object.iter().all(is_prose))

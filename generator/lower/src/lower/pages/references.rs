@@ -1,6 +1,7 @@
 //! Finds the resource that an attribute refers to, for the registry pages: responses return the referenced object with
 //! that resource's schema.
 
+use crate::lexicon::references;
 use crate::lower::locked::{Body, Index};
 use crate::model::{Attribute, Fact, Provider, Reason, Resource};
 use crate::naming;
@@ -8,10 +9,6 @@ use crate::openapi::{Api, Schema};
 use std::collections::BTreeMap;
 use tfsdk_conventions::id;
 use tfsdk_conventions::is_listed;
-
-/// Words by which a schema's name distinguishes the representations of one object, as in `BriefSiteRequest`.
-const REPRESENTATIONS: &str = "abridged base basic brief compact detail details dto full info link mini minimal nested \
-    nullable read ref reference request response schema short simple summary writable";
 
 /// Records a `Fact::RefersTo` reason for each attribute whose object has the schema of exactly one resource.
 pub fn add(api: &Api, index: &Index, provider: &mut Provider, only: Option<&str>) {
@@ -87,7 +84,7 @@ fn entity(api: &Api, body: &Body) -> Option<String> {
         return None;
     };
     let mut words = naming::words(&name(api, schema).filter(|_| !schema.properties().is_empty())?)?;
-    let is_representation = |word: &String| is_listed(word, REPRESENTATIONS);
+    let is_representation = |word: &String| is_listed(word, references::REPRESENTATIONS);
     while words.pop_if(|last| is_representation(last)).is_some() {}
     let own = Vec::from_iter(words.into_iter().skip_while(is_representation));
     (!own.is_empty()).then(|| own.concat())

@@ -1,47 +1,30 @@
 //! Derives the provider's name from the document: the product in the title, confirmed by the host name.
 
+use crate::lexicon::vendors;
 use crate::openapi::Api;
 use crate::source::{Pointer, Tree};
 use crate::{infer, naming};
 use std::collections::BTreeSet;
 use tfsdk_conventions::is_listed;
 
-/// Words of a title that describe the document or the kind of product.
-const GENERIC: &str = "admin administration apache api apis application backend client definition developer doc \
-    docs documentation engine extension http management official openapi oss platform proto public reference \
-    rest restful server service spec specification swagger the web";
-/// Labels of a host that name no vendor.
-const LABELS: &str = "api apis app cloud co com console dev example gateway host internal io local localhost net \
-    org rest sandbox server staging test www";
-/// Domains that host the servers, mail or documents of others.
-const HOSTING: &str = "amazonaws apache apiary appspot azurewebsites cloudfront github gitlab gmail googlegroups \
-    herokuapp netlify onrender readthedocs swagger swaggerhub vercel";
-/// Words that join the parts of a title.
-const CONNECTIVES: &str = "a an and by for from in of on to with";
-/// What APIs of any vendor are about.
-const TOPICS: &str = "account accounts cloud cluster control core data endpoints gateway internal main online \
-    partner private product resource rpc services system version";
-/// The titles that frameworks give a document by default.
-const DEFAULT_TITLES: [&str; 3] = ["fastapi", "ninjaapi", "myapi"];
-
 /// A word of the title that a host or an extension confirms, else the title without generic words, else a host label.
 /// Empty if there is none.
 pub fn conventional(api: &Api) -> String {
     let title = api.title.replace('\u{2019}', "'").replace("'s ", " ");
     let mut words = naming::words(&title).unwrap_or_default();
-    if DEFAULT_TITLES.contains(&words.concat().as_str()) {
+    if vendors::DEFAULT_TITLES.contains(&words.concat().as_str()) {
         words.clear();
     }
     let labels = labels(api);
     let in_title = |name: &&String| {
         let mut runs = (1..=3).flat_map(|length| words.windows(length));
-        !is_listed(name, GENERIC) && runs.any(|run| run.concat() == **name)
+        !is_listed(name, vendors::GENERIC_TITLE_WORDS) && runs.any(|run| run.concat() == **name)
     };
     let prefixes = extension_prefixes(api);
     if let Some(name) = labels.iter().chain(&prefixes).find(in_title) {
         return name.clone();
     }
-    words.retain(|word| !is_listed(word, GENERIC));
+    words.retain(|word| !is_listed(word, vendors::GENERIC_TITLE_WORDS));
     let of_title = naming::provider(&words.join(" "));
     match labels.into_iter().next() {
         Some(label) if of_title.is_empty() && naming::words(&title).is_some() => label,
@@ -55,17 +38,19 @@ pub fn publishable(api: &Api) -> String {
     let Some(words) = naming::words(&title) else {
         return conventional(api);
     };
-    let is_default = DEFAULT_TITLES.contains(&words.concat().as_str());
+    let is_default = vendors::DEFAULT_TITLES.contains(&words.concat().as_str());
     let (nouns, hosts) = (path_nouns(api), hosts(api, words.first()));
     let is_common = |word: &String| {
-        is_listed(word, GENERIC)
-            || is_listed(word, TOPICS)
+        is_listed(word, vendors::GENERIC_TITLE_WORDS)
+            || is_listed(word, vendors::TOPICS)
             || nouns.contains(&naming::singular(word))
     };
     let mut vendors = hosts.iter().filter_map(|labels| labels.first());
     let in_title = |name: &String| {
         let mut runs = (1..=3).flat_map(|length| words.windows(length));
-        !is_default && !is_listed(name, GENERIC) && runs.any(|run| run.concat() == *name)
+        !is_default
+            && !is_listed(name, vendors::GENERIC_TITLE_WORDS)
+            && runs.any(|run| run.concat() == *name)
     };
     // A subdomain such as `keys` names a part of the vendor's API.
     let is_name = |name: &String| !is_common(name) || vendors.clone().any(|one| one == name);
@@ -102,7 +87,7 @@ pub fn publishable(api: &Api) -> String {
 fn phrases(title: &str) -> Vec<Vec<String>> {
     let is_own = |word: &String| {
         let mut number = word.trim_start_matches('v').chars();
-        !is_listed(word, GENERIC) && !number.all(|one| one.is_ascii_digit())
+        !is_listed(word, vendors::GENERIC_TITLE_WORDS) && !number.all(|one| one.is_ascii_digit())
     };
     let word = |written: &str| {
         let parts = naming::words(written).unwrap_or_default();
@@ -120,7 +105,7 @@ fn phrases(title: &str) -> Vec<Vec<String>> {
     let phrases = parts.flat_map(|words| {
         Vec::from_iter(
             words
-                .split(|word| is_listed(word, CONNECTIVES))
+                .split(|word| is_listed(word, vendors::TITLE_CONNECTIVES))
                 .map(<[_]>::to_vec),
         )
     });
@@ -168,11 +153,11 @@ fn hosts(api: &Api, first_word: Option<&String>) -> Vec<Vec<String>> {
     let own = all.filter(|labels| {
         !labels
             .iter()
-            .any(|label| is_listed(label, HOSTING) && Some(label) != first_word)
+            .any(|label| is_listed(label, vendors::HOSTING_DOMAINS) && Some(label) != first_word)
     });
     let is_name = |label: &String| {
-        !is_listed(label, GENERIC)
-            && !is_listed(label, "ac edu gov your yourdomain domain mycompany")
+        !is_listed(label, vendors::GENERIC_TITLE_WORDS)
+            && !is_listed(label, vendors::PLACEHOLDER_HOST_LABELS)
     };
     own.map(|labels| labels.into_iter().filter(is_name).collect())
         .collect()
@@ -191,7 +176,9 @@ fn labels_of(address: &str) -> Vec<String> {
     let authority = address.split(['/', ':']).next();
     let labels = authority.unwrap_or_default().rsplit('.').skip(1);
     let labels = labels.map(|label| label.to_ascii_lowercase().replace('-', ""));
-    let is_name = |label: &String| naming::is_provider_name(label) && !is_listed(label, LABELS);
+    let is_name = |label: &String| {
+        naming::is_provider_name(label) && !is_listed(label, vendors::GENERIC_HOST_LABELS)
+    };
     labels.filter(is_name).collect()
 }
 

@@ -2,6 +2,7 @@
 //! entry of `provider.parameters`: an argument of every type, with a default in the provider block.
 
 use super::RESERVED;
+use crate::lexicon::scopes;
 use crate::mapping::{Mapping, ParameterPlace, ProviderMapping};
 use crate::model::{Attribute, Fact, Presence, Provider, Resource, Returned, Sent, Topic};
 use crate::naming;
@@ -9,9 +10,6 @@ use crate::openapi::{Api, Location, Method, Parameter, SecurityScheme, Shape};
 use std::collections::BTreeMap;
 use tfsdk_conventions::is_listed;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
-
-const OWNERS: &str = "account business company customer environment namespace org organisation organization \
-    project realm space store subaccount team tenant workspace";
 
 /// Adds the scopes to the mapping. A `locked` provider keeps those that it has, and gets another only if that changes
 /// none of its attributes.
@@ -78,12 +76,12 @@ fn names_owner(api: &Api, parameter: &Parameter) -> bool {
         )
     });
     let mut words = naming::words(&parameter.name).unwrap_or_default();
-    let suffix = words.pop_if(|last| is_listed(last, "id uuid slug name"));
+    let suffix = words.pop_if(|last| is_listed(last, scopes::KEY_SUFFIXES));
     let is_described = suffix.is_some() && parameter.description.contains(" behalf");
     is_key
         && words
             .last()
-            .is_some_and(|owner| is_described || is_listed(owner, OWNERS))
+            .is_some_and(|owner| is_described || is_listed(owner, scopes::OPTIONAL_OWNERS))
 }
 
 fn has_scope(model: &Provider, name: &str) -> bool {

@@ -3,6 +3,7 @@
 
 use super::RESERVED;
 use super::authentication::Access;
+use crate::lexicon::vendors;
 use crate::mapping::ProviderMapping;
 use crate::model::{Endpoint, Server, Variable};
 use crate::naming;
@@ -218,12 +219,7 @@ impl<'a> Servers<'a> {
 }
 
 fn described_prefix(description: &str) -> Option<&str> {
-    let phrases = [
-        "prefixed with ",
-        "prefixed by ",
-        "base path is ",
-        "are relative to ",
-    ];
+    let phrases = vendors::PATH_PREFIX_PHRASES;
     let (_, rest) = phrases
         .iter()
         .find_map(|phrase| description.split_once(phrase))?;
@@ -244,13 +240,13 @@ fn host(address: &str) -> Option<(&str, &str)> {
 
 /// A name for a URL: the first specific label of its host, or else its path.
 pub fn label(address: &str) -> String {
-    const PLAIN: [&str; 3] = ["api", "rest", "www"];
     let words: Vec<&str> = match host(address) {
         Some((host, _)) => {
             let host = host.split("://").last().unwrap_or_default();
             let labels = host.split(['.', ':']);
-            let mut specific =
-                labels.filter(|label| !PLAIN.contains(label) && !label.contains('{'));
+            let mut specific = labels.filter(|label| {
+                !vendors::PLAIN_HOST_LABELS.contains(label) && !label.contains('{')
+            });
             specific.next().into_iter().collect()
         }
         None => address.split('/').collect(),

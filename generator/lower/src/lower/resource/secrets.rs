@@ -2,6 +2,7 @@
 //! sensitive argument.
 
 use crate::infer::{self, Form};
+use crate::lexicon::{envelopes, secrets};
 use crate::lower::context::Subject;
 use crate::lower::decided;
 use crate::lower::field::secrets::{is_secret_of, may_hold_secret};
@@ -15,15 +16,6 @@ use std::collections::BTreeSet;
 
 /// Objects deeper than this are rarely the resource's own, and searching them is slow.
 const DEPTH: usize = 3;
-/// What precedes the name of an argument in the name of its computed copy.
-const COPIES: [&str; 6] = [
-    "actual_",
-    "current_",
-    "decoded_",
-    "effective_",
-    "plain_",
-    "raw_",
-];
 
 /// Marks the `value` of a secret and the like. The mapping's entries are applied afterwards.
 pub fn mark_in_context(subject: Subject<'_>, create: &Operation, resource: &mut Resource) {
@@ -61,7 +53,7 @@ pub fn mark_owned(
         &mut |path, attribute, siblings| {
             let [earlier @ .., name] = path else { return };
             // `spec` and the like only group the object's own fields.
-            let is_section = |name: &&&str| ["attributes", "properties", "spec"].contains(name);
+            let is_section = |name: &&&str| envelopes::SECRET_SECTIONS.contains(name);
             let parent = earlier.iter().rfind(|name| !is_section(name));
             let owner = parent.map_or_else(|| noun.clone(), |parent| naming::singular(parent));
             let is_id = earlier.is_empty() && import.iter().any(|id| id == name);
@@ -117,7 +109,9 @@ pub fn mark_copies(subject: Subject<'_>, attributes: &mut AttributeMap) {
     let mut found = Vec::new();
     visit(attributes, &mut Vec::new(), &mut |path, attribute, _| {
         let Some(name) = path.last() else { return };
-        let stem = COPIES.iter().find_map(|prefix| name.strip_prefix(prefix));
+        let stem = secrets::COPY_PREFIXES
+            .iter()
+            .find_map(|prefix| name.strip_prefix(prefix));
         let original = stem.unwrap_or(name);
         let is_copy = attribute.presence == Presence::Computed
             && arguments.contains(original)

@@ -5,6 +5,7 @@
 
 use crate::fit::body::{Body, is_sent, request_pointer};
 use crate::infer::{json_pointer, server_words};
+use crate::lexicon::values;
 use crate::lower::context::Context;
 use crate::lower::field::conventions::only_describes;
 use crate::mapping::version::Rule;
@@ -188,7 +189,7 @@ fn may_be_needed(property: &str) -> bool {
     let name = naming::property(property).unwrap_or_default();
     id::OPAQUE.contains(&name.as_str())
         || server_words::is_version(&name)
-        || is_listed(&name, "kind type odata_type")
+        || is_listed(&name, values::TYPE_TAGS)
 }
 
 impl Search<'_> {

@@ -1,5 +1,6 @@
 //! Prepares descriptions for Terraform's documentation: converts HTML to Markdown, and picks that of a resource.
 
+use crate::lexicon::operations;
 use crate::model::Page;
 use crate::naming;
 use crate::openapi::{Api, Operation};
@@ -31,13 +32,10 @@ pub fn deprecation(deprecated: bool) -> String {
 /// Strips the verb from an operation's summary, so that it describes the resource: `Retrieve a task by ID` gives `A
 /// task`.
 pub fn subject(summary: &str) -> String {
-    const VERBS: [&str; 12] = [
-        "add", "create", "describe", "fetch", "fetches", "find", "get", "read", "retrieve",
-        "return", "show", "view",
-    ];
     let is_verb = |word: &str| {
         let word = word.to_lowercase();
-        VERBS.contains(&word.as_str()) || VERBS.contains(&word.trim_end_matches('s'))
+        operations::SUMMARY_VERBS.contains(&word.as_str())
+            || operations::SUMMARY_VERBS.contains(&word.trim_end_matches('s'))
     };
     let parts = summary.trim().split_once(' ');
     let single = |rest: &str| !rest.starts_with("or ") && !rest.starts_with("and ");

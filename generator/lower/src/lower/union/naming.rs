@@ -3,16 +3,13 @@
 use super::by_content;
 use super::variant::{self, Variant};
 use crate::infer::keywords;
+use crate::lexicon::references;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::version::{Rule, Version};
 use crate::naming::{self, Verb};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::is_listed;
-
-/// Words in a schema name that only say which request or response it is for.
-const MESSAGES: &str =
-    "body dto input param params patched payload post req request response schema writable";
 
 #[derive(Default)]
 pub struct Naming<'a> {
@@ -67,7 +64,7 @@ fn shortened(variants: &[Variant], renamed: &BTreeMap<String, String>) -> BTreeM
 /// `create_disk_request`.
 pub(super) fn without_message(name: &str) -> Vec<&str> {
     let all = Vec::from_iter(name.split('_'));
-    let is_message = |word: &str| is_listed(word, MESSAGES);
+    let is_message = |word: &str| is_listed(word, references::MESSAGE_WORDS);
     let is_write = |word: &str| {
         Verb::certain(word).is_some_and(|verb| verb.may_create() || verb == Verb::Update)
     };

@@ -3,6 +3,7 @@
 
 use super::{Decided, Facts, Rule, first_match, rule};
 use crate::infer::{prose, server_fields};
+use crate::lexicon::values;
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
 use crate::mapping::version::Rule::FieldsByEvidence;
@@ -186,32 +187,7 @@ fn is_plain_value(facts: &Facts) -> bool {
 
 /// Names of durations, and of enums whose members the document omits. The server always has a value.
 fn is_choice(name: &str) -> bool {
-    const NOUNS: [&str; 23] = [
-        "algorithm",
-        "branch",
-        "class",
-        "format",
-        "interval",
-        "language",
-        "level",
-        "locale",
-        "method",
-        "mode",
-        "model",
-        "period",
-        "permission",
-        "policy",
-        "protocol",
-        "role",
-        "strategy",
-        "style",
-        "timeout",
-        "timezone",
-        "ttl",
-        "type",
-        "visibility",
-    ];
     name.rsplit('_')
         .next()
-        .is_some_and(|noun| NOUNS.contains(&noun))
+        .is_some_and(|noun| values::CHOICE_NOUNS.contains(&noun))
 }

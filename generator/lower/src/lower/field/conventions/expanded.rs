@@ -4,6 +4,7 @@
 use super::row::{self, Row};
 use super::{Index, Table, is_same_noun, noun_key, references};
 use crate::infer::{self, keywords};
+use crate::lexicon;
 use crate::lower::field::projection::EACH;
 use crate::lower::field::{compatibility, secrets};
 use crate::naming;
@@ -12,46 +13,6 @@ use crate::source::Position;
 use std::cell::OnceCell;
 use std::rc::Rc;
 use tfsdk_conventions::id;
-
-/// Last words of a name such as `owner_id`, each with the properties of the expanded object that may hold the value.
-const KEYS: [(&str, &[&str]); 12] = [
-    ("id", &["id", "pk", "uuid", "uid"]),
-    ("pk", &["pk", "id"]),
-    ("uuid", &["uuid", "id"]),
-    ("uid", &["uid", "id"]),
-    ("slug", &["slug"]),
-    ("name", &["name", "login", "username"]),
-    ("login", &["login", "username"]),
-    ("username", &["username", "login"]),
-    ("key", &["key"]),
-    ("code", &["code"]),
-    ("email", &["email"]),
-    ("url", &["url", "href", "self"]),
-];
-
-/// The properties to try when the name suggests none, best first.
-const DEFAULT_KEYS: [&str; 12] = [
-    "value", "raw", "id", "pk", "uuid", "slug", "login", "username", "name", "key", "code",
-    "number",
-];
-
-/// Suffixes of an expanded copy: `owner_details` beside `owner`.
-const COPY_SUFFIXES: [&str; 7] = [
-    "details", "detail", "obj", "object", "objects", "info", "data",
-];
-
-/// Last words of values that are uploaded, and described by responses instead of returned.
-const CONTENTS: [&str; 9] = [
-    "body",
-    "cert",
-    "certificate",
-    "content",
-    "data",
-    "file",
-    "key",
-    "script",
-    "text",
-];
 
 /// The scalar or scalars of a request, to be found in a response.
 pub struct Wanted<'a> {
@@ -179,14 +140,18 @@ fn is_unread(api: &Api, row: &Row) -> bool {
 /// The properties for a word such as `id` or `slugs`.
 fn keys_of(word: &str) -> Option<&'static [&'static str]> {
     let word = word.strip_suffix('s').unwrap_or(word);
-    let found = KEYS.iter().find(|(known, _)| *known == word);
+    let found = lexicon::references::KEYS_BY_SUFFIX
+        .iter()
+        .find(|(known, _)| *known == word);
     found.map(|(_, keys)| *keys)
 }
 
 /// `owner` for `owner_details`.
 pub fn twin_of(name: &str) -> Option<&str> {
     let (stem, end) = name.rsplit_once('_')?;
-    COPY_SUFFIXES.contains(&end).then_some(stem)
+    lexicon::references::COPY_SUFFIXES
+        .contains(&end)
+        .then_some(stem)
 }
 
 fn split_key(name: &str) -> (&str, &'static [&'static str]) {
@@ -366,10 +331,11 @@ impl<'a> Wanted<'a> {
                 .collect();
             (shown.len() == 1).then(|| shown[0].1.clone())
         };
-        let is_content = CONTENTS.contains(&self.stem.rsplit('_').next().unwrap_or_default());
+        let is_content = lexicon::references::UPLOADED_CONTENTS
+            .contains(&self.stem.rsplit('_').next().unwrap_or_default());
         let usual = match is_content && self.scalar.shape == Shape::String {
-            true => &DEFAULT_KEYS[..2],
-            false => &DEFAULT_KEYS[..],
+            true => &lexicon::references::DEFAULT_KEYS[..2],
+            false => &lexicon::references::DEFAULT_KEYS[..],
         };
         by_example()
             .or_else(|| first(&self.hints().collect::<Vec<_>>(), true))

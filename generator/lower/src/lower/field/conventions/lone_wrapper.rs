@@ -1,7 +1,7 @@
 //! Flattens an object whose arguments are all inside one property, such as `profile`, into that property's members.
 
-use super::sections::SECTIONS;
 use super::{Table, is_same_noun, references};
+use crate::lexicon::envelopes;
 use crate::model::Fact;
 use crate::openapi::{Additional, Shape};
 
@@ -17,7 +17,7 @@ pub fn flatten(table: &mut Table<'_>) {
     };
     // An optional object with a specific name, such as `ipv4`, may get siblings in later API versions.
     let only_groups = outer.required
-        || SECTIONS.contains(&wrapper.name.as_str())
+        || envelopes::SECTIONS.contains(&wrapper.name.as_str())
         || is_same_noun(&wrapper.name, table.site.noun);
     let has_no_own_rules = sent.relations.is_empty() && !sent.create_only && !sent.write_only;
     let site = table.site;

@@ -25,6 +25,7 @@ use self::index::Index;
 use self::row::Row;
 use super::Fields;
 use super::per_body::Shapes;
+use crate::lexicon::nouns;
 use crate::openapi::{Api, Schema};
 use std::collections::BTreeSet;
 
@@ -167,18 +168,12 @@ impl Table<'_> {
     }
 }
 
-const ABBREVIATIONS: [(&str, &str); 5] = [
-    ("org", "organization"),
-    ("org", "organisation"),
-    ("repo", "repository"),
-    ("env", "environment"),
-    ("app", "application"),
-];
-
 /// What all names have in common for which [`is_same_noun`] holds.
 fn noun_key(name: &str) -> String {
     let noun = crate::naming::singular(name);
-    let abbreviation = ABBREVIATIONS.iter().find(|(_, long)| *long == noun);
+    let abbreviation = nouns::FIELD_ABBREVIATIONS
+        .iter()
+        .find(|(_, long)| *long == noun);
     abbreviation.map_or(noun, |(short, _)| (*short).to_owned())
 }
 
@@ -187,6 +182,6 @@ fn is_same_noun(short: &str, name: &str) -> bool {
     let starts_alike = short.bytes().next() == name.bytes().next();
     starts_alike && {
         let [short, name] = [short, name].map(crate::naming::singular);
-        short == name || ABBREVIATIONS.contains(&(short.as_str(), name.as_str()))
+        short == name || nouns::FIELD_ABBREVIATIONS.contains(&(short.as_str(), name.as_str()))
     }
 }

@@ -5,6 +5,7 @@
 
 use super::row::{self, Row};
 use super::{Table, expanded, references};
+use crate::lexicon::{self, envelopes};
 use crate::lower::field::secrets;
 use crate::model::Fact;
 use crate::naming;
@@ -14,24 +15,6 @@ use std::collections::BTreeSet;
 
 /// This many `…_url` properties in one object count as a link collection.
 const MANY_LINKS: usize = 8;
-
-/// Names of related objects whose collection has another name.
-const ROLES: [&str; 9] = [
-    "account",
-    "assignee",
-    "author",
-    "by",
-    "creator",
-    "organization",
-    "owner",
-    "parent",
-    "user",
-];
-
-/// Names of objects that may be the resource itself, or a part of it.
-pub const OWN: [&str; 9] = [
-    "config", "data", "details", "item", "metadata", "resource", "result", "spec", "status",
-];
 
 /// The singular nouns of all collections whose items have a path: `team` for `/teams/{id}`.
 pub fn collections(api: &Api) -> BTreeSet<String> {
@@ -49,7 +32,7 @@ pub fn collections(api: &Api) -> BTreeSet<String> {
 /// Whether the singular `name` ends like one of the `collections`, or like the role of a related object.
 pub fn names_other_object(collections: &BTreeSet<String>, name: &str) -> bool {
     let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
-    ends.any(|end| collections.contains(end) || ROLES.contains(&end))
+    ends.any(|end| collections.contains(end) || lexicon::references::ROLES.contains(&end))
 }
 
 /// Marks the response-only rows that are noise, and adds rows for their useful parts.
@@ -136,7 +119,7 @@ fn ids_of_copy(table: &Table<'_>, row: &Row) -> Option<(String, Vec<String>)> {
         || row.read_at[0] == "_embedded"
         || names_other_object(&noun)
         || schema.is_some_and(|name| names_other_object(&name));
-    let is_own = OWN.contains(&name) || !is_list && site.noun.ends_with(name);
+    let is_own = envelopes::OWN_OBJECTS.contains(&name) || !is_list && site.noun.ends_with(name);
     // Credentials that come with the object are what its users need.
     let mut properties = object.properties().iter();
     let is_credential =

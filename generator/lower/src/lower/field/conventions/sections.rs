@@ -5,34 +5,13 @@ use super::expanded::{Wanted, stem_key};
 use super::row::{self, Row};
 use super::spelling::{self, letters};
 use super::{Index, Table, noise, references};
+use crate::lexicon::envelopes;
 use crate::lower::field::Occurrence;
 use crate::openapi::{Api, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Names of objects that group fields, and are no objects of their own.
-pub const SECTIONS: [&str; 18] = [
-    "attributes",
-    "config",
-    "configuration",
-    "data",
-    "detail",
-    "details",
-    "fields",
-    "info",
-    "meta",
-    "metadata",
-    "options",
-    "params",
-    "preferences",
-    "profile",
-    "properties",
-    "settings",
-    "spec",
-    "summary",
-];
-
 pub fn is_section_name(name: &str) -> bool {
-    SECTIONS.contains(&name)
+    envelopes::SECTIONS.contains(&name)
 }
 
 /// A property in a section of the response.
@@ -118,7 +97,7 @@ pub fn unwrap_requests(table: &mut Table<'_>) {
         let mut pairs = members.iter().zip(&partners);
         let collides =
             pairs.any(|(member, partner)| partner.is_none() && table.is_taken(&member.name));
-        let is_section = SECTIONS.contains(&wrapper.name.as_str())
+        let is_section = envelopes::SECTIONS.contains(&wrapper.name.as_str())
             || table.select(|row| row.sent.is_some()).len() == 1;
         let is_reference = references::id_steps(api, &api.schema(&schema_of(&wrapper))).is_some();
         if collides || !is_section && (paired < 2 || is_reference) {
@@ -148,7 +127,8 @@ fn schema_of(row: &Row) -> crate::source::Position {
 fn require_with(member: &mut Row, wrapper: &Row, is_section: bool) {
     let outer = wrapper.field.bodies.create.as_ref();
     if let (Some(own), Some(outer)) = (&mut member.field.bodies.create, outer) {
-        own.required &= outer.required || is_section && !SECTIONS.contains(&wrapper.name.as_str());
+        own.required &=
+            outer.required || is_section && !envelopes::SECTIONS.contains(&wrapper.name.as_str());
     }
 }
 
@@ -200,7 +180,7 @@ fn sources<'a>(
 /// Where the members are that repeat a request's field.
 struct Repetitions {
     by_section: Index,
-    /// Whether any is directly in one of the [`SECTIONS`].
+    /// Whether any is directly in one of the [`envelopes::SECTIONS`].
     has_known_section: bool,
 }
 
@@ -306,7 +286,7 @@ fn collect(api: &Api, (owner, section): (usize, &Row), steps: &[String], all: &m
         return;
     };
     let is_foreign = references::id_steps(api, object).is_some();
-    let is_searched = steps.is_empty() && SECTIONS.contains(&section.name.as_str());
+    let is_searched = steps.is_empty() && envelopes::SECTIONS.contains(&section.name.as_str());
     for property in object.properties() {
         let row = section.member(api, &property.name);
         let steps = [steps, std::slice::from_ref(&property.name)].concat();

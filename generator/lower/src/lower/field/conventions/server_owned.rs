@@ -3,54 +3,18 @@
 
 use super::row::Row;
 use super::{Table, noise};
+use crate::lexicon::server_values;
 use crate::lower::field::Occurrence;
 use crate::model::Fact;
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::Tree;
 use tfsdk_conventions::is_listed;
 
-const CREATION: [&str; 9] = [
-    "created_at",
-    "created_by",
-    "created_date",
-    "created_on",
-    "created_time",
-    "create_time",
-    "creation_date",
-    "creation_time",
-    "date_created",
-];
-const MODIFICATION: [&str; 13] = [
-    "date_modified",
-    "date_updated",
-    "last_modified",
-    "last_modified_at",
-    "last_modified_by",
-    "last_modified_date",
-    "last_updated",
-    "modified_at",
-    "modified_by",
-    "update_time",
-    "updated_at",
-    "updated_by",
-    "updated_on",
-];
-const OBJECT_META: [&str; 8] = [
-    "creation_timestamp",
-    "deletion_grace_period_seconds",
-    "deletion_timestamp",
-    "generation",
-    "managed_fields",
-    "resource_version",
-    "self_link",
-    "uid",
-];
-
 /// Removes each such optional property from the requests, and records why. Also fixes a Kubernetes object's `kind`.
 pub(super) fn withhold(table: &mut Table<'_>) {
     let (api, shapes) = (table.api, table.shapes);
     let has = |names: &[&str]| names.iter().all(|name| table.position(name).is_some());
-    let is_kubernetes = has(&["api_version", "kind", "metadata"]);
+    let is_kubernetes = has(&server_values::KUBERNETES_FIELDS);
     let has_id = has(&["id"]);
     let has_key = table.site.is_root || has_id;
     let is_object_meta = has(&["resource_version", "managed_fields"]);
@@ -63,17 +27,17 @@ pub(super) fn withhold(table: &mut Table<'_>) {
         let (fact, because) = match name {
             _ if row.is_required() => continue,
             "status" if is_kubernetes => (Fact::ServerOwned, "it is the observed state"),
-            _ if is_object_meta && OBJECT_META.contains(&name) => {
+            _ if is_object_meta && server_values::OBJECT_META_FIELDS.contains(&name) => {
                 (Fact::ServerOwned, "the server maintains this metadata")
             }
             _ if row.read_at == ["_embedded"] || noise::own_link(api, row).is_some() => (
                 Fact::ServerOwned,
                 "the server adds links and related objects",
             ),
-            _ if is_audited && MODIFICATION.contains(&name) => {
+            _ if is_audited && server_values::MODIFICATION_FIELDS.contains(&name) => {
                 (Fact::ServerOwned, "the server records each change")
             }
-            _ if is_audited && CREATION.contains(&name) => {
+            _ if is_audited && server_values::CREATION_FIELDS.contains(&name) => {
                 (Fact::Echoed, "the server records the creation")
             }
             "self" if table.site.is_publishable && is_shared && has_id => {
@@ -103,10 +67,9 @@ pub(super) fn withhold(table: &mut Table<'_>) {
 
 /// The fact and the reason, if `name` only records when or by whom the object was created or changed.
 fn audit_field(name: &str) -> Option<(Fact, &'static str)> {
-    const FILLER_WORDS: &str = "at by date datetime id last name on time timestamp ts user utc";
     let mut others = name
         .split('_')
-        .filter(|word| !is_listed(word, FILLER_WORDS));
+        .filter(|word| !is_listed(word, server_values::AUDIT_FILLERS_V4));
     let word = others.next().filter(|_| others.next().is_none())?;
     match word {
         // Alone, a noun may be a section of settings.

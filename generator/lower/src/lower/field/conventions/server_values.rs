@@ -4,7 +4,7 @@
 use super::row::{self, Row};
 use super::{Table, noise};
 use crate::infer::{keywords, server_words};
-use crate::lexicon::has_phrase;
+use crate::lexicon::{has_phrase, server_values, states};
 use crate::lower::field::secrets;
 use crate::model::Fact;
 use crate::openapi::{Api, Schema, Shape};
@@ -157,17 +157,13 @@ impl<'a> Object<'a> {
     }
 
     fn is_counter(&self, row: &Row, schema: &Schema) -> bool {
-        const ACTIVITY: &str =
-            "child comment download follower following like login member reply view vote";
-        const CAPACITY: &str = "address agent broker container disk host instance ip license machine node \
-            partition pod port replica seat server shard task unit vm volume worker zone";
         let Some(noun) = server_words::counted(&row.name) else {
             return false;
         };
         let last = noun.rsplit('_').next().unwrap_or_default();
-        let is_other = is_listed(last, ACTIVITY)
+        let is_other = is_listed(last, server_values::COUNTED_ACTIVITY)
             || noise::names_other_object(self.table.site.collections, &noun);
-        let is_setting = is_listed(last, CAPACITY)
+        let is_setting = is_listed(last, server_values::COUNTED_CAPACITY)
             || self.is_root && self.table.site.noun.starts_with(&noun)
             || schema.default.is_some()
             || schema.maximum.is_some()
@@ -183,7 +179,7 @@ fn is_id(row: &Row) -> bool {
 
 fn is_filter(name: &str) -> bool {
     let mut words = name.split('_');
-    words.any(|word| is_listed(word, "filter filters condition conditions criteria query"))
+    words.any(|word| is_listed(word, server_values::FILTER_WORDS))
 }
 
 fn is_audit_value(row: &Row) -> bool {
@@ -212,12 +208,10 @@ fn is_navigation(api: &Api, links: &Schema) -> bool {
 }
 
 fn is_lifecycle_state(api: &Api, row: &Row, schema: &Schema) -> bool {
-    const NAMES: &str = "state status phase lifecycle_state provisioning_state provisioning_status \
-        current_state current_status effective_status operational_status";
     let Some(read) = &row.field.bodies.read else {
         return false;
     };
-    if !is_listed(&row.name, NAMES)
+    if !is_listed(&row.name, states::SERVER_STATUS_NAMES)
         || schema.default.is_some()
         || server_words::leaves_choice(&schema.description)
     {
@@ -232,7 +226,7 @@ fn is_lifecycle_state(api: &Api, row: &Row, schema: &Schema) -> bool {
     };
     let is_automatic = has(State::Creating)
         || has(State::Deleting)
-        || has(State::Failed) && has_word("active ready available") && !has_word("completed")
+        || has(State::Failed) && has_word(states::READY_VALUES) && !has_word("completed")
         || has_word("expired") && has(State::Deleted);
     // An inventory records the states that people report.
     is_automatic && !has_word("planned draft")

@@ -2,15 +2,10 @@
 
 use super::Table;
 use super::row::Row;
+use crate::lexicon::values;
 use crate::lower::field::compatibility;
 use crate::naming::fold;
 use crate::openapi::{Api, Shape};
-
-const SYNONYMS: [[&str; 2]; 3] = [
-    ["username", "login"],
-    ["email", "emailaddress"],
-    ["description", "desc"],
-];
 
 /// Reads each request-only field back from the one response-only field with an equivalent name, and removes the latter.
 pub fn pair(table: &mut Table<'_>) {
@@ -52,7 +47,9 @@ pub fn letters(name: &str) -> String {
 /// The name without the words of a flag, and as the first of its synonyms.
 fn wording(name: &str) -> String {
     let folded = fold(flag_stem(name));
-    let synonyms = SYNONYMS.iter().find(|[_, second]| *second == folded);
+    let synonyms = values::SYNONYMS
+        .iter()
+        .find(|[_, second]| *second == folded);
     synonyms.map_or(folded, |[first, _]| (*first).to_owned())
 }
 
@@ -78,12 +75,12 @@ fn is_reworded(request: &Row, response: &Row) -> bool {
         return flag_stem(&request.name) == flag_stem(&response.name);
     }
     let (own, other) = (fold(&request.name), fold(&response.name));
-    SYNONYMS.contains(&[&own, &other]) || SYNONYMS.contains(&[&other, &own])
+    values::SYNONYMS.contains(&[&own, &other]) || values::SYNONYMS.contains(&[&other, &own])
 }
 
 /// `is_admin`, `enable_logs` and `logs_enabled` without the words that make them flags.
 fn flag_stem(name: &str) -> &str {
-    let mut prefixes = ["is_", "has_", "enable_"].into_iter();
+    let mut prefixes = values::FLAG_PREFIXES.into_iter();
     let name = prefixes
         .find_map(|prefix| name.strip_prefix(prefix))
         .unwrap_or(name);

@@ -2,7 +2,7 @@
 
 use crate::infer;
 use crate::lexicon::deletion::path_words;
-use crate::lexicon::writes;
+use crate::lexicon::{operations, references, writes};
 use crate::lower::field::compatibility;
 use crate::naming;
 use crate::openapi::{Api, Method, Schema};
@@ -43,7 +43,7 @@ impl Target {
                 let mut last = words
                     .iter()
                     .rev()
-                    .filter(|word| !is_listed(word, "add create json new"));
+                    .filter(|word| !is_listed(word, operations::CREATE_SEGMENTS));
                 last.next()
                     .is_some_and(|word| self.noun.ends_with(word.as_str()))
                     && !write.path.trim_end_matches('/').ends_with('}')
@@ -81,14 +81,15 @@ fn has_values_of(api: &Api, part: &Schema, whole: &Schema) -> bool {
 
 /// Whether `name` ends with `noun`, apart from the words with which documents name the forms of a schema.
 fn is_named_after(name: &str, noun: &str) -> bool {
-    const FORMS: &str = "base brief compact data detail dto entity info input item minimal model object read ref \
-        reference request resource response schema short simple summary view write";
     let mut words = Vec::from_iter(name.split('_').map(naming::singular));
     loop {
         if format!("_{}", words.join("_")).ends_with(&format!("_{noun}")) {
             return true;
         }
-        if words.pop().is_none_or(|last| !is_listed(&last, FORMS)) {
+        if words
+            .pop()
+            .is_none_or(|last| !is_listed(&last, references::TARGET_SCHEMA_SUFFIXES))
+        {
             return false;
         }
     }

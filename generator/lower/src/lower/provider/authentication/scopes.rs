@@ -1,20 +1,11 @@
 //! Chooses the OAuth 2 scopes to request: those of the operations that the provider calls.
 
 use super::Access;
+use crate::lexicon::credentials;
 use crate::lower::reference::operation_index;
 use crate::model::{Authentication, Flow, Provider};
 use crate::openapi::{Api, Way};
 use std::collections::BTreeSet;
-
-/// Scopes of OpenID Connect that describe a user. Servers refuse them to a client that acts for itself.
-const OF_USERS: [&str; 6] = [
-    "openid",
-    "profile",
-    "email",
-    "address",
-    "phone",
-    "offline_access",
-];
 
 impl Access {
     /// Fills in the scopes that the mapping does not specify. Must run after all types are lowered.
@@ -42,7 +33,7 @@ impl Access {
             let has_no_user = flow == Way::ClientCredentials && way.extension.discovery.is_some();
             let scopes: BTreeSet<&str> = own
                 .flat_map(|(_, scope)| scope.split_whitespace())
-                .filter(|scope| !(has_no_user && OF_USERS.contains(scope)))
+                .filter(|scope| !(has_no_user && credentials::USER_SCOPES.contains(scope)))
                 .collect();
             grant.scopes = scopes.into_iter().map(str::to_owned).collect();
         }

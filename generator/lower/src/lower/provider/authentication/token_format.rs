@@ -1,22 +1,11 @@
 //! Extracts the format of a token or key from its scheme's description, for the provider's authentication page.
 
 use super::Way;
+use crate::lexicon::credentials;
 use crate::lower::schema::description;
 use crate::model::Authentication;
 use crate::openapi::Api;
 
-/// Signs of a sentence that shows or describes the value.
-const SIGNS: [&str; 9] = [
-    "`",
-    "<",
-    "{",
-    "format",
-    "prefix",
-    "followed by",
-    "start with",
-    "starts with",
-    "begins with",
-];
 /// A longer description is a manual.
 const LONGEST: usize = 400;
 
@@ -42,7 +31,7 @@ pub fn of(api: &Api, way: &Way) -> Option<String> {
 
 fn note(format: &str, described: &str) -> Option<String> {
     let format = format.trim();
-    let is_specific = !["", "bearer", "token", "string"].contains(&format.to_lowercase().as_str());
+    let is_specific = !credentials::PLAIN_TOKEN_FORMATS.contains(&format.to_lowercase().as_str());
     let stated = is_specific.then(|| format!("Format: {format}."));
     let described = description::clean(described).replace("```", "`");
     let described = Vec::from_iter(described.split_whitespace()).join(" ");
@@ -51,10 +40,13 @@ fn note(format: &str, described: &str) -> Option<String> {
         .map(str::trim)
         .filter(|sentence| {
             let lower = sentence.to_lowercase();
-            let has_scheme = [" \"Token ", " 'Token ", ": Token ", ": Bearer "]
+            let has_scheme = credentials::TOKEN_SCHEMES
                 .iter()
                 .any(|one| sentence.contains(one));
-            has_scheme || SIGNS.iter().any(|sign| lower.contains(sign))
+            has_scheme
+                || credentials::TOKEN_FORMAT_SIGNS
+                    .iter()
+                    .any(|sign| lower.contains(sign))
         });
     let mut length = 0;
     let kept = stated.as_deref().into_iter().chain(sentences);
@@ -72,7 +64,7 @@ fn note(format: &str, described: &str) -> Option<String> {
 fn offers_credential(sentence: &str) -> bool {
     let lower = sentence.to_lowercase();
     let mut words = lower.split(|one: char| !one.is_alphabetic());
-    words.any(|word| ["demo", "sample", "test", "testing", "password"].contains(&word))
+    words.any(|word| credentials::SAMPLE_WORDS.contains(&word))
 }
 
 /// Masks words that look random, because an example may be a real key.

@@ -6,6 +6,7 @@
 
 use crate::infer::reason;
 use crate::infer::server_words::{self, Event};
+use crate::lexicon::{envelopes, ids, server_values, states};
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, Aspect};
@@ -99,7 +100,7 @@ fn keep_facts_of_creation(noun: &str, attributes: &mut AttributeMap) {
             is_unknown(attribute) && address::is_scalar(&attribute.kind) && !is_decided(attribute);
         let may_change = name
             .split('_')
-            .any(|word| is_listed(word, "last name username email url"));
+            .any(|word| is_listed(word, server_values::CHANGEABLE_AUDIT_WORDS));
         if is_open
             && !may_change
             && (server_words::audited_event(name, false) == Some(Event::Creation)
@@ -184,7 +185,7 @@ impl Pruning<'_> {
             };
             if is_copy {
                 members.retain(|name, _| {
-                    id::OPAQUE.contains(&name.as_str()) || is_listed(name, "state status phase")
+                    id::OPAQUE.contains(&name.as_str()) || is_listed(name, states::STATUS_OF_COPY)
                 });
                 self.record(
                     &address,
@@ -199,7 +200,7 @@ impl Pruning<'_> {
     /// Whether an object of this name may be the resource itself.
     fn is_own(&self, name: &str) -> bool {
         let noun = naming::singular(name);
-        noise::OWN.contains(&name) || self.names.iter().any(|own| own.ends_with(&noun))
+        envelopes::OWN_OBJECTS.contains(&name) || self.names.iter().any(|own| own.ends_with(&noun))
     }
 
     /// Removes the read-only objects that only describe the resource, if its plans would still be long.
@@ -256,11 +257,12 @@ fn is_unknown(attribute: &Attribute) -> bool {
 
 /// Whether configurations are likely to use it: a status, a credential, or a way to reach the object.
 fn is_output(attribute: &Attribute) -> bool {
-    const WORDS: &str = "address arn certificate cidr dns domain endpoint error fqdn host hostname ip ipv4 ipv6 \
-        phase record state status uri url verification";
     let name = naming::attribute(&attribute.wire).unwrap_or_default();
-    let is_key = id::OPAQUE.contains(&name.as_str()) || is_listed(&name, "gid sid slug");
-    let is_known = |word| is_listed(word, WORDS) || is_listed(&naming::singular(word), WORDS);
+    let is_key = id::OPAQUE.contains(&name.as_str()) || is_listed(&name, ids::OTHER_IDS);
+    let is_known = |word| {
+        is_listed(word, server_values::OUTPUT_WORDS)
+            || is_listed(&naming::singular(word), server_values::OUTPUT_WORDS)
+    };
     attribute.sensitive || is_key || name.split('_').any(is_known)
 }
 

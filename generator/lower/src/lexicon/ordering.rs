@@ -1,0 +1,131 @@
+//! The names and phrases that show whether the order of an array matters.
+
+/// Last words in the names of unordered arrays of scalars or objects. Since version 2 (`UnorderedByName`).
+pub const MEMBERSHIPS: [&str; 17] = [
+    "admins",
+    "assignees",
+    "collaborators",
+    "editors",
+    "grants",
+    "groups",
+    "labels",
+    "maintainers",
+    "members",
+    "owners",
+    "permissions",
+    "recipients",
+    "roles",
+    "scopes",
+    "tags",
+    "teams",
+    "users",
+];
+
+/// Last words in the names of unordered arrays of scalars. Since version 2 (`UnorderedByName`).
+pub const UNORDERED_SCALARS: [&str; 34] = [
+    "accessors",
+    "allowlist",
+    "assignments",
+    "audiences",
+    "blacklist",
+    "blocklist",
+    "capabilities",
+    "categories",
+    "cidrs",
+    "countries",
+    "denylist",
+    "emails",
+    "events",
+    "features",
+    "ids",
+    "ips",
+    "keywords",
+    "methods",
+    "namespaces",
+    "origins",
+    "policies",
+    "privileges",
+    "ranges",
+    "regions",
+    "slugs",
+    "topics",
+    "types",
+    "units",
+    "uris",
+    "usernames",
+    "uuids",
+    "verbs",
+    "whitelist",
+    "words",
+];
+
+/// Words of lists that are only tested for membership, such as `allowed_headers`. Since version 2 (`UnorderedByName`).
+pub const FILTERS: [&str; 9] = [
+    "allowed",
+    "blocked",
+    "denied",
+    "disallowed",
+    "excluded",
+    "exempt",
+    "ignored",
+    "supported",
+    "trusted",
+];
+
+/// Words in the names of ordered arrays. Since version 2 (`UnorderedByName`).
+pub const ORDERED_NAMES: [&str; 31] = [
+    "algorithms",
+    "args",
+    "backends",
+    "chain",
+    "ciphers",
+    "columns",
+    "command",
+    "dns",
+    "fallback",
+    "fields",
+    "hints",
+    "languages",
+    "locales",
+    "nameserver",
+    "order",
+    "ordered",
+    "path",
+    "pipeline",
+    "preferred",
+    "priority",
+    "protocols",
+    "ranking",
+    "rule",
+    "rules",
+    "sequence",
+    "sort",
+    "stage",
+    "stages",
+    "step",
+    "steps",
+    "suites",
+];
+
+/// Phrases for an array whose order does not matter. Since version 2 (`UnorderedByName`).
+pub const UNORDERED_PHRASES: [&str; 7] = [
+    "in any order",
+    "no particular order",
+    "order does not matter",
+    "order doesn't matter",
+    "order is not important",
+    "order is not significant",
+    "unordered",
+];
+
+/// Words of a description by which the order may matter. Since version 2 (`UnorderedByName`).
+pub const ORDER_WORDS: [&str; 8] = [
+    "first",
+    "order",
+    "ordered",
+    "ordering",
+    "precedence",
+    "preference",
+    "priority",
+    "sequence",
+];

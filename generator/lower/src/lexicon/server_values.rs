@@ -1,0 +1,219 @@
+//! The names and phrases of values that a server sets, and that are therefore no arguments.
+
+/// Properties that record the creation. Since version 2 (`FieldConventions`).
+pub const CREATION_FIELDS: [&str; 9] = [
+    "created_at",
+    "created_by",
+    "created_date",
+    "created_on",
+    "created_time",
+    "create_time",
+    "creation_date",
+    "creation_time",
+    "date_created",
+];
+
+/// Properties that record the last change. Since version 2 (`FieldConventions`).
+pub const MODIFICATION_FIELDS: [&str; 13] = [
+    "date_modified",
+    "date_updated",
+    "last_modified",
+    "last_modified_at",
+    "last_modified_by",
+    "last_modified_date",
+    "last_updated",
+    "modified_at",
+    "modified_by",
+    "update_time",
+    "updated_at",
+    "updated_by",
+    "updated_on",
+];
+
+/// Words beside the verb in the name of an audit value. Since version 4 (`PublishableAttributes`).
+pub const AUDIT_FILLERS_V4: &str = "at by date datetime id last name on time timestamp ts user utc";
+
+/// Words for the time in the name of an audit value. Since version 5.
+pub const AUDIT_TIMES_V5: &str =
+    "at on date datetime time timestamp ts utc gmt epoch ms millis when";
+
+/// Words for the user in the name of an audit value. Since version 5.
+pub const AUDIT_USERS_V5: &str = "user id uuid name username email";
+
+/// Events that are recorded after `last`, as in `last_login`. Since version 5.
+pub const AUDIT_USES: &str = "access accessed active activity checked connected contact edit error executed \
+    heartbeat login logon run seen signin sync synced triggered use used verified";
+
+/// The name of an audit value contains one of these. Since version 5.
+pub const AUDIT_STEMS: [&str; 8] = [
+    "creat", "insert", "updat", "modif", "edit", "chang", "delet", "last",
+];
+
+/// Words that keep a name such as `created_by_email` from being a fixed fact of the creation.
+pub const CHANGEABLE_AUDIT_WORDS: &str = "last name username email url";
+
+/// An object with all of these is a Kubernetes object. Since version 2 (`FieldConventions`).
+pub const KUBERNETES_FIELDS: [&str; 3] = ["api_version", "kind", "metadata"];
+
+/// The metadata that a Kubernetes server maintains. Since version 2 (`FieldConventions`).
+pub const OBJECT_META_FIELDS: [&str; 8] = [
+    "creation_timestamp",
+    "deletion_grace_period_seconds",
+    "deletion_timestamp",
+    "generation",
+    "managed_fields",
+    "resource_version",
+    "self_link",
+    "uid",
+];
+
+/// Values that a server derives or manages when the request has none.
+pub const CHOSEN_NAMES: [&str; 13] = [
+    "name",
+    "slug",
+    "key",
+    "code",
+    "identifier",
+    "namespace",
+    "kind",
+    "api_version",
+    "version",
+    "revision",
+    "status",
+    "state",
+    "href",
+];
+
+/// Last words in the name of an object's version. Since version 5.
+pub const VERSION_NOUNS: &str = "etag fingerprint generation rev revision version";
+
+/// Words in the names of computed values that configurations refer to.
+pub const OUTPUT_WORDS: &str = "address arn certificate cidr dns domain endpoint error fqdn host hostname ip ipv4 \
+    ipv6 phase record state status uri url verification";
+
+/// Prefixes of a counter's name. Since version 5.
+pub const COUNTER_PREFIXES: [&str; 4] = ["count_", "num_", "number_of_", "total_"];
+
+/// Words of a limit or a size, which counts nothing. Since version 5.
+pub const LIMIT_WORDS: &str = "max maximum min minimum limit desired target initial expected required allowed per \
+    retry retries cpu cpus vcpu vcpus gpu gpus core cores bytes msecs secs seconds minutes hours days";
+
+/// Nouns whose count the server keeps. Since version 5 (`ServerValues`).
+pub const COUNTED_ACTIVITY: &str =
+    "child comment download follower following like login member reply view vote";
+
+/// Nouns whose count the user sets. Since version 5 (`ServerValues`).
+pub const COUNTED_CAPACITY: &str = "address agent broker container disk host instance ip license machine node \
+    partition pod port replica seat server shard task unit vm volume worker zone";
+
+/// Words in the name of a filter, whose properties only look like the server's. Since version 5 (`ServerValues`).
+pub const FILTER_WORDS: &str = "filter filters condition conditions criteria query";
+
+/// What may precede one of [`READ_ONLY_SENTENCES_V2`]. Since version 2 (`DescribedReadOnly`).
+pub const READ_ONLY_SUBJECTS: [&str; 4] = [
+    "this field is ",
+    "this property is ",
+    "this value is ",
+    "this attribute is ",
+];
+
+/// Whole sentences that call a property read-only. Since version 2 (`DescribedReadOnly`).
+pub const READ_ONLY_SENTENCES_V2: [&str; 6] = [
+    "read-only",
+    "read only",
+    "readonly",
+    "output only",
+    "set by the server",
+    "populated by the system",
+];
+
+/// Whole clauses that call a property read-only. Since version 5.
+pub const READ_ONLY_CLAUSES_V5: [&str; 10] = [
+    "read only",
+    "readonly",
+    "read only field",
+    "output only",
+    "auto generated",
+    "autogenerated",
+    "automatically generated",
+    "generated automatically",
+    "set automatically",
+    "computed",
+];
+
+/// Phrases for a value that only the server sets. Since version 2 (`DescribedReadOnly`).
+pub const SET_BY_SERVER_V2: [&str; 20] = [
+    "(read only)",
+    "(read-only)",
+    "(readonly)",
+    "assigned by the api",
+    "assigned by the server",
+    "assigned by the system",
+    "cannot be set",
+    "computed by the server",
+    "generated by the api",
+    "generated by the server",
+    "generated by the system",
+    "ignored in requests",
+    "managed by the server",
+    "populated by the server",
+    "server-assigned",
+    "server-generated",
+    "set by the server",
+    "set by the system",
+    "system-assigned",
+    "system-generated",
+];
+
+/// Phrases, separated by commas, for a value that only the server sets. Since version 5.
+pub const SET_BY_SERVER_V5: &str = "response attribute, response only, only in responses, output only field, field \
+    is read only, property is read only, attribute is read only, value is read only, is a read only field, is a read \
+    only property, read only auto generated, cannot be set via, ignored in post and put, ignored on input, ignored \
+    in requests, not settable, set by backend, set by the backend, calculated by the server, maintained by the \
+    server, set by the api, value is automatically generated, field is automatically generated, field is set \
+    automatically";
+
+/// Words that leave the value to the client, at least sometimes. Since version 2 (`DescribedReadOnly`).
+pub const HEDGES_V2: [&str; 22] = [
+    "after",
+    "both",
+    "can",
+    "default",
+    "defaults",
+    "if",
+    "may",
+    "must",
+    "omit",
+    "omitted",
+    "once",
+    "optional",
+    "or",
+    "otherwise",
+    "override",
+    "provide",
+    "specify",
+    "to",
+    "together",
+    "unless",
+    "when",
+    "with",
+];
+
+/// Phrases, separated by commas, that leave the value to the client. Since version 5.
+pub const HEDGES_V5: &str = "if, unless, except, otherwise, optional, optionally, default, defaults, omit, omitted, \
+    override, overridden, overriden, provide, provided, supply, supplied, specify, choose, chosen, custom, must, \
+    required, but, after creation, once, no longer, to create, can be set, can be updated, can be changed, may be, \
+    user defined, user specified, user assigned, customer assigned, client assigned, client generated, user \
+    generated, external";
+
+/// Phrases for a value that the server generates.
+pub const GENERATED: [&str; 8] = [
+    "generated",
+    "generates",
+    "allocated",
+    "random",
+    "assigned automatically",
+    "automatically assigned",
+    "assigned by",
+    "chosen by",
+];
