@@ -2,9 +2,8 @@
 //! request can express it. Nothing here sends a request.
 
 use crate::convergence::ignored::Ignored;
-use crate::convergence::plan::echo_versions;
 use crate::convergence::removal::{self, Removal};
-use crate::convergence::{Followers, Memory, keep_open_secrets, own_part, restore_filled};
+use crate::convergence::{Followers, Memory, keep_open_secrets, own_part};
 use crate::declaration::{Attribute, Body, Operation, When};
 use crate::resource::RestResource;
 use crate::resource::replacement::is_already_stored;
@@ -31,21 +30,24 @@ impl RestResource {
     /// the server's choice, leaves alone what belongs to others, and takes the server to have what it is known to have.
     pub(in crate::resource) fn decide(&self, planned: Content<'_>, ignored: Ignored) -> Decision {
         let (attributes, memory) = (self.declaration.attributes, self.memory());
-        let mut plan = self.with_removals(planned);
+        let mut marked = planned.plan.clone();
+        removal::mark(attributes, &memory, planned.prior, &mut marked);
+        let mut plan = marked.clone();
         keep_open_secrets(attributes, planned.prior, &mut plan);
         let mut prior = planned.prior.clone();
         own_part(attributes, &memory, planned.plan, &mut prior);
         let objects = [planned.plan, planned.prior];
-        for one in attributes {
-            let [new, old] = objects.map(|object| member(object, one.name));
-            if one.replaces
+        for attribute in attributes {
+            let [new, old] = objects.map(|object| member(object, attribute.name));
+            if attribute.replaces
                 && new != old
-                && is_already_stored(self.declaration, &memory, one.name, objects)
+                && is_already_stored(self.declaration, &memory, attribute.name, objects)
             {
-                put(&mut prior, one.name, new.clone());
+                put(&mut prior, attribute.name, new.clone());
             }
         }
         let mut decision = Decision::between(attributes, planned, plan, prior, ignored);
+        decision.record_removals(planned.plan, &marked);
         for secret in self.removed_secrets(planned) {
             if !decision.is_ignored(secret) {
                 decision.clear(secret, explicit_null());
@@ -61,13 +63,6 @@ impl RestResource {
                 decision.doubt(&one.address);
             }
         }
-    }
-
-    /// The plan with null for every removed argument.
-    pub(in crate::resource) fn with_removals(&self, content: Content<'_>) -> Value {
-        let (attributes, mut plan) = (self.declaration.attributes, content.plan.clone());
-        removal::mark(attributes, &self.memory(), content.prior, &mut plan);
-        plan
     }
 
     /// The operations that carry a change. A `then` without attributes in its body follows every main request.
@@ -125,7 +120,7 @@ impl RestResource {
         if kind(update) == Body::Full && !zeros.is_empty() {
             let mut without_zeros = first.clone();
             for name in zeros {
-                without_zeros.adjust(|object| put(object, name, Value::Null));
+                without_zeros.omit(name);
             }
             ways.push(without_zeros);
         }
@@ -133,13 +128,14 @@ impl RestResource {
         if followers.names().next().is_some() {
             // The server may require the slug.
             let mut with_slugs = first.clone();
-            with_slugs.send_back(|plan| followers.send_back(plan));
+            with_slugs.send_slugs(&followers);
             ways.push(with_slugs);
         }
         // Another attempt must change this request, and not another of the same update.
         ways.retain(|way| {
-            let differs = |one: &Attribute| {
-                member(way.content().plan, one.name) != member(first.content().plan, one.name)
+            let differs = |attribute: &Attribute| {
+                member(way.content().plan, attribute.name)
+                    != member(first.content().plan, attribute.name)
             };
             self.in_body(update).any(differs)
         });
@@ -149,12 +145,12 @@ impl RestResource {
 
     /// The decision with the unconfigured values that the server has filled in, and that a request must not erase.
     fn with_servers_values(&self, write: Write<'_>, memory: &Memory) -> Decision {
-        let (attributes, content) = (self.declaration.attributes, write.decision.content());
+        let content = write.decision.content();
         let mut decision = write.decision.clone();
         if memory.has_values() {
-            decision.adjust(|object| restore_filled(attributes, memory, content.prior, object));
+            decision.keep_filled(memory, content.prior);
         }
-        decision.send_back(|plan| echo_versions(attributes, content.prior, plan));
+        decision.send_versions(content.prior);
         if memory.blanks_omitted() && write.exchange.is_main(write.operation) {
             for name in self.attributes_to_resend(decision.content(), true) {
                 let now = decision.content();
