@@ -5,18 +5,16 @@
 //! state upgrades; and [`check`] validates the result. Nothing after this crate decides by OpenAPI.
 //!
 //! [`replay`] reads a stored model, and [`report`] serves `gen explain` and `gen coverage`. `audit` finds where a
-//! finished resource contradicts the document, with `fit`; lowering calls it to hold back what cannot work. `findings`
-//! and `documented` serve the review, and change no model.
+//! finished resource contradicts the document, with `fit`; lowering calls it to hold back what cannot work. `warned`
+//! drops the diagnostics that the mapping dismisses, and `for_review` has what `gen-review` needs.
 
 mod audit;
 pub mod check;
 mod compare;
-#[doc(hidden)]
-pub mod documented;
 pub mod evolve;
-#[doc(hidden)]
-pub mod findings;
 mod fit;
+#[doc(hidden)]
+pub mod for_review;
 pub mod infer;
 mod inputs;
 mod lexicon;
@@ -24,6 +22,7 @@ pub mod lower;
 mod old_types;
 pub mod replay;
 pub mod report;
+mod warned;
 
 pub use inputs::{Inputs, load};
 pub use old_types::OldTypes;
@@ -32,7 +31,6 @@ use diagnostic::{Sink, Stopped};
 use gen_input::{mapping, openapi};
 use gen_model::{diagnostic, model, naming, source};
 use source::Sources;
-use std::collections::BTreeSet;
 
 /// Builds the provider's model from the input files.
 ///
@@ -127,33 +125,11 @@ fn lower_warned(
     });
     let (model, known, inferred) =
         lower::lower_part(only, previous, api, mapping, &inputs.fallback_name, sink);
-    let warned = findings::warned::collect(mapping, sink);
+    let warned = warned::collect(mapping, sink);
     if !sink.has_errors() {
         evolve::offers::report(&model, inferred, mapping, sink);
     }
     ((model, known), warned)
-}
-
-/// Tries mapping lines on a finished model: lowers the resources `names` anew, with the entries, rules and parameters of
-/// the mapping in `file` on top of the user's. The trial shares only the document, the lock and the proposals with
-/// `analysis`. Returns those resources, and the diagnostics about single types.
-fn lower_amended(
-    analysis: &report::Analysis,
-    file: usize,
-    names: &BTreeSet<&str>,
-    sink: &mut Sink,
-) -> (model::Provider, Vec<diagnostic::Diagnostic>) {
-    let added = mapping::read(&analysis.api.sources, file, sink);
-    let mut mapping = analysis.mapping.clone();
-    mapping.resources.extend(added.resources);
-    mapping.rules.extend(added.rules);
-    mapping.parameters.extend(added.parameters);
-    let only = Some(lower::Part {
-        names,
-        proposed: &analysis.proposed,
-    });
-    let ((model, _), warned) = lower_warned(only, &analysis.api, &mapping, &analysis.inputs, sink);
-    (model, warned)
 }
 
 /// Deduplicates nested objects, adds state upgrades, and checks the model.

@@ -1,5 +1,7 @@
 //! The sheets of `gen review`: what a provider will do, beside what its document says. This crate decides nothing.
 //!
+//! `findings` lists what may be wrong with a finished model, as questions with their repairs.
+//!
 //! A sheet is a list of rows. `decisions` writes them from the model alone, and `evidence` adds the document's text and
 //! the operations nearby. `record` stores the rows that a reviewer has accepted, and compares later ones with them by the
 //! digests of `digest`. `review` chooses the sheets of a run and gives each its state, and `print` lays them out.
@@ -10,6 +12,7 @@
 mod decisions;
 pub mod digest;
 mod evidence;
+pub mod findings;
 mod print;
 mod prose;
 mod record;
@@ -18,6 +21,11 @@ mod row;
 mod sheet;
 mod spelling;
 mod tally;
+
+use gen_input::{mapping, openapi};
+use gen_lower::for_review::{audit, fit, lexicon};
+use gen_lower::report;
+use gen_model::{diagnostic, model, naming, source};
 
 pub use print::text;
 pub use record::Record;

@@ -2,12 +2,12 @@
 
 use crate::decisions::{self, Managed, Shapes};
 use crate::evidence::Document;
+use crate::findings::{Entry, Findings};
 use crate::record::{Accepted, Change, Record};
 use crate::row::{Detail, Label, Row};
 use crate::sheet::{Sheet, SheetKind, State};
 use crate::spelling::{count, first_words, word};
 use crate::tally::Tally;
-use gen_lower::findings::{Entry, Findings};
 use gen_lower::report::{Analysis, one_line};
 use gen_model::diagnostic::nearest;
 use gen_model::model::{Candidate, Method, OnDestroy};
@@ -255,7 +255,7 @@ impl<'a> Review<'a> {
     /// The sheet that the resource would have if the mapping listed it, or else that of the operations at its path.
     fn candidate_sheet(&self, name: &str, asked: &Asked, detail: Detail) -> Sheet {
         let candidate = &self.analysis.model.candidates[name];
-        let model = gen_lower::documented::with_candidate(self.analysis, name);
+        let model = gen_lower::for_review::with_candidate(self.analysis, name);
         let managed = model
             .iter()
             .flat_map(Managed::all)

@@ -1,8 +1,8 @@
 //! A sheet with its state, before it is laid out.
 
+use crate::findings::Entry;
 use crate::record::Change;
 use crate::row::{Detail, Row};
-use gen_lower::findings::Entry;
 use gen_lower::report::one_line;
 use serde::Serialize;
 

@@ -7,7 +7,7 @@ use crate::model::{Confidence, Doubt};
 use crate::render::coverage_page_with_sheets;
 use crate::report::{Coverage, one_line};
 use crate::view::{PageFinding, review_pages};
-use gen_lower::findings::{Entry, Findings};
+use gen_review::findings::{Entry, Findings};
 
 const EXAMPLES: &str = "\
 Examples:

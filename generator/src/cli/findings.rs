@@ -1,6 +1,6 @@
 //! Prints the open questions for several commands.
 
-use gen_lower::findings::Entry;
+use gen_review::findings::Entry;
 
 /// The most entries that are printed without `--verbose`.
 const SHOWN: usize = 10;

@@ -12,7 +12,7 @@ use crate::provider_schema::{self, ProviderSchema};
 use crate::report::{Analysis, one_line};
 use crate::source::{SourceFile, Sources, stream_name};
 use crate::{Inputs, naming};
-use gen_lower::findings::Findings;
+use gen_review::findings::Findings;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 

@@ -138,7 +138,7 @@ fn run(
         inspect,
         |api, mapping, model| {
             if input.strict {
-                findings = gen_lower::findings::warnings(api, mapping, model);
+                findings = gen_review::findings::warnings(api, mapping, model);
             }
             review(api, mapping, model);
         },
@@ -219,7 +219,7 @@ fn analyse_opened(
             ..
         }) = &analysis
     {
-        for warning in gen_lower::findings::warnings(api, mapping, model) {
+        for warning in gen_review::findings::warnings(api, mapping, model) {
             sink.push(warning);
         }
     }

@@ -52,7 +52,7 @@ fn generate_once(
 ) -> u8 {
     let lock = crate_lock.lock.clone();
     let (mut document, mut described) = (None, Descriptions::default());
-    let mut findings = gen_lower::findings::Tally::default();
+    let mut findings = gen_review::findings::Tally::default();
     let mut reviews = Reviews::open(
         &arguments.input,
         arguments.out.as_deref().unwrap_or(Path::new("")),
@@ -70,7 +70,7 @@ fn generate_once(
                     .then(|| test_document(api, files::MARKER));
             },
             &mut |api, mapping, model| {
-                findings = gen_lower::findings::tally(api, mapping, model);
+                findings = gen_review::findings::tally(api, mapping, model);
                 reviews.compare(api, model);
                 described = Descriptions::of(mapping, model);
             },
@@ -149,7 +149,7 @@ fn generate_once(
 #[derive(Clone, Copy)]
 struct News<'a> {
     changes: &'a [Change],
-    findings: gen_lower::findings::Tally,
+    findings: gen_review::findings::Tally,
     stale: &'a Stale,
     reviews: Counts,
 }

@@ -19,7 +19,7 @@ use crate::lifecycle::Tests;
 use crate::mock_resources::Descriptions;
 use crate::report::{Analysis, one_line};
 use crate::{openapi, source, view};
-use gen_lower::findings::{Entry, Findings};
+use gen_review::findings::{Entry, Findings};
 use indicatif::{ProgressBar, ProgressStyle};
 use openapi_mock::Document;
 use serde_json::Value as Json;

@@ -6,7 +6,7 @@ use super::node::Node;
 use crate::infer;
 use crate::report::{Analysis, Coverage, Status};
 use crate::source::quote::scalar;
-use gen_lower::findings::would_orphan;
+use gen_review::findings::would_orphan;
 use std::collections::BTreeMap;
 
 pub fn resources(draft: &mut Draft, analysis: &Analysis) {

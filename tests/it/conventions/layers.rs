@@ -17,7 +17,8 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
             &["lower"],
             &["replay"],
             &["evolve", "report"],
-            &["inputs", "old_types", "findings", "documented"],
+            &["inputs", "old_types", "warned"],
+            &["for_review"],
         ],
     ),
     (
@@ -35,7 +36,7 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
     (
         "generator/review/src/",
         &[
-            &["digest", "prose", "spelling"],
+            &["digest", "findings", "prose", "spelling"],
             &["row"],
             &["decisions", "record"],
             &["evidence", "sheet"],

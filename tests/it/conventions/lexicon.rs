@@ -1,12 +1,12 @@
-//! The word lists of `generator/lower` are in `lexicon`, and those that are free to change stay out of reach of its rules.
+//! The word lists of `generator/lower` are in `lexicon`.
 
 use super::layers::is_test;
 use super::{files, report};
 
 const SOURCES: &str = "generator/lower/src/";
 
-/// The lists that only findings use.
-const ADVISORY: &str = "findings/checks/words.rs";
+/// The lists that only findings use. No rule can reach them, because their crate depends on that of the rules.
+const ADVISORY: &str = "generator/review/src/findings/checks/words.rs";
 
 /// Lists that judge no name and no prose, and so stay with their code: the reason, then files with their constants.
 const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
@@ -15,7 +15,6 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
         &[
             ("evolve/diff/beside.rs", "KINDS"),
             ("evolve/diff/structure.rs", "BY_ATTRIBUTE"),
-            ("findings/doubts.rs", "UNIDENTIFIED"),
             (
                 "lower/assembly/ineffective_keys.rs",
                 "UNCHECKED GROUPS OPERATIONS",
@@ -114,7 +113,7 @@ fn word_lists_are_in_the_lexicon() {
     }
     let mut faults = Vec::new();
     for (file, code) in sources("") {
-        if file.starts_with("lexicon/") || file == ADVISORY {
+        if file.starts_with("lexicon/") {
             continue;
         }
         for name in lists(&code) {
@@ -167,26 +166,6 @@ fn the_lexicon_uses_no_other_layer() {
         }
     }
     report(&faults);
-}
-
-/// The compiler then keeps them from `audit`, `infer` and `lower`.
-#[test]
-fn advisory_words_are_private_to_the_checks() {
-    let checks = sources("findings/checks");
-    let root = checks
-        .iter()
-        .find(|(file, _)| file == "findings/checks/mod.rs");
-    let (_, code) = root.expect("the module of the checks");
-    assert!(code.contains("; mod words;"), "keep `mod words` private");
-    for (file, code) in &checks {
-        let mut exports = code
-            .split(';')
-            .filter(|item| item.trim_start().starts_with("pub") && item.contains(" use "));
-        assert!(
-            !exports.any(|item| item.contains("words")),
-            "{file} re-exports `words`"
-        );
-    }
 }
 
 #[test]

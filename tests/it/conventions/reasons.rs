@@ -54,7 +54,7 @@ const PRINTERS: [&str; 15] = [
     "live/src/derive/update.rs",
     "live/src/experiment/dialect.rs",
     "lower/src/check/harm.rs",
-    "lower/src/findings/doubts.rs",
+    "review/src/findings/doubts.rs",
     "lower/src/lower/assembly/proposals.rs",
     "lower/src/lower/attribute/noise.rs",
     "lower/src/lower/attribute/presence/mod.rs",

@@ -2,7 +2,7 @@
 //! lowering, so that it cannot share their mistakes.
 //!
 //! This is the part that lowering calls: the checks in `certain`, which can hold a resource back. They describe each
-//! fault of a [`Subject`] as a [`Finding`]. The checks that only report are in `findings::checks`.
+//! fault of a [`Subject`] as a [`Finding`]. The checks that only report are in `gen-review`.
 
 pub mod certain;
 pub mod finding;

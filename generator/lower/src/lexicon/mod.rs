@@ -25,8 +25,8 @@
 //! looks the same. "Since version" names the mapping version, and the `Rule`, from which a list applies. A list without
 //! it is just as frozen: its callers show when it applies.
 //!
-//! The lists that only findings use are free to change. They are in `findings/checks/words.rs`, which is private to the
-//! checks. Those that the runtime shares are in `tfsdk_conventions`.
+//! The lists that only findings use are free to change. They are in `findings/checks/words.rs` of `gen-review`.
+//! Those that the runtime shares are in `tfsdk_conventions`.
 
 pub mod credentials;
 pub mod deletion;

@@ -1,6 +1,5 @@
 //! No guess destroys, overwrites or hides anything: the rows of `guesses.yaml`, also under a lock that has the guess.
 
-use crate::findings::patched;
 use crate::surface::{missing, surface};
 use gen_lower::evolve::Lock;
 use gen_lower::{Inputs, understand};
@@ -10,6 +9,14 @@ use gen_model::source::Sources;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::path::Path;
+
+fn patched(target: &Value, patch: &Value) -> Value {
+    let mut result = target.clone();
+    if !patch.is_null() {
+        json_patch::merge(&mut result, patch);
+    }
+    result
+}
 
 #[derive(Deserialize)]
 struct Table {

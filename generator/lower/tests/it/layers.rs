@@ -88,7 +88,7 @@ fn the_audit_uses_no_rule_and_not_the_mapping() {
     let allowed = [
         "audit", "fit", "lexicon", "model", "naming", "openapi", "source",
     ];
-    let folders = ["audit", "findings/checks"].map(|folder| files(source(folder)));
+    let folders = ["audit", "../../review/src/findings/checks"].map(|folder| files(source(folder)));
     assert!(folders.iter().all(|files| !files.is_empty()));
     for file in folders.concat() {
         for used in imports(&fs::read_to_string(&file).expect("readable"), "crate::") {

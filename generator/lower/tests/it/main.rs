@@ -1,7 +1,6 @@
 //! Tests of lowering that need no other crate to be rebuilt.
 
 mod cases;
-mod findings;
 mod growth;
 mod guesses;
 mod harm;

@@ -3,11 +3,11 @@
 use super::bodies::{self, Bodies, Message, Role};
 use super::{Document, examples};
 use crate::decisions::Managed;
+use crate::fit::body::Body;
 use crate::row::{Quote, Row, Weight};
 use crate::spelling::{first_words, word};
 use crate::{digest, prose};
 use gen_input::openapi::{Api, Location, Parameter, Schema};
-use gen_lower::documented::Body;
 use gen_model::model::{Attribute, Fact, Kind, Presence, Returned, Sent, Validator};
 use gen_model::source::Tree;
 use serde_json::json;

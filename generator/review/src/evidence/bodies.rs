@@ -2,11 +2,11 @@
 
 use super::Document;
 use crate::decisions::Managed;
+use crate::fit::body::Body;
 use crate::prose;
 use crate::row::{Label, Row};
 use crate::spelling::first_words;
 use gen_input::openapi::{Api, Schema, Shape};
-use gen_lower::documented::Body;
 use gen_model::model::{self, Attribute, AttributeMap};
 use gen_model::source::Pointer;
 use serde_json::Value as Json;

@@ -1,9 +1,9 @@
 //! Finds what an example has beyond its schema. An example that agrees is not printed.
 
 use super::{Document, bodies};
+use crate::fit::body::Body;
 use crate::row::Quote;
 use gen_input::openapi::{Api, MediaType, Operation, Schema, Shape};
-use gen_lower::documented::Body;
 use gen_model::source::Tree;
 
 /// The most characters of a value.

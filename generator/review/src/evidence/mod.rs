@@ -14,11 +14,11 @@ mod provider;
 mod raw;
 
 use crate::decisions::{About, Decided, Managed};
+use crate::fit::index::Index;
 use crate::row::{Label, Row, Weight};
 use crate::spelling::first_words;
 use bodies::Bodies;
 use gen_input::openapi::{Api, Operation};
-use gen_lower::documented::Index;
 use gen_model::model::{self, Provider};
 use gen_model::source::{Pointer, Position, Tree};
 use std::cell::OnceCell;

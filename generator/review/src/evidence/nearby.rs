@@ -3,11 +3,11 @@
 use super::bodies::Bodies;
 use super::{Document, Status, operation};
 use crate::decisions::Managed;
+use crate::fit::body::Body;
 use crate::prose;
 use crate::row::{Label, Row, Tracking, Weight};
 use crate::spelling::{self, first_words, words};
 use gen_input::openapi::{Location, Method, Operation};
-use gen_lower::documented::Body;
 use gen_lower::infer;
 use gen_model::model::{self, Presence};
 use gen_model::naming::{self, Verb};

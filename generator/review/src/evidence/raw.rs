@@ -1,10 +1,10 @@
 //! Prints operations as the document has them, for a reviewer who wants to add a resource or a request.
 
 use super::{Document, Status, bodies, examples, operation};
+use crate::fit::body::Body;
 use crate::row::{Detail, Label, Row, Weight};
 use crate::spelling::{self, first_words, word, words};
 use gen_input::openapi::{Location, Operation};
-use gen_lower::documented::Body;
 use gen_lower::infer;
 
 /// How many bytes of a description a brief sheet quotes.

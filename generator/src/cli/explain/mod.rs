@@ -10,7 +10,7 @@ use super::{DONE, WRONG, findings, input, report};
 use crate::files::Problem;
 use crate::mapping::KeyHelp;
 use crate::report::{Analysis, Explanation};
-use gen_lower::findings::{Entry, Findings};
+use gen_review::findings::{Entry, Findings};
 
 const EXAMPLES: &str = "\
 Examples:

@@ -10,7 +10,7 @@ use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, proofs, report};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_lower::findings::Findings;
+use gen_review::findings::Findings;
 use gen_review::{Detail, Record, Review, State, Subject};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};

@@ -9,7 +9,7 @@ use crate::openapi::Shape;
 use crate::report::Analysis;
 use crate::source::{Place, Pointer, Position};
 use crate::{infer, naming, openapi};
-use gen_lower::findings::Entry;
+use gen_review::findings::Entry;
 use openapi_mock::Lack;
 use serde::Serialize;
 use std::collections::BTreeMap;

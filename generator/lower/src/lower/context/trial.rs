@@ -15,7 +15,7 @@
 //! | `assembly::ineffective_keys` | Does a key take effect? | `Mapping` |
 //!
 //! No trial isolates the `Api`'s derived schemas or the servers that operations have used. Mapping lines are tried on a
-//! *finished* model by `crate::lower_amended`, which starts lowering anew and so has no context to isolate.
+//! *finished* model by `for_review::lower_amended`, which starts a new lowering and so has no context to isolate.
 
 use super::Context;
 use crate::diagnostic::Sink;

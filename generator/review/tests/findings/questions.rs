@@ -1,8 +1,8 @@
 //! One fault is one question, whichever parts of `gen` report it, and one line ends it.
 
 use super::{analyse_into, ids, line, patched, table, with_properties};
-use gen_lower::findings::{Findings, warnings};
 use gen_model::diagnostic::{Code, Sink};
+use gen_review::findings::{Findings, warnings};
 use serde_json::{Value, json};
 
 /// The list, and the codes of the diagnostics under `--strict`.

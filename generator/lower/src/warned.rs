@@ -1,24 +1,23 @@
 //! Gives each diagnostic about a type the id of a question, so that one dismissal ends both.
 
-use super::doubts::{NO_DELETE, NO_READ};
-use super::question::{Question, Topic, Weight};
-use crate::audit::{Kind, Repair};
+use crate::audit::Kind;
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, Target};
 use crate::mapping::Mapping;
-use crate::model::Provider;
 use crate::source::Position;
-use tfsdk_conventions::suggestion::Value;
+
+pub const NO_DELETE: &str = "delete.none";
+pub const NO_READ: &str = "read.nothing";
 
 /// What a diagnostic says of one of its subjects.
-pub(super) struct Warned {
+pub struct Warned {
     /// The type's name in the mapping.
-    name: String,
-    fault: Fault,
-    message: String,
-    position: Option<Position>,
+    pub name: String,
+    pub fault: Fault,
+    pub message: String,
+    pub position: Option<Position>,
 }
 
-enum Fault {
+pub enum Fault {
     NoDelete,
     NoRead,
     NoId,
@@ -27,7 +26,7 @@ enum Fault {
 }
 
 impl Fault {
-    fn id(&self) -> String {
+    pub fn id(&self) -> String {
         match self {
             Self::NoDelete => NO_DELETE.to_owned(),
             Self::NoRead => NO_READ.to_owned(),
@@ -38,7 +37,7 @@ impl Fault {
     }
 
     /// The kind of the finding that reports the same fault.
-    fn kind(&self) -> Option<Kind> {
+    pub fn kind(&self) -> Option<Kind> {
         match self {
             Self::NoDelete | Self::NoRead => None,
             Self::NoId => Some(Kind::KeyMissing),
@@ -48,7 +47,7 @@ impl Fault {
     }
 
     /// The warnings of a missing id and of an envelope do not know the attribute that a finding names.
-    fn has_id(&self, id: &str) -> bool {
+    pub fn has_id(&self, id: &str) -> bool {
         match self {
             Self::NoId | Self::Envelope { .. } => {
                 id.split('/').next() == self.kind().map(Kind::as_str)
@@ -59,7 +58,7 @@ impl Fault {
 }
 
 /// Returns the diagnostics about single types, and removes those from `sink` that the mapping dismisses for all of them.
-pub(crate) fn collect(mapping: &Mapping, sink: &mut Sink) -> Vec<Diagnostic> {
+pub fn collect(mapping: &Mapping, sink: &mut Sink) -> Vec<Diagnostic> {
     let mut all = Vec::new();
     for diagnostic in std::mem::take(sink).diagnostics() {
         let warned = of_diagnostic(diagnostic);
@@ -73,7 +72,7 @@ pub(crate) fn collect(mapping: &Mapping, sink: &mut Sink) -> Vec<Diagnostic> {
     all
 }
 
-pub(super) fn of_diagnostic(diagnostic: &Diagnostic) -> Vec<Warned> {
+pub fn of_diagnostic(diagnostic: &Diagnostic) -> Vec<Warned> {
     let subjects = diagnostic.subjects.iter().enumerate();
     let all = subjects.filter_map(|(index, subject)| {
         let (name, part) = subject.split_once('.').unwrap_or((subject, ""));
@@ -113,48 +112,5 @@ impl Warned {
         mapping
             .dismissals(&self.name)
             .any(|id| self.fault.has_id(id))
-    }
-
-    pub(super) fn type_name(&self, model: &Provider) -> String {
-        format!("{}_{}", model.name, self.name)
-    }
-
-    /// Adds it to `own`, which has the other questions of its type.
-    pub(super) fn add(&self, model: &Provider, own: &mut Vec<Question>) {
-        let question = self.question(model);
-        let is_same = |other: &&mut Question| {
-            other.ids().any(|id| self.fault.has_id(id))
-                || matches!(self.fault, Fault::NoId) && other.topic == question.topic
-        };
-        match own.iter_mut().find(is_same) {
-            Some(other) => other.absorb(question),
-            None => own.push(question),
-        }
-    }
-
-    fn question(&self, model: &Provider) -> Question {
-        let kind = self.fault.kind();
-        let repair = match &self.fault {
-            Fault::NoDelete | Fault::NoRead | Fault::NoId => None,
-            Fault::Envelope { property } => {
-                let unwrap = Value::object([("unwrap", property.as_str().into())]);
-                Some(Repair::entry("read", unwrap))
-            }
-            Fault::Secret { address } => Some(Repair::rule(&[address], "sensitive", true)),
-        };
-        let (type_name, message) = (self.type_name(model), self.message.clone());
-        let topic = kind.map_or(Topic::Guess, Topic::Fault);
-        let mut question = Question::new(model, &type_name, self.fault.id(), topic, message);
-        question.position.clone_from(&self.position);
-        if kind.is_none() {
-            question.weight = Weight::Evident;
-        }
-        // A trial lowers only resources. Hiding a value of another type cannot fail.
-        if model.resources.contains_key(&type_name) {
-            question.attempts.extend(repair);
-        } else if kind == Some(Kind::SecretShown) {
-            question.repair = repair;
-        }
-        question
     }
 }

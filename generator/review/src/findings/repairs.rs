@@ -5,11 +5,11 @@
 use super::question::{Question, Topic};
 use super::{lines, of_types};
 use crate::audit::{Kind, Repair};
-use crate::check;
 use crate::diagnostic::{Diagnostic, Severity, Sink, Target};
 use crate::model::{AttributeMap, OnDestroy, Presence, Provider, Resource};
 use crate::report::Analysis;
 use crate::source::{Pointer, Tree};
+use gen_lower::for_review::{is_sound, lower_amended};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::suggestion::Value;
 
@@ -114,8 +114,7 @@ impl Verifier<'_> {
         let names = round
             .iter()
             .map(|attempt| self.all[attempt.index].entry.as_str());
-        let (mut model, warned) =
-            crate::lower_amended(analysis, written.file, &names.collect(), sink);
+        let (mut model, warned) = lower_amended(analysis, written.file, &names.collect(), sink);
         model.skipped.clone_from(&analysis.model.skipped);
         (model, warned)
     }
@@ -128,7 +127,7 @@ impl Verifier<'_> {
     ) -> Vec<Attempt> {
         let names = round.iter().map(|one| &*self.all[one.index].type_name);
         let mut sound = BTreeSet::from_iter(names);
-        sound.retain(|name| model.resources.get(*name).is_some_and(check::is_sound));
+        sound.retain(|name| model.resources.get(*name).is_some_and(is_sound));
         let remaining = of_types(&self.analysis.api, model, warned, &|name| {
             sound.contains(name)
         });

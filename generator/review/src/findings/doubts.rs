@@ -2,9 +2,10 @@
 
 use super::question::{Question, Topic, Weight};
 use crate::audit::{Kind, Repair};
-use crate::lower::{names_key, settings_of};
 use crate::model::{Candidate, Doubt, Provider, Resource};
 use crate::report::Analysis;
+use gen_lower::for_review::doubts::{names_key, settings_of};
+use gen_lower::for_review::warned::{NO_DELETE, NO_READ};
 
 /// What becomes of the doubts with one id, which is their rule's name. All others are remarks.
 struct Treatment {
@@ -30,9 +31,6 @@ const fn treat(
         repair,
     }
 }
-
-pub const NO_DELETE: &str = "delete.none";
-pub const NO_READ: &str = "read.nothing";
 
 #[rustfmt::skip]
 const TREATMENTS: &[Treatment] = &[

@@ -3,11 +3,11 @@
 
 mod questions;
 
-use gen_lower::findings::{Entry, Findings, tally, warnings};
 use gen_lower::report::Analysis;
 use gen_lower::{Inputs, analyse};
 use gen_model::diagnostic::Sink;
 use gen_model::source::Sources;
+use gen_review::findings::{Entry, Findings, tally, warnings};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::path::Path;
@@ -40,26 +40,10 @@ fn table() -> Table {
     serde_yaml::from_str(include_str!("faults.yaml")).unwrap()
 }
 
-fn merge(target: &mut Value, patch: &Value) {
-    let Value::Object(members) = patch else {
-        *target = patch.clone();
-        return;
-    };
-    if !target.is_object() {
-        *target = json!({});
-    }
-    for (name, value) in members {
-        match value {
-            Value::Null => drop(target.as_object_mut().unwrap().remove(name)),
-            value => merge(&mut target[name], value),
-        }
-    }
-}
-
-pub fn patched(target: &Value, patch: &Value) -> Value {
+fn patched(target: &Value, patch: &Value) -> Value {
     let mut result = target.clone();
     if !patch.is_null() {
-        merge(&mut result, patch);
+        json_patch::merge(&mut result, patch);
     }
     result
 }

@@ -1,18 +1,16 @@
 //! The one list of what may be wrong with a provider. It is computed in each run and never stored.
 //!
 //! A `question` comes from a finding of `crate::audit` or `checks`, from the model's `doubts` and candidates, or from a
-//! diagnostic (`warned`); reports of one fault are merged. The mapping answers some, `repairs` keeps the repairs that
+//! diagnostic (`diagnostics`); reports of one fault are merged. The mapping answers some, `repairs` keeps the repairs that
 //! work, `lines` spells those, and `entry` joins the questions that resources share.
-//!
-//! Nothing here changes a model. It serves `gen-review`, and is in this crate because it lowers resources again.
 
 mod checks;
+mod diagnostics;
 mod doubts;
 mod entry;
 mod lines;
 mod question;
 mod repairs;
-pub(crate) mod warned;
 
 pub use doubts::would_orphan;
 pub use entry::Entry;
@@ -25,6 +23,7 @@ use crate::model::Provider;
 use crate::openapi::Api;
 use crate::report::{Analysis, one_line};
 use crate::source;
+use gen_lower::for_review::{self, warned};
 use question::{Question, Topic, Weight};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -114,9 +113,9 @@ fn of_types(
         by_type.insert(type_name.clone(), own);
     }
     for warning in diagnostics.iter().flat_map(warned::of_diagnostic) {
-        let type_name = warning.type_name(model);
+        let type_name = diagnostics::type_name(model, &warning);
         if is_wanted(&type_name) {
-            warning.add(model, by_type.entry(type_name).or_default());
+            diagnostics::add(model, &warning, by_type.entry(type_name).or_default());
         }
     }
     by_type.into_values().flatten().collect()
@@ -125,7 +124,12 @@ fn of_types(
 /// The same with the candidates.
 fn of_analysis(analysis: &Analysis, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Question> {
     let model = &analysis.model;
-    let mut all = of_types(&analysis.api, model, &analysis.warned, is_wanted);
+    let mut all = of_types(
+        &analysis.api,
+        model,
+        for_review::diagnostics(analysis),
+        is_wanted,
+    );
     for (name, candidate) in &model.candidates {
         if is_wanted(&format!("{}_{name}", model.name)) {
             all.push(doubts::of_candidate(analysis, name, candidate));
