@@ -104,7 +104,7 @@ fn an_unused_delete_is_offered_only_if_it_takes_the_key() {
 
 #[test]
 fn a_possible_envelope_is_one_question_whose_lines_end_its_warning() {
-    let text = include_str!("../../../../../tests/errors/G309-payload/openapi.yaml");
+    let text = include_str!("../../../../tests/errors/G309-payload/openapi.yaml");
     let document = line(text);
     let (findings, codes) = ask(&document, "version: 4");
     let entries = findings.entries();
