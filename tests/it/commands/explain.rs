@@ -170,3 +170,48 @@ fn removing_a_create_only_value_replaces_the_object_or_keeps_the_value() {
         assert!(!text.contains("restores"), "{text}");
     }
 }
+
+const CLUBS: &str = "
+openapi: 3.0.3
+info: {title: Clubs, version: '1'}
+paths:
+  /clubs/{club_id}/members:
+    post:
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/New'}}}}
+      responses: {'201': {$ref: '#/components/responses/Member'}}
+  /clubs/{club_id}/members/{id}:
+    get: {responses: {'200': {$ref: '#/components/responses/Member'}}}
+    delete: {responses: {'204': {description: Deleted}}}
+  /audits:
+    post:
+      summary: Start an audit
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/New'}}}}
+      responses: {'201': {$ref: '#/components/responses/Member'}}
+  /audits/{id}:
+    get: {responses: {'200': {$ref: '#/components/responses/Member'}}}
+components:
+  schemas:
+    New: {type: object, required: [name], properties: {name: {type: string}}}
+  responses:
+    Member:
+      description: The object
+      content:
+        application/json:
+          schema: {type: object, properties: {id: {type: string}, club_id: {type: string}, name: {type: string}}}
+";
+
+#[test]
+fn a_reason_that_a_later_rule_has_overruled_is_not_shown() {
+    let text = Project::new(CLUBS).text("explain club_member.club_id");
+    assert_has(&text, &["parent.path_parameter", "replace.path"]);
+    assert!(
+        !text.contains("presence.answer_only") && !text.contains("plan."),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_candidate_has_the_ids_of_its_doubts() {
+    let error = Project::new(CLUBS).error("explain audit");
+    assert_has(&error, &["[create.harmful, delete.none]"]);
+}

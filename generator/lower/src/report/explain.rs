@@ -134,8 +134,9 @@ fn entity<'a>(
     let name = analysis.short(name);
     if let Some(candidate) = analysis.model.candidates.get(name) {
         let doubts = Doubt::summary(&candidate.doubts);
+        let rules = Vec::from_iter(candidate.doubts.iter().map(|doubt| doubt.rule.as_str()));
         return Err(Unknown {
-            message: format!("`{name}` is not generated: {doubts}"),
+            message: format!("`{name}` is not generated: {doubts} [{}]", rules.join(", ")),
             help: format!(
                 "to generate it, write {} in the mapping",
                 Suggestion::resource(name).set("at", candidate.at.as_str())

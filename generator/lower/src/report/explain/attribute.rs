@@ -54,6 +54,7 @@ pub fn explain(
         .reasons
         .iter()
         .filter(|reason| !(member.is_result && of_lifecycle(reason)))
+        .filter(|reason| !is_overruled(reason, attribute))
         .filter(|reason| removal.is_none() || !reason.is_about(Topic::REMOVAL));
     decisions.extend(reasons.map(|reason| decision(analysis, reason, config)));
     decisions.extend(removal);
@@ -106,6 +107,13 @@ pub fn explain(
         decisions,
         attributes: member.members().into_iter().map(Summary::of).collect(),
     }
+}
+
+/// Whether the reason is that of a computed attribute, which a later rule has made an argument. The mapping's own reason
+/// already states what it overrides.
+fn is_overruled(reason: &Reason, attribute: &Attribute) -> bool {
+    let is_of_computed = reason.rule == "presence.answer_only" || reason.is_about(Topic::PLAN);
+    is_of_computed && attribute.presence == Presence::Required && !attribute.is_mapped()
 }
 
 /// What removing an optional create-only argument does. No update can reset it, whatever its reasons say.
