@@ -42,6 +42,11 @@ fn position<'m>(marker: &'m str, attribute: &str) -> (&'m str, u8) {
     (object, step + if is_upper_end { RANGE } else { 0 })
 }
 
+/// Whether the attribute starts a range, as `valid_from` and `starts_at` do.
+pub fn is_lower_end(attribute: &str) -> bool {
+    words(attribute).any(|word| is_listed(word.trim_end_matches('s'), LOWER_ENDS))
+}
+
 fn words(attribute: &str) -> impl Iterator<Item = &str> {
     attribute
         .rsplit('.')

@@ -3,7 +3,7 @@
 
 use super::arguments::InputArguments;
 use super::{report, whole_file};
-use crate::diagnostic::Sink;
+use crate::diagnostic::{Sink, harmless};
 use crate::evolve::{self, Change, Lock};
 use crate::files::Problem;
 use crate::model::Provider;
@@ -48,13 +48,22 @@ impl UnusedLock {
         self.print(help, input);
     }
 
-    /// Copies a lock that the run is about to replace, and warns.
+    /// Copies a lock that the run is about to replace. It warns, unless the run follows the advice of such a warning.
     pub fn keep_copy(&self, input: &InputArguments) -> Result<(), Problem> {
         let copy = copy(&self.path).map_err(|error| Problem {
             sentence: format!("cannot keep a copy of `{}`: {error}", self.path.display()),
             help: "make its folder writable, or delete the file if no state depends on it; nothing was written"
                 .to_owned(),
         })?;
+        if let Some(restored) = input.lock.as_deref().filter(|lock| is_copy(lock)) {
+            let note = format!(
+                "went back to `{}`; the lock that it replaces is kept as `{}`",
+                restored.display(),
+                copy.display()
+            );
+            report::note(&harmless(&note), input.format);
+            return Ok(());
+        }
         let help = format!(
             "if a state depends on that lock, go back to its copy: run once with `--lock {}`",
             report::shell_word(&copy)
@@ -100,6 +109,10 @@ pub fn is_named(path: &Path, input: &InputArguments) -> bool {
         false => named.clone(),
     };
     matches!((file.canonicalize(), path.canonicalize()), (Ok(file), Ok(path)) if file == path)
+}
+
+fn is_copy(lock: &Path) -> bool {
+    lock.parent().is_some_and(|folder| folder.ends_with(COPIES))
 }
 
 fn list(changes: &[Change], limit: usize) -> String {

@@ -96,7 +96,7 @@ fn the_generator_spells_no_line_by_hand() {
             "`{name}: {{default: server}}`",
         ),
         ("attribute/listed_secrets.rs", "`sensitive: false`"),
-        ("resource/children.rs", "`read: always`"),
+        ("lifecycle/children.rs", "`read: always`"),
         ("attribute/required_tags.rs", "`computed: true`"),
         ("attribute/required_tags.rs", "`required: true`"),
         ("attribute/variants.rs", "`rename: {former}`"),
@@ -117,18 +117,19 @@ fn the_generator_spells_no_line_by_hand() {
         ("required_inputs/mod.rs", "`optional: true`"),
         ("required_inputs/mod.rs", "`update: {body: full}`"),
         (
-            "resource/imported_settings.rs",
+            "lifecycle/imported_settings.rs",
             "`{address}: {{optional: true}}`",
         ),
-        ("resource/namesakes.rs", "`read: always`"),
-        ("resource/open_keys.rs", "`sensitive: true`"),
-        ("resource/quiet_plans.rs", "`{address}: {{ignore: false}}`"),
-        ("resource/quiet_plans.rs", "`{name}: {{volatile: true}}`"),
+        ("refinement/namesakes.rs", "`read: always`"),
+        ("refinement/open_keys.rs", "`sensitive: true`"),
+        ("phases/pruning.rs", "`{address}: {{ignore: false}}`"),
+        ("phases/pruning.rs", "`{name}: {{volatile: true}}`"),
     ];
     let starts = starts();
     let mut faults = Vec::new();
     let folders = [
         "generator/lower/src",
+        "generator/review/src/findings",
         "generator/src",
         "generator/emit/src/render",
     ];

@@ -185,7 +185,8 @@ fn a_replaced_lock_is_copied_and_a_later_run_keeps_that_copy() {
         assert_eq!(project.read("crate/.replaced-locks/.gitignore"), "*\n");
 
         project.write("openapi.yaml", &keys(&["user", "team"]));
-        project.text(&format!("{PROVIDER} --lock {copy}"));
+        let text = messages(&project, &format!("{PROVIDER} --lock {copy}"), 0);
+        assert!(!text.contains("run once with"), "{text}");
         assert!(has_released_name(&project, "crate/model.yaml"));
     }
 }

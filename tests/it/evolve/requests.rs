@@ -54,7 +54,12 @@ fn request_changes_are_reported_and_classified_without_their_constants() {
         ),
         (READ, "path: '/v2/{id}'", true, "read.path"),
         (READ, "path_parameters: {id: name}", true, "/drinks/{name}"),
-        (READ, "gone: [{status: 403}]", true, "403"),
+        (
+            READ,
+            "gone: [{status: 403}]",
+            true,
+            "`read.gone` set to `[403]`",
+        ),
         (READ, "paging: {pages: link_header}", false, "link_header"),
         ("", "soft_delete: {field: /name}", true, "soft_delete"),
         ("", "on_conflict: adopt", true, "adopt"),

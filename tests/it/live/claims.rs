@@ -54,6 +54,23 @@ fn the_ends_of_a_range_are_updated_in_place() {
 }
 
 #[test]
+fn the_start_of_a_period_stays_before_its_end() {
+    let ends = ["starts_at", "ends_at"];
+    let properties = ends.map(|name| format!("{name}: {{type: string, format: date-time}}"));
+    let shop = vans(&properties.join(", "), &ends, move |call| {
+        let van = written(call);
+        match ends.map(|name| van[name].as_str()) {
+            [Some(start), Some(end)] if start < end => call.usual(),
+            _ if van.is_null() => call.usual(),
+            _ => (400, json!({"message": "the period is empty"})),
+        }
+    });
+    let report = shop.project.json("van --fix", 0);
+    assert_eq!(report["passed"], 1, "{report}");
+    assert_eq!(entry(&shop, "van")["attributes"], Json::Null);
+}
+
+#[test]
 fn a_refused_update_is_compared_with_a_create_of_the_same_values() {
     // No name shows which end is the upper one.
     let shop = with_range(["floor", "ceiling"]);

@@ -56,9 +56,9 @@ pub fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Cl
             first.into_iter().chain(next).collect()
         }
         (Class::Time, _) if has_form(attribute, Form::Date) => {
-            [8, 9].map(|days| in_days(days)[..10].into()).into()
+            days(path).map(|days| in_days(days)[..10].into()).into()
         }
-        (Class::Time, _) => [8, 9].map(|days| in_days(days).into()).into(),
+        (Class::Time, _) => days(path).map(|days| in_days(days).into()).into(),
         // The sampler keeps only an example that names nothing.
         (Class::Word, _) => two_samples()
             .filter(|value| {
@@ -108,6 +108,15 @@ pub fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Cl
         _ => two_samples()
             .filter(|one| !has_empty_element(one))
             .collect(),
+    }
+}
+
+/// How far ahead the two samples of a time are. The first period runs from day 1 to day 7, and must not become empty.
+fn days(path: &str) -> [u64; 2] {
+    if marks::is_lower_end(path) {
+        [2, 3]
+    } else {
+        [8, 9]
     }
 }
 

@@ -46,8 +46,20 @@ pub(super) fn mapping_value(path: &[&str], value: &Value) -> Value {
         (Some("plan"), Some("changes_on_update")) => true.into(),
         (Some("if_match"), Some("known")) => "auto".into(),
         (Some("if_match"), Some("needed")) => "required".into(),
+        (Some("gone"), _) if let Some(responses) = value.as_array() => {
+            responses.iter().map(gone_response).collect()
+        }
         _ => value.clone(),
     }
+}
+
+/// A status alone, or with the body that it must have.
+fn gone_response(response: &Value) -> Value {
+    let Some(body) = response["body"].as_str() else {
+        return response["status"].clone();
+    };
+    let body: Value = serde_json::from_str(body).unwrap_or_else(|_| body.into());
+    serde_json::json!({"status": response["status"], "body": body})
 }
 
 fn of_field(field: &str) -> &str {
@@ -62,7 +74,6 @@ fn of_field(field: &str) -> &str {
         "limit" => "timeout",
         "paging" => "pagination",
         "plan" => "volatile",
-        "reset" => "clear: reset",
         "returned" => "read",
         "sent_at" => "to",
         "signing" | "anonymous" => "auth",

@@ -383,6 +383,10 @@ fn describe(path: &[&str], difference: &Difference) -> String {
             None => "no longer runs the `hooks` of its resource".to_owned(),
         };
     }
+    // Inference sets it more often than a key does.
+    if path[0] == "reset" {
+        return "is cleared in another way when it is removed from the configuration".to_owned();
+    }
     let field = code(&super::keys::mapping_key(path));
     // Constants may be credentials, and whole operations or schemes may contain some.
     let is_secret = is_constant(path, difference)
