@@ -53,7 +53,7 @@ impl CrateLock {
         self.taken_over.lock().ok()?.clone()
     }
 
-    /// Says which lock the crate takes over, once the pipeline has run. A damaged one is an error.
+    /// Reports which lock the crate takes over, once the pipeline has run. A damaged lock is an error.
     pub fn announce(&self, input: &InputArguments) -> Result<(), Problem> {
         let Some(path) = self.taken_over().filter(|_| !self.is_settled) else {
             return Ok(());

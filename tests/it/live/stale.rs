@@ -123,7 +123,7 @@ fn without_a_local_server_the_printed_command_names_the_variable() {
     let remote = record.replace(&shop.api.url, "https://shop.invalid");
     project.write("live.record.yaml", &remote);
     set_mapping(project, "resources: {van: {update: {body: full}}}");
-    let text = run(project, "diff out", 0);
+    let text = run(project, "diff out", 3);
     assert!(
         text.contains(r#"--live "${SHOP_ENDPOINT:?}" --record"#),
         "{text}"

@@ -1,4 +1,4 @@
-//! Answers whether the mapping has decided something, in which case a rule of inference stands back.
+//! Determines whether the mapping has decided something, in which case a rule of inference stands back.
 //!
 //! | Asked of | When | Functions |
 //! | --- | --- | --- |
