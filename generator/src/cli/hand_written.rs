@@ -186,17 +186,28 @@ fn schema_of(folder: &Path, package: &str, format: Format) -> Result<ProviderSch
         )),
         format,
     );
-    let output = tfsdk_testing::cargo::command()
-        .args([
-            "build",
-            "--quiet",
-            "--message-format=json",
-            "--bin",
-            package,
-        ])
-        .current_dir(folder.join("."))
-        .output()
-        .map_err(|_| "Cargo is not on the PATH".to_owned())?;
+    let cargo = |arguments: &[&str]| {
+        let mut command = tfsdk_testing::cargo::command();
+        let output = command
+            .args(arguments)
+            .current_dir(folder.join("."))
+            .output();
+        output.map_err(|_| "Cargo is not on the PATH".to_owned())
+    };
+    // In a shared target folder, Cargo would take the other crate's build for this one's.
+    if !cargo(&["clean", "--quiet", "--package", package])?
+        .status
+        .success()
+    {
+        return Err(format!("`cargo clean` fails in `{shown}`"));
+    }
+    let output = cargo(&[
+        "build",
+        "--quiet",
+        "--message-format=json",
+        "--bin",
+        package,
+    ])?;
     let messages = String::from_utf8_lossy(&output.stdout);
     let mut messages = messages.lines().flat_map(serde_json::from_str::<Json>);
     let program = messages

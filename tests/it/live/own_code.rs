@@ -51,13 +51,12 @@ fn hand_written_types_are_compared_by_the_schema_of_the_built_provider() {
     let schema = json!({"format_version": "1.0", "provider_schemas": {"example/kiosk": provider}});
     shop.project.write("schema.json", &schema.to_string());
     let artifact = json!({"executable": tests::build::program("terraform-provider-kiosk")});
+    let log = shop.project.folder.path().join("cargo.log");
+    let cargo = format!("echo \"$1\" >> '{}'; echo '{artifact}'", log.display());
     let output = std::process::Command::new(tests::build::program("gen"))
         .args(["diff", "--format", "json", "schema.json"])
         .arg(kiosk)
-        .env(
-            "CARGO",
-            script(&shop.project, "cargo", &format!("echo '{artifact}'")),
-        )
+        .env("CARGO", script(&shop.project, "cargo", &cargo))
         .current_dir(shop.project.folder.path())
         .output()
         .unwrap();
@@ -72,6 +71,8 @@ fn hand_written_types_are_compared_by_the_schema_of_the_built_provider() {
         "{result}"
     );
     assert_eq!(result["not_compared"], Json::Null);
+    // A shared target folder may have the build of another crate with this name.
+    assert_eq!(shop.project.read("cargo.log").unwrap(), "clean\nbuild\n");
 }
 
 #[test]
