@@ -1,6 +1,6 @@
 //! Conventions that the generator, the runtime, `gen import` and the live test share: the names by which HTTP APIs mark
 //! secrets, ids, timestamps, envelopes, statuses and absence, the arguments that every provider has, the format of suggested mapping lines,
-//! and the encodings of users' files.
+//! the syntax of property paths and templates, and the encodings of users' files.
 //!
 //! Similar lists have separate names where the schemas of released providers depend on their differences. Before
 //! changing an entry that the generator uses, put the change behind a mapping version.
@@ -14,11 +14,17 @@ pub mod id;
 pub mod placeholder;
 #[doc(hidden)]
 pub mod pointer;
+#[doc(hidden)]
+pub mod property_path;
 pub mod secret;
 pub mod stamp;
 pub mod status;
 pub mod suggestion;
+mod template;
 pub mod text;
+
+#[doc(hidden)]
+pub use {property_path::PropertyPath, template::Template};
 
 /// With this environment variable, a crate that has `provider.beside` serves only its own types and arguments. Its
 /// lifecycle tests set it, because the mock does not know the old provider's requests.
@@ -56,6 +62,17 @@ pub fn folds_to(text: &str, folded: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    /// Every text of at most `length` characters of `alphabet`.
+    pub(crate) fn all_texts(alphabet: &str, length: usize) -> Vec<String> {
+        let mut texts = vec![String::new()];
+        if length > 0 {
+            for shorter in all_texts(alphabet, length - 1) {
+                texts.extend(alphabet.chars().map(|last| format!("{shorter}{last}")));
+            }
+        }
+        texts
+    }
+
     #[test]
     fn folding_drops_case_and_separators_in_any_script() {
         for (text, folded) in [
