@@ -1,5 +1,6 @@
 //! The HTTP client: sends a request with authentication, retries, rate limits and redirects.
 
+mod adaptation;
 mod attempt;
 pub(crate) mod authentication;
 mod base_url;

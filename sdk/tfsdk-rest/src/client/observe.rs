@@ -1,5 +1,6 @@
 //! Watching and guarding a provider's requests, for tools that run it against a real API.
 
+pub use super::adaptation::Adaptation;
 pub use super::codec::{Codec, Reading, Similarity};
 
 use super::Client;
@@ -14,6 +15,7 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 use tfsdk::Context;
+use tfsdk::log::Level;
 
 /// Sees every API request of a provider, once for all its retries. Token requests are not shown.
 #[async_trait]
@@ -29,6 +31,9 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
 
     /// Receives the response, or the reason why there is none.
     fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>);
+
+    /// Runs when a write of the resource type departs from its planned request, before the adapted request is sent.
+    fn adapted(&self, _type_name: &str, _adaptation: Adaptation) {}
 
     /// A response that the provider takes without sending the request. [`Self::before`] and [`Self::after`] are then
     /// not called.
@@ -247,6 +252,21 @@ impl Client {
             Err(failure) => observer.after(&seen, Err(&failure.to_string())),
         }
         result
+    }
+
+    /// Passes `adaptation` to the log and the observer.
+    pub(crate) fn report_adaptation(
+        &self,
+        context: &Context,
+        type_name: &str,
+        adaptation: Adaptation,
+    ) {
+        let name = adaptation.name();
+        let entry = context.logger().at(Level::Info).field("adaptation", name);
+        entry.emit(&format!("adaptation {name} in {type_name}"));
+        if let Some(observer) = &self.observer {
+            observer.adapted(type_name, adaptation);
+        }
     }
 
     pub(crate) fn lag_pause(&self, usual: Duration) -> Duration {

@@ -25,6 +25,7 @@ mod secrets;
 pub(crate) mod substitutes;
 pub(crate) mod takeover;
 mod theirs;
+pub(crate) mod unplanned;
 pub(crate) mod variants;
 mod visit;
 

@@ -5,7 +5,8 @@ use super::plan::is_version;
 use super::visit::{Peers, visit};
 use crate::declaration::Attribute;
 use crate::value::secrets::may_be_secret;
-use crate::value::{changed, member};
+use crate::value::{changed, is_zero, member};
+use crate::wire::request::Content;
 use tfsdk::Value;
 
 /// The changes of others to one object.
@@ -53,6 +54,33 @@ impl Theirs {
         })
     }
 
+    /// The values that the server has given to the new object `current` where the plan of its create has none.
+    pub(crate) fn chosen_in_create(
+        attributes: &'static [Attribute],
+        create: Content<'_>,
+        current: &Value,
+    ) -> Self {
+        let (mut completed, root) = (create.plan.clone(), Peers::root(current, create.config));
+        visit(
+            attributes,
+            &mut completed,
+            &root,
+            &mut |attribute, value, peers| {
+                let is_open = value.is_null() || value.is_unknown();
+                let is_chosen = !peers.prior.is_null() && !is_zero(peers.prior);
+                if is_open && is_chosen && can_be_theirs(attribute) && !peers.renamed {
+                    value.clone_from(peers.prior);
+                }
+                !is_open
+            },
+        );
+        Self {
+            attributes,
+            prior: create.plan.clone(),
+            current: completed,
+        }
+    }
+
     /// The top-level attributes that have such a change.
     pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
         let names = self.attributes.iter().map(|one| one.name);
@@ -70,7 +98,8 @@ impl Theirs {
                 if peers.other == peers.prior || peers.other.is_null() || peers.renamed {
                     return false;
                 }
-                let has_parts = !attribute.kind.members().is_empty() && !peers.prior.is_null();
+                let was_set = !peers.prior.is_null() && !peers.prior.is_unknown();
+                let has_parts = was_set && !attribute.kind.members().is_empty();
                 if !has_parts && value == peers.prior && !peers.excluded {
                     value.clone_from(peers.other);
                 }

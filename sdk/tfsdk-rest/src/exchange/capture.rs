@@ -20,7 +20,7 @@ pub(super) struct Capture {
 }
 
 /// The last object that a read has decoded.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Captured {
     /// As a write starts from it; null if the read has decoded no object.
     pub json: Json,
@@ -41,6 +41,17 @@ impl Exchange<'_> {
             capture: Some(Shared::new(capture)),
             ..self.clone()
         })
+    }
+
+    /// Captures every object of this exchange itself, if hooks or expressions may change it.
+    pub(crate) fn keeping_originals(mut self) -> Self {
+        self.capture = self.transforms.map(|_| Shared::default());
+        self
+    }
+
+    /// The last object that such an exchange has decoded.
+    pub(crate) fn last_captured(&self) -> Option<Captured> {
+        Some(self.capture.as_ref()?.lock().captured.clone())
     }
 
     /// The result of the read through this copy.

@@ -9,7 +9,7 @@ use http::header::{ACCEPT_ENCODING, HeaderValue, IF_MATCH};
 
 impl Exchange<'_> {
     /// Sends a request, with `If-Match` if `operation` takes it, and saves the response's `ETag` in the private state.
-    /// A weak `ETag` is sent only after the server has demanded one.
+    /// A weak `ETag`, or any in the create of a singleton, is sent only after the server has demanded one.
     pub(super) async fn send_conditional(
         &self,
         operation: &Operation,
@@ -23,10 +23,11 @@ impl Exchange<'_> {
             let identity = HeaderValue::from_static("identity");
             request.headers.push((ACCEPT_ENCODING, identity));
         }
-        let takes_tag = operation.if_match.filter(IfMatch::is_tag);
+        let update = self.update_behind(operation);
+        let takes_tag = update.unwrap_or(operation).if_match.filter(IfMatch::is_tag);
         let version = takes_tag.and_then(|_| private.etag());
         let mut condition = version.and_then(|version| Some((IF_MATCH, version.parse().ok()?)));
-        if !etag::is_withheld(operation, private) {
+        if update.is_none() && !etag::is_withheld(operation, private) {
             request.headers.extend(condition.take());
         }
         let response = loop {
@@ -42,6 +43,14 @@ impl Exchange<'_> {
             etag::learn(private, binding, operation, &accepted.response);
         }
         Ok(reply)
+    }
+
+    /// The update, if `operation` is a create with the same method and path, as that of a singleton is.
+    pub(crate) fn update_behind(&self, operation: &Operation) -> Option<&'static Operation> {
+        let binding = self.resource?.binding;
+        let (create, update) = binding.create.as_ref().zip(binding.update.as_ref())?;
+        let is_same = (create.method, create.path) == (update.method, update.path);
+        (is_same && std::ptr::eq(create, operation)).then_some(update)
     }
 
     pub(super) fn explain_missing_precondition(

@@ -2,6 +2,7 @@
 //! write, and the state after a failure, learn what was sent only from here.
 
 use super::{Exchange, Refusal, Reply};
+use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Operation};
 use crate::failure::Failure;
 use crate::wire::request::{Decision, Phase};
@@ -30,13 +31,23 @@ impl Outcome {
     }
 }
 
+/// How a request departs from the planned one. Only [`Exchange::take_adaptations`] makes this, so the ledger has no
+/// adaptation that the log lacks.
+#[derive(Clone, Debug)]
+pub(crate) struct Adaptations(BTreeSet<Adaptation>);
+
+impl Adaptations {
+    pub(crate) fn has(&self, adaptation: Adaptation) -> bool {
+        self.0.contains(&adaptation)
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Entry {
     pub operation: &'static Operation,
     pub decision: Decision,
     pub outcome: Outcome,
-    /// Whether a partial body had the unchanged arguments too, because the server had rejected it without them.
-    pub had_all: bool,
+    pub adaptations: Adaptations,
     /// Whether further changes were left to later requests of the operation.
     pub has_more: bool,
 }
@@ -63,6 +74,8 @@ impl Entry {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ledger {
     entries: Vec<Entry>,
+    /// The adaptations since the last entry.
+    pending: BTreeSet<Adaptation>,
     /// The elements that a request of their own has added to a set, or may have added.
     added: Vec<(&'static Attribute, Value)>,
     /// What the transforms have dropped from the request that was built last.
@@ -78,6 +91,20 @@ pub(crate) struct Ledger {
 impl Exchange<'_> {
     pub(crate) fn ledger(&self) -> MutexGuard<'_, Ledger> {
         self.ledger.lock()
+    }
+
+    /// Announces that the next write departs from the planned request. All its attempts report an adaptation once.
+    pub(crate) fn adapt(&self, adaptation: Adaptation) {
+        let is_new = self.ledger().pending.insert(adaptation);
+        if is_new && let Some(resource) = self.resource {
+            self.client
+                .report_adaptation(self.context, resource.type_name, adaptation);
+        }
+    }
+
+    /// The adaptations of the write that was just sent, for its [`Entry`].
+    pub(crate) fn take_adaptations(&self) -> Adaptations {
+        Adaptations(std::mem::take(&mut self.ledger().pending))
     }
 }
 

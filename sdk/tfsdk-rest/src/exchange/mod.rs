@@ -81,7 +81,7 @@ pub(crate) struct Exchange<'a> {
     last_rejection: Shared<Arc<Rejection>>,
     /// For how long a write is repeated after a 404, because its object or parent is new.
     patience: Shared<Option<Duration>>,
-    /// Only the copy that `capturing` returns has one.
+    /// Set by `capturing` and `keeping_originals`.
     capture: Option<Shared<capture::Capture>>,
     writing: Option<Arc<siblings::Writing>>,
     /// The context of reads, once a write was accepted.

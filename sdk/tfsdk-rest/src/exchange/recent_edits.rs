@@ -2,6 +2,7 @@
 
 use super::Exchange;
 use crate::client::edits::Recorded;
+use crate::client::observe::Adaptation;
 use crate::wire::edit::Edit;
 use tfsdk::value::json::Json;
 
@@ -22,6 +23,9 @@ impl Exchange<'_> {
                 recorded.secrets.teach(&self.foreign);
                 was_stale = true;
             }
+        }
+        if was_stale {
+            self.adapt(Adaptation::RecentEdits);
         }
         let objects = was_stale.then(|| [read, object.clone()]);
         self.omitted_secrets().set_caught_up(objects);

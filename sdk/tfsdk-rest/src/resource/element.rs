@@ -2,6 +2,7 @@
 //! parent, changes the element, and writes the parent back. Other elements and unmanaged properties are preserved.
 
 use super::{RestResource, find, write::Write};
+use crate::client::observe::Adaptation;
 use crate::declaration::{Element, Kind, Method, Operation};
 use crate::exchange::{Accepted, Refusal, Reply};
 use crate::failure::Failure;
@@ -84,6 +85,7 @@ impl RestResource {
                             accepted.call.trim_start_matches("GET ")
                         )));
                     }
+                    exchange.adapt(Adaptation::NewVersion);
                 }
                 // Some `PATCH`es erase what they lack, so the other properties are left out only if the API refuses one.
                 Reply::Refused(failure, Refusal::Other)
@@ -94,6 +96,7 @@ impl RestResource {
                 {
                     has_retried = false;
                     is_partial = true;
+                    exchange.adapt(Adaptation::OnlyCollection);
                 }
                 Reply::Accepted(accepted) => {
                     let json = parse_quietly(&accepted.response.body).unwrap_or_default();
@@ -237,7 +240,12 @@ impl RestResource {
                 "An element with {which} already exists in the response to {call}. Import it \
                  instead of creating it."
             ))),
-            Intent::Put => exchange.element_body(decision, current).map(Some),
+            Intent::Put => {
+                if let Some(current) = current {
+                    exchange.note_json_before_write(current)?;
+                }
+                exchange.element_body(decision, current).map(Some)
+            }
             Intent::Remove => Ok(None),
         };
         match (parent.pointer_mut(&at), read.entries, read.among) {

@@ -2,6 +2,7 @@
 //! concurrent change to a managed attribute, and is retried if only the object's version has changed.
 
 use super::{RestResource, element::Intent, write::Write};
+use crate::client::observe::Adaptation;
 use crate::convergence::{Against, compare};
 use crate::declaration::{Attribute, IfMatch, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, check_types, etag};
@@ -66,6 +67,7 @@ impl RestResource {
             let sent = self.private.etag();
             match Box::pin(self.recover(write, failure, refusal)).await {
                 Recovery::Retry(current) => {
+                    exchange.adapt(Adaptation::NewVersion);
                     if let Some(IfMatch::Field(name)) = operation.if_match {
                         decision.to_mut().assume(name, at(&current, name).clone());
                     }

@@ -118,10 +118,12 @@ impl RestResource {
         let has_parts = exchange.pre_read().needs_parts();
         let reader = exchange.capturing(self.recent_edits(write), has_parts);
         let found = self.fetch(&reader, write.arguments).await.map_err(unread)?;
-        let json = self.without_secrets_of_elements(write, reader.into_captured().json);
         let Some(current) = found else {
             return Ok(None);
         };
+        let captured = reader.into_captured();
+        exchange.note_read_before_write(&current.value, &captured);
+        let json = self.without_secrets_of_elements(write, captured.json);
         exchange.mask_secrets_of(&current.value);
         self.note_changes_of_others(write, &current.value);
         let mut masks = Masks::of(attributes, content, &current.value);

@@ -13,6 +13,7 @@ use crate::exchange::Exchange;
 use crate::failure::paragraph;
 use crate::value::{Resemblance, declared, fill, is_zero, member, put};
 use crate::wire::request::{Content, Decision, Phase};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use tfsdk::{Diagnostics, Value};
 
@@ -97,6 +98,8 @@ impl RestResource {
         let mut observed = self.observe_in_any_order(written, stored).await;
         let (mut was_blanked, mut was_refused, mut enforced) = (false, false, Vec::new());
         let mut has_leftovers = false;
+        // The addresses of the values that have had a warning.
+        let mut named = BTreeSet::new();
         let update = self.declaration.binding.update.iter();
         for operation in update.chain(self.follow_ups(When::Update)) {
             let mut next = self.plan_repair(written, &observed, (operation, false));
@@ -123,7 +126,9 @@ impl RestResource {
                 enforced
                     .extend(lost.filter(|(name, value)| value == member(&observed.stored, name)));
                 observed = self.observe_in_any_order(written, stored).await;
-                was_blanked |= repair.was_blanked;
+                was_blanked |= repair.proves_resets();
+                repair.warn_of_doubtful(diagnostics);
+                named.extend(repair.doubtful.iter().map(ToString::to_string));
                 if repair.may_need_nulls && !std::mem::replace(&mut is_second, true) {
                     next = self.plan_repair(written, &observed, (operation, true));
                 }
@@ -144,7 +149,8 @@ impl RestResource {
         if was_blanked {
             observed.compared.learned.mark_blanks_omitted();
         }
-        self.warn_of_lowered(written, &observed, diagnostics);
+        named.extend(self.warn_of_lowered(written, &observed, diagnostics));
+        self.warn_of_unplanned(written, &observed, named, diagnostics);
         self.record_substitutes(written, &mut observed);
         self.note_omitted(written, &observed.compared.differences, &observed.stored);
         let not_reset = self.not_reset(written, &observed);
@@ -187,22 +193,23 @@ impl RestResource {
     }
 
     /// Warns of the flags that the server had filled in and has now lowered. The state hides them, so they are no
-    /// difference from the plan.
+    /// difference from the plan. Returns their addresses.
     fn warn_of_lowered(
         &self,
         written: Written<'_>,
         observed: &Observed,
         diagnostics: &mut Diagnostics,
-    ) {
+    ) -> BTreeSet<String> {
         let (attributes, content) = (self.declaration.attributes, written.content);
         let (write, memory) = ((content, &observed.stored), self.memory());
         if !memory.has_values() {
-            return;
+            return BTreeSet::new();
         }
         let mut expected = content.plan.clone();
         replace_lowered(attributes, write, &Value::Bool(false), &mut expected);
         restore_filled(attributes, &memory, content.prior, &mut expected);
-        for address in replace_lowered(attributes, write, &Value::Null, &mut expected) {
+        let lowered = replace_lowered(attributes, write, &Value::Null, &mut expected);
+        for address in &lowered {
             diagnostics.warning(
                 "The API has a value that was not planned",
                 format!(
@@ -211,6 +218,7 @@ impl RestResource {
                 ),
             );
         }
+        lowered
     }
 
     /// Records the create-only arguments for which the server stored another value.

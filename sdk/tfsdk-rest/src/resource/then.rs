@@ -79,7 +79,12 @@ impl RestResource {
     }
 
     /// The update by which `follow_up` sends what the `created` object has only in the state so far.
-    fn completion(&self, create: &Decision, follow_up: &FollowUp, created: &Value) -> Decision {
+    pub(super) fn completion(
+        &self,
+        create: &Decision,
+        follow_up: &FollowUp,
+        created: &Value,
+    ) -> Decision {
         let mut decision = create.completing(created.clone());
         let is_then = self
             .follow_ups(When::Create)

@@ -2,7 +2,8 @@
 //! else may have changed any other since the plan.
 
 use super::Comparison;
-use super::node::{Node, Step};
+use super::node::{Keys, Node, Role, Step};
+use crate::convergence::memory::Fact;
 use crate::convergence::plan::stale_members;
 use crate::declaration::Kind;
 use std::collections::BTreeSet;
@@ -20,6 +21,8 @@ pub(crate) enum Carried {
         has_only_changes: bool,
         /// The top-level attributes that someone else had changed before the update.
         contested: BTreeSet<&'static str>,
+        /// Those that are known to have been as in the prior state.
+        intact: BTreeSet<&'static str>,
     },
 }
 
@@ -43,6 +46,20 @@ impl Carried {
 }
 
 impl Comparison<'_> {
+    /// Whether the server has derived the unconfigured value in this update: nobody else had changed it before, and the
+    /// server has also filled in the previous one. Of first values, only a secret counts, such as the hash of a password.
+    pub(super) fn is_derived_in_update(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        let Carried::Update { intact, .. } = self.carried else {
+            return false;
+        };
+        let is_hidden =
+            node.config.is_null() && node.prior.is_null() && node.role != Role::ExtraElements;
+        let filled = self.memory.filled(&keys.old, node.kind);
+        let was_filled = filled.is_some_and(|value| !node.is_zero(&value))
+            || self.memory.has(&keys.old, Fact::Digest);
+        is_hidden && (was_filled || node.within.sensitive) && intact.contains(node.outermost().name)
+    }
+
     /// Whether the write did not send `node`, a member of an object or an entry of a map. Always false for a create.
     pub(super) fn omits(&self, node: &Node<'_>) -> bool {
         let (

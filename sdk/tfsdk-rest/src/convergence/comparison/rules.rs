@@ -253,7 +253,8 @@ impl Comparison<'_> {
                 sent.is_null() && node.prior.is_null() && node.is_zero(stored)
                     || self.is_known_rewrite(node, keys)
                     || self.is_back_at_default(node, keys)
-                    || self.was_in_filled_map(node),
+                    || self.was_in_filled_map(node)
+                    || self.is_derived_in_update(node, keys),
             );
         }
         if self.is_back_at_default(node, keys)

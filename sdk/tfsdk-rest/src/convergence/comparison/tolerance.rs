@@ -70,7 +70,7 @@ pub(super) fn includes(whole: &Value, part: &Value) -> bool {
     }
 }
 
-fn folded(value: &Value) -> Value {
+pub(in crate::convergence) fn folded(value: &Value) -> Value {
     let Some(text) = value.as_str() else {
         return value.clone();
     };

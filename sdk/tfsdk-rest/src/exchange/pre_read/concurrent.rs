@@ -2,14 +2,20 @@
 
 use crate::convergence::Theirs;
 use crate::exchange::Exchange;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::MutexGuard;
 use tfsdk::Value;
 
 #[derive(Debug, Default)]
 pub(crate) struct ConcurrentChanges {
-    /// The prior state of an update, until a read before its first write has been compared with it.
-    unchecked_prior: Option<Value>,
+    /// The prior state of an update; null in any other RPC.
+    prior: Value,
+    /// Whether a read before the first write has been compared with it.
+    is_checked: bool,
+    /// Whether the server rejects the update unless the object is as in that state.
+    is_guarded: bool,
+    /// The attributes that were read only just before their own requests, as those under `members` are.
+    late_reads: BTreeMap<&'static str, Value>,
     unconfigured: Option<Theirs>,
     contested: BTreeSet<&'static str>,
     state: Value,
@@ -24,11 +30,32 @@ impl Exchange<'_> {
 impl ConcurrentChanges {
     /// Has the first read before a write compared with `prior`.
     pub(crate) fn check_against(&mut self, prior: Value) {
-        self.unchecked_prior = Some(prior);
+        self.prior = prior;
     }
 
     pub(crate) fn take_unchecked_prior(&mut self) -> Option<Value> {
-        self.unchecked_prior.take()
+        let was_checked = std::mem::replace(&mut self.is_checked, true);
+        (!was_checked && !self.prior.is_null()).then(|| self.prior.clone())
+    }
+
+    pub(crate) fn prior(&self) -> &Value {
+        &self.prior
+    }
+
+    pub(crate) fn mark_guarded(&mut self) {
+        self.is_guarded = true;
+    }
+
+    pub(crate) fn is_guarded(&self) -> bool {
+        self.is_guarded
+    }
+
+    pub(crate) fn record_late_read(&mut self, name: &'static str, value: Value) {
+        self.late_reads.entry(name).or_insert(value);
+    }
+
+    pub(crate) fn late_reads(&self) -> &BTreeMap<&'static str, Value> {
+        &self.late_reads
     }
 
     pub(crate) fn record_unconfigured(&mut self, theirs: Theirs) {

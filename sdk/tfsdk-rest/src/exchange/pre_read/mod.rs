@@ -2,11 +2,13 @@
 //! RPC add to it and build on it, so the exchange holds it.
 //!
 //! [`PreRead`] has the values that requests send back, `omitted_secrets` the secrets that they cannot send back, and
-//! `concurrent` the changes that someone else has made since the plan.
+//! `concurrent` the changes that someone else has made since the plan. `baseline` has the object itself.
 
+mod baseline;
 mod concurrent;
 mod omitted_secrets;
 
+pub(crate) use baseline::Baseline;
 pub(super) use concurrent::ConcurrentChanges;
 pub(super) use omitted_secrets::OmittedSecrets;
 
@@ -15,13 +17,15 @@ use crate::failure::Rejection;
 use crate::wire::request::Order;
 use crate::wire::request::kept::{Kept, Reason};
 use std::collections::BTreeSet;
-use std::sync::MutexGuard;
+use std::sync::{Arc, MutexGuard};
 
 /// A shorter value could be in an error message by chance.
 const MIN_MENTIONED_VALUE: usize = 4;
 
 #[derive(Debug, Default)]
 pub(crate) struct PreRead {
+    baseline: Option<Arc<Baseline>>,
+    latest: Option<Arc<Baseline>>,
     /// The unmanaged properties that a write sends back, so that they are not erased.
     kept: Vec<Kept>,
     /// The unmanaged properties that are not sent back: the provider cannot send them, or the server rejects them.
@@ -30,6 +34,7 @@ pub(crate) struct PreRead {
     rejected: BTreeSet<String>,
     /// The shared sets that a write sends back.
     orders: Vec<Order>,
+    was_tried: bool,
     is_current: bool,
     needs_parts: bool,
     blanks_omitted: bool,

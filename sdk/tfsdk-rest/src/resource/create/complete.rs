@@ -4,12 +4,16 @@ use super::Creation;
 use super::conflict::Before;
 use super::identify::NewObject;
 use super::response::is_unknown_in;
+use crate::convergence::Theirs;
+use crate::declaration::{Attribute, Operation};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{check_types, warn_of_misfits};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::waiting::Done;
+use crate::resource::write::{FollowUp, Write};
 use crate::value::{at, fill, put};
+use crate::wire::request::View;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
@@ -46,21 +50,52 @@ impl RestResource {
         Ok(None)
     }
 
-    /// Sends the requests that complete the object, and keeps `state` current. Returns whether there were any.
+    /// Sends the requests that complete the object, and keeps its state current. Returns whether there were any.
     pub(super) async fn follow_up(
         &self,
         creation: &Creation<'_>,
-        state: &mut Value,
+        object: &mut NewObject,
         response: &mut CreateResponse,
     ) -> Result<bool, Failure> {
         let due = self.create_follow_ups(creation.content.config);
         if due.is_empty() {
             return Ok(false);
         }
+        Box::pin(self.read_before_completion(creation, object, &due)).await;
+        let state = &mut object.state;
         let created = (creation.decision, &state.clone());
         let sent = Box::pin(self.send_follow_ups(creation.exchange, created, &due, state)).await;
         response.created(state.clone());
         sent.map(|()| true)
+    }
+
+    /// Reads the new object if one of the `due` requests could erase what the server has chosen, and has them keep that.
+    async fn read_before_completion(
+        &self,
+        creation: &Creation<'_>,
+        object: &NewObject,
+        due: &[FollowUp],
+    ) {
+        let (exchange, content) = (creation.exchange, creation.content);
+        let is_open = |attribute: &Attribute| {
+            attribute.returned && at(content.config, attribute.name).is_null()
+        };
+        let may_erase = |operation: &Operation| {
+            exchange.is_main(operation)
+                || View::of(operation) == View::Whole && self.in_body(operation).any(is_open)
+        };
+        let Some(follow_up) = due.iter().find(|follow_up| may_erase(follow_up.operation)) else {
+            return;
+        };
+        let decision = self.completion(creation.decision, follow_up, &object.state);
+        let write = Write::new(exchange, follow_up.operation, &object.state, &decision);
+        // Reads may not find a new object yet. The response to its create then has to do.
+        let read = self.read_new_object(write).await;
+        let Some(current) = read.or_else(|| Some(object.last_seen()?.value.clone())) else {
+            return;
+        };
+        let chosen = Theirs::chosen_in_create(self.declaration.attributes, content, &current);
+        exchange.concurrent_changes().record_unconfigured(chosen);
     }
 
     /// Fills the sets that have their own add and remove requests. Returns whether there is such a set.

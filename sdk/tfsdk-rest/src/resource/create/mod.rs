@@ -99,11 +99,12 @@ impl RestResource {
         else {
             return Ok(());
         };
+        let adaptations = exchange.take_adaptations();
         exchange.ledger().add(Entry {
             operation: create,
             decision: decision.clone(),
             outcome: Outcome::Accepted,
-            had_all: false,
+            adaptations,
             has_more: false,
         });
         let creation = Creation {
@@ -154,9 +155,7 @@ impl RestResource {
         {
             response.created(object.state.clone());
         }
-        let followed = self
-            .follow_up(creation, &mut object.state, response)
-            .await?
+        let followed = self.follow_up(creation, &mut object, response).await?
             | self
                 .add_members(creation, &mut object.state, response)
                 .await?;

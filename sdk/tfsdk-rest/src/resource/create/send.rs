@@ -2,11 +2,12 @@
 
 use super::ORPHAN_ADVICE;
 use super::conflict::Before;
+use crate::client::observe::Adaptation;
 use crate::declaration::Operation;
 use crate::exchange::{Exchange, Refusal, Reply, Retries};
 use crate::failure::Failure;
 use crate::resource::evidence::Likeness;
-use crate::resource::update::Adaptations;
+use crate::resource::update::Fallbacks;
 use crate::resource::{RestResource, element::Intent, write::Write};
 use crate::value::fill;
 use crate::value::time::{CreationTime, creation_time};
@@ -31,6 +32,7 @@ impl RestResource {
         let _turn = self.take_turn_for_update(exchange, plan).await?;
         Box::pin(self.read_singleton(write)).await?;
         let shared = Box::pin(self.with_foreign(write)).await.ok().flatten();
+        Box::pin(self.build_on_singleton(write)).await;
         let with_foreign = write.with(shared.as_ref().unwrap_or(decision));
         let reply = Box::pin(self.send_create(with_foreign, before)).await?;
         if matches!(reply, Reply::Accepted(_)) {
@@ -47,19 +49,25 @@ impl RestResource {
         if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
             exchange.set_patience(Some(self.patience_for_new(exchange)));
         }
-        let mut adaptations = Adaptations::default();
+        let mut fallbacks = Fallbacks::default();
         let mut retries = None;
         let failure = loop {
             let reply = self.send_as(write, Intent::Put).await;
             if let Ok(reply @ (Reply::Gone(failure) | Reply::Refused(failure, _))) = &reply {
                 let rejection = failure.rejection();
-                let is_repeated = self
+                if self
                     .awaits_reference(exchange, decision, (reply, rejection), &mut retries)
                     .await
-                    || matches!(reply, Reply::Refused(_, Refusal::Other))
-                        && exchange.pre_read().withhold_mentioned(rejection)
-                    || self.simplify_body(write, (reply, rejection), &mut adaptations);
-                if is_repeated {
+                {
+                    continue;
+                }
+                if matches!(reply, Reply::Refused(_, Refusal::Other))
+                    && exchange.pre_read().withhold_mentioned(rejection)
+                {
+                    exchange.adapt(Adaptation::DropNamedProperty);
+                    continue;
+                }
+                if self.simplify_body(write, (reply, rejection), &mut fallbacks) {
                     continue;
                 }
             }

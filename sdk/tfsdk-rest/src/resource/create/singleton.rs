@@ -1,12 +1,15 @@
-//! Creates a singleton that is written at an id which only its read returns, as `PUT /yards/{yard}/rule/{id}` is after
-//! `GET /yards/{yard}/rule`.
+//! Gives the first write of a singleton what only its read returns: its version, and the id at which it is written, as in
+//! `PUT /yards/{yard}/rule/{id}` after `GET /yards/{yard}/rule`.
 
-use crate::declaration::{Body, Operation, Presence};
+use crate::declaration::{Body, IfMatch, Operation, Presence};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::in_list::in_path;
-use crate::value::{at, declared, put};
+use crate::resource::write::Write;
+use crate::value::{at, declared, places, pointer, put};
+use crate::wire::request::encoded;
+use crate::wire::request::kept::{Kept, Reason};
 use tfsdk::Value;
 use tfsdk_conventions::placeholder;
 
@@ -59,6 +62,26 @@ impl RestResource {
             put(&mut completed, name, id.clone());
         }
         Ok(Some(completed))
+    }
+
+    /// If the create is the update's operation, reads the object as an update does, and sends its version back.
+    pub(super) async fn build_on_singleton(&self, write: Write<'_>) {
+        let Some(update) = write.exchange.update_behind(write.operation) else {
+            return;
+        };
+        self.read_baseline(write).await;
+        let read = write.exchange.pre_read().latest();
+        if let (Some(IfMatch::Field(address)), Some(read)) = (update.if_match, read) {
+            let version = self.version_in(&read.value, address);
+            write.exchange.pre_read().keep(version);
+        }
+    }
+
+    fn version_in(&self, object: &Value, address: &str) -> Option<Kept> {
+        let chain = places::chain(self.declaration.attributes, address);
+        let version = encoded(&chain.last()?.kind, at(object, address))?;
+        let place = String::from_iter(chain.into_iter().map(pointer::in_request));
+        (!version.is_null()).then(|| Kept::new(place, version, Reason::Demanded))
     }
 }
 

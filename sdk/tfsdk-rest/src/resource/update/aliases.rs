@@ -1,6 +1,7 @@
 //! Repeats an update whose change was undone by an alias. A full-body update sends back the properties that Terraform
 //! does not manage, and one of them may contradict an argument, as an undocumented `disabled` does `enabled`.
 
+use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
@@ -32,6 +33,7 @@ impl RestResource {
             }
         }
         let resend = async |stored: &Value| -> Result<Decoded, Failure> {
+            exchange.adapt(Adaptation::DropAlias);
             let mut again = decision.clone();
             again.keep_lowered(decision.content(), stored);
             let reply = self.send_planned(write.with(&again)).await?;

@@ -1,6 +1,7 @@
 //! The first step of an update: decides what happens to each attribute, which operations carry that, and in which ways a
 //! request can express it. Nothing here sends a request.
 
+use crate::client::observe::Adaptation;
 use crate::convergence::ignored::Ignored;
 use crate::convergence::removal::{self, Removal};
 use crate::convergence::{Followers, Memory, keep_open_secrets, own_part};
@@ -22,6 +23,21 @@ impl Requests {
     pub(in crate::resource) fn operations(&self) -> impl Iterator<Item = &'static Operation> {
         let follow_ups = self.follow_ups.iter().map(|one| one.operation);
         self.main.into_iter().chain(follow_ups)
+    }
+}
+
+/// One way to send a write, with its departures from the planned request.
+pub(super) struct Way {
+    pub decision: Decision,
+    pub adaptations: Vec<Adaptation>,
+}
+
+impl Way {
+    pub(super) fn new(decision: Decision, adaptations: impl Into<Vec<Adaptation>>) -> Self {
+        Self {
+            decision,
+            adaptations: adaptations.into(),
+        }
     }
 }
 
@@ -57,12 +73,14 @@ impl RestResource {
     }
 
     /// Adds the values that an earlier request may have changed, although the state does not show that.
-    pub(in crate::resource) fn add_unconfirmed(&self, decision: &mut Decision) {
-        for one in self.unconfirmed(decision) {
-            if one.can_be_sent && !decision.is_ignored(&one.address) {
-                decision.doubt(&one.address);
-            }
+    /// Returns whether there are any.
+    pub(in crate::resource) fn add_unconfirmed(&self, decision: &mut Decision) -> bool {
+        let mut values = self.unconfirmed(decision);
+        values.retain(|value| value.can_be_sent && !decision.is_ignored(&value.address));
+        for value in &values {
+            decision.doubt(&value.address);
         }
+        !values.is_empty()
     }
 
     /// The operations that carry a change. A `then` without attributes in its body follows every main request.
@@ -107,59 +125,87 @@ impl RestResource {
 
     /// The ways to send a planned write, in the order in which they are tried. Documents rarely say how a value is
     /// cleared, or whether the server needs the values that it has chosen itself.
-    pub(super) fn ways_to_send(&self, write: Write<'_>) -> Vec<Decision> {
+    pub(super) fn ways_to_send(&self, write: Write<'_>) -> Vec<Way> {
         let (update, content) = (write.operation, write.decision.content());
         let (attributes, memory) = (self.declaration.attributes, self.memory());
-        let completed = self.with_servers_values(write, &memory);
+        let Way {
+            decision: completed,
+            mut adaptations,
+        } = self.with_servers_values(write, &memory);
         let plan = completed.content().plan;
         let removal = self.removal(update, &memory, content.prior);
         let first = completed.clearing(removal.first(plan));
+        if memory.has_values() {
+            let documented = self
+                .removal(update, &Memory::default(), content.prior)
+                .first(plan);
+            if differs_in_body(update, &first, &documented) {
+                adaptations.push(Adaptation::ObservedDefault);
+            }
+        }
         let other_removals = removal.after_rejection(plan).into_iter();
-        let mut ways = Vec::from_iter(other_removals.map(|how| completed.clearing(how)));
+        let clearing = |how| Way::new(completed.clearing(how), [Adaptation::ClearRejected]);
+        let mut ways = Vec::from_iter(other_removals.map(clearing));
         let zeros = removal::echoed_zeros(attributes, first.content());
         if kind(update) == Body::Full && !zeros.is_empty() {
             let mut without_zeros = first.clone();
             for name in zeros {
                 without_zeros.omit(name);
             }
-            ways.push(without_zeros);
+            ways.push(Way::new(without_zeros, [Adaptation::DropZeros]));
         }
         let followers = self.followers(&memory, content);
         if followers.names().next().is_some() {
             // The server may require the slug.
             let mut with_slugs = first.clone();
             with_slugs.send_slugs(&followers);
-            ways.push(with_slugs);
+            ways.push(Way::new(with_slugs, [Adaptation::ResendDerived]));
         }
         // Another attempt must change this request, and not another of the same update.
         ways.retain(|way| {
             let differs = |attribute: &Attribute| {
-                member(way.content().plan, attribute.name)
+                member(way.decision.content().plan, attribute.name)
                     != member(first.content().plan, attribute.name)
             };
             self.in_body(update).any(differs)
         });
-        ways.insert(0, first);
+        ways.insert(0, Way::new(first, adaptations));
         ways
     }
 
     /// The decision with the unconfigured values that the server has filled in, and that a request must not erase.
-    fn with_servers_values(&self, write: Write<'_>, memory: &Memory) -> Decision {
-        let content = write.decision.content();
-        let mut decision = write.decision.clone();
+    fn with_servers_values(&self, write: Write<'_>, memory: &Memory) -> Way {
+        let (update, content) = (write.operation, write.decision.content());
+        let mut way = Way::new(write.decision.clone(), []);
         if memory.has_values() {
-            decision.keep_filled(memory, content.prior);
-        }
-        decision.send_versions(content.prior);
-        if memory.blanks_omitted() && write.exchange.is_main(write.operation) {
-            for name in self.attributes_to_resend(decision.content(), true) {
-                let now = decision.content();
-                if member(now.plan, name) == member(now.prior, name) {
-                    decision.resend(name);
-                }
+            way.decision.keep_filled(memory, content.prior);
+            if differs_in_body(update, &way.decision, content.plan) {
+                way.adaptations.push(Adaptation::KeepFilled);
             }
         }
-        decision
+        way.decision.send_versions(content.prior);
+        if memory.blanks_omitted() && write.exchange.is_main(update) {
+            let repeated = self.unchanged_to_repeat(write, way.decision.content());
+            if !repeated.is_empty() && kind(update) != Body::Full {
+                way.adaptations.push(Adaptation::RepeatUnchanged);
+            }
+            for name in repeated {
+                way.decision.resend(name);
+            }
+        }
+        way
+    }
+
+    /// The unchanged attributes for a server that has reset omitted ones before. That record may be wrong, so a
+    /// configured value that someone else has changed is left out. If the server does reset it, a repair follows.
+    fn unchanged_to_repeat(&self, write: Write<'_>, content: Content<'_>) -> Vec<&'static str> {
+        let before = self.before_writes(write.exchange);
+        let mut names = self.attributes_to_resend(content, true);
+        names.retain(|name| {
+            let is_contested = before.has_drifted(name) && !member(content.config, name).is_null();
+            !is_contested && member(content.plan, name) == member(content.prior, name)
+        });
+        names
     }
 
     /// The attributes that a partial update repeats for a server that needs the whole object.
@@ -199,4 +245,11 @@ impl RestResource {
             prior,
         }
     }
+}
+
+/// Whether the body of `update` has another value under `decision` than `plan` has.
+fn differs_in_body(update: &Operation, decision: &Decision, plan: &Value) -> bool {
+    let decided = decision.content().plan;
+    let differs = |name: &&str| member(decided, name) != member(plan, name);
+    decided != plan && decision.sent_by(update).iter().any(differs)
 }

@@ -56,6 +56,7 @@ impl RestResource {
         };
         let mut current = current.clone();
         exchange.catch_up(&self.recent_edits(write), &mut current);
+        exchange.note_json_before_write(&current)?;
         let current = exchange.writable(&current)?;
         let current = &self.without_secrets_of_elements(write, current);
         let stored = response::decode(attributes, current, "").value;

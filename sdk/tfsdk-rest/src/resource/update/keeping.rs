@@ -55,6 +55,9 @@ impl RestResource {
                 exchange.pre_read().require_parts();
             }
         }
+        if blanks_omitted && self.in_body(operation).any(is_part) {
+            exchange.pre_read().require_parts();
+        }
         // A form has only what the document describes.
         let is_form =
             is_form(operation) && (self.declaration.attributes.iter()).any(Attribute::is_sent_back);
@@ -139,9 +142,14 @@ impl RestResource {
         &self,
         write: Write<'_>,
     ) -> Result<Option<(Value, Captured)>, Failure> {
+        write.exchange.pre_read().mark_tried();
         let edits = self.recent_edits(write);
         let found = self.read_captured(write.exchange, write.arguments, edits);
-        found.await.map_err(unread)
+        let found = found.await.map_err(unread)?;
+        if let Some((value, captured)) = &found {
+            write.exchange.note_read_before_write(value, captured);
+        }
+        Ok(found)
     }
 
     async fn read_captured(

@@ -3,8 +3,12 @@
 //!
 //! The decision is taken once. Each request sends it after named edits, and goes into the exchange's ledger if the server
 //! has accepted it or may have applied it. `verify`, and `failed` after an error, learn what was sent from that ledger.
+//!
+//! `read_first` gives the object `before` the writes. With it, a `repair` distinguishes a reset from someone else's change,
+//! and `unplanned` names what has changed without a plan.
 
 mod aliases;
+mod before;
 mod decide;
 mod echo;
 mod failed;
@@ -22,13 +26,15 @@ mod resent_secrets;
 mod send;
 mod shown;
 mod unconfirmed;
+mod unplanned;
 mod unsent;
 mod verify;
 
-pub(super) use rejection::Adaptations;
+pub(super) use rejection::Fallbacks;
 
 use super::settle::Written;
 use super::{RestResource, versions};
+use crate::client::observe::Adaptation;
 use crate::convergence::ignored::Ignored;
 use crate::failure::Failure;
 use crate::hooks::Known;
@@ -60,7 +66,9 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let (config, plan, prior) = (request.config, request.plan, request.prior);
         let known = Known::nothing().config(config).plan(plan).prior(prior);
-        let exchange = &self.exchange(self.client()?, request.context, known);
+        let exchange = &self
+            .exchange(self.client()?, request.context, known)
+            .keeping_originals();
         let _turn = self.take_turn_for_update(exchange, prior).await?;
         exchange.set_patience(self.lag_left(exchange));
         exchange.concurrent_changes().check_against(prior.clone());
@@ -70,7 +78,9 @@ impl RestResource {
             ..Content::update(config, plan, prior)
         };
         let mut decision = self.decide(content, ignored);
-        self.add_unconfirmed(&mut decision);
+        if self.add_unconfirmed(&mut decision) {
+            exchange.adapt(Adaptation::ResendUnconfirmed);
+        }
         let decision = &decision;
         let mut members = self.changed_members(plan, prior);
         let steps = async {

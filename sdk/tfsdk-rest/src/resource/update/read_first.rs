@@ -1,37 +1,63 @@
-//! Reads the object before an update where that is needed: to send back the properties that the update would erase, or
-//! to notice changes that someone else has made since the plan. Most partial updates need no read.
+//! Reads the object before an update: to send back the properties that the update would erase, and to distinguish the
+//! changes that someone else has made since the plan from those that the server makes in the update.
 
 use crate::convergence::Theirs;
-use crate::declaration::{Attribute, Kind};
+use crate::declaration::{Attribute, Body, IfMatch, Kind};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
-use crate::value::{changed, is_empty_for, member};
-use crate::wire::request::Decision;
+use crate::value::{at, changed, is_empty_for, member};
+use crate::wire::request::{Decision, View, kind};
 use tfsdk::Value;
 
 impl RestResource {
-    /// Reads the object if the update could erase undocumented properties, or leaves a value to the server. Records
-    /// what others have changed since the plan, so that their values are not later learned as the server's defaults.
+    /// Reads the object once before `write`, the first request of an update. A failed read stops only a write whose body
+    /// is built from it.
     pub(super) async fn read_first(&self, write: Write<'_>) -> Result<(), Failure> {
-        let (exchange, content) = (write.exchange, write.decision.content());
-        let mut current = self.read_before_write(write).await?;
-        let mut left_to_server = Vec::from_iter(self.declaration.attributes);
-        left_to_server
-            .retain(|attribute| leaves_to_server(attribute, [content.plan, content.prior], true));
-        // A conditional update notices other changes by itself.
-        if left_to_server.is_empty() || write.operation.if_match.is_some() {
-            return Ok(());
+        if self.is_guarded(write) {
+            write.exchange.concurrent_changes().mark_guarded();
         }
-        if current.is_none() {
-            // A failed read is ignored: the update may still succeed.
-            let read = self.read_whole(exchange, write.arguments).await;
-            current = read.ok().flatten().map(|(value, _)| value);
-        }
-        if let Some(current) = current {
-            self.mark_contested(exchange, left_to_server, content.prior, current);
+        self.read_before_write(write).await?;
+        if !self.is_guarded(write) {
+            self.read_baseline(write).await;
         }
         Ok(())
+    }
+
+    /// Reads the object that this RPC has created, before `write` updates it. `None` if that fails.
+    pub(in crate::resource) async fn read_new_object(&self, write: Write<'_>) -> Option<Value> {
+        self.read_before_write(write).await.ok()?;
+        self.read_baseline(write).await;
+        let read = write.exchange.pre_read().latest()?;
+        Some(read.value.clone())
+    }
+
+    /// Reads the object only as evidence, unless that has been tried or `write` will do it.
+    pub(in crate::resource) async fn read_baseline(&self, write: Write<'_>) {
+        let was_tried = write.exchange.pre_read().was_tried();
+        if !was_tried
+            && !self.reads_with_each_attempt(write)
+            && let Ok(Some((current, _))) = self.read_caught_up(write).await
+        {
+            write.exchange.mask_secrets_of(&current);
+            self.note_changes_of_others(write, &current);
+        }
+    }
+
+    fn reads_with_each_attempt(&self, write: Write<'_>) -> bool {
+        self.declaration.binding.element.is_some()
+            || kind(write.operation) == Body::Echo
+            || !self.shared_in(write.operation, write.decision).is_empty()
+    }
+
+    /// Whether `write` is partial, and fails unless the object is still as the plan found it.
+    fn is_guarded(&self, write: Write<'_>) -> bool {
+        let has_version = match write.operation.if_match {
+            None => false,
+            Some(IfMatch::Field(name)) => !at(write.decision.content().prior, name).is_null(),
+            Some(_) => self.private.etag().is_some(),
+        };
+        has_version && View::of(write.operation) != View::Whole
     }
 
     /// Records the unconfigured values that someone else has changed since the plan. `current` was read for `write`.
@@ -45,6 +71,11 @@ impl RestResource {
             return;
         }
         let current = self.refreshed(&prior, current.clone());
+        // Their values must not be learned as the server's defaults.
+        let sides = [decision.content().plan, decision.content().prior];
+        let attributes = self.declaration.attributes.iter();
+        let open = attributes.filter(|attribute| leaves_to_server(attribute, sides, true));
+        record_contested(exchange, open, &prior, current.clone());
         let objects = [decision.content().config, &prior];
         let is_ignored = |address: &str| decision.is_ignored(address);
         if let Some(theirs) =
@@ -63,7 +94,8 @@ impl RestResource {
         decision
     }
 
-    /// Records which of `attributes` someone else has changed since the plan.
+    /// Records which of `attributes` someone else has changed since the plan. `current` was read before their
+    /// own requests.
     pub(in crate::resource) fn mark_contested(
         &self,
         exchange: &Exchange<'_>,
@@ -71,16 +103,32 @@ impl RestResource {
         prior: &Value,
         current: Value,
     ) {
-        let current = self.refreshed(prior, current);
-        let contested = attributes.into_iter().filter(|attribute| {
-            let [current, prior] = [&current, prior].map(|object| member(object, attribute.name));
-            !is_empty_for(attribute, current) && changed(attribute, current, prior)
-        });
-        let names = contested.map(|attribute| attribute.name).collect();
-        exchange
-            .concurrent_changes()
-            .record_contested(names, current);
+        let attributes = Vec::from_iter(attributes);
+        for attribute in &attributes {
+            let value = member(&current, attribute.name).clone();
+            exchange
+                .concurrent_changes()
+                .record_late_read(attribute.name, value);
+        }
+        record_contested(exchange, attributes, prior, self.refreshed(prior, current));
     }
+}
+
+/// `current` is the state that a refresh would give now.
+fn record_contested(
+    exchange: &Exchange<'_>,
+    attributes: impl IntoIterator<Item = &'static Attribute>,
+    prior: &Value,
+    current: Value,
+) {
+    let contested = attributes.into_iter().filter(|attribute| {
+        let [current, prior] = [&current, prior].map(|object| member(object, attribute.name));
+        !is_empty_for(attribute, current) && changed(attribute, current, prior)
+    });
+    let names = contested.map(|attribute| attribute.name).collect();
+    exchange
+        .concurrent_changes()
+        .record_contested(names, current);
 }
 
 /// Whether the plan removes the value of `attribute` or of a member, or sets an object without all its members.

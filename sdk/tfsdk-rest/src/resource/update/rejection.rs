@@ -1,6 +1,7 @@
 //! Finds the next attempt after the server has rejected a write: drops the unmanaged properties that were sent back, or
 //! adds the unchanged arguments that a partial body lacks.
 
+use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Body, Wire};
 use crate::exchange::{Refusal, Reply};
 use crate::failure::Rejection;
@@ -12,54 +13,55 @@ use std::mem::replace;
 
 /// What the rejections of one write have led to.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::resource) struct Adaptations {
+pub(in crate::resource) struct Fallbacks {
     /// A partial body also has the unchanged arguments.
     pub(super) sends_all: bool,
     /// A request with unmanaged properties has failed with 500.
     has_failed: bool,
 }
 
-impl Adaptations {
+impl Fallbacks {
     /// Those with which the server has accepted an earlier request of the operation.
     pub(super) fn as_accepted(write: Write<'_>) -> Self {
         let ledger = write.exchange.ledger();
         let mut earlier = ledger.accepted();
         Self {
-            sends_all: earlier.any(|entry| entry.is_of(write.operation) && entry.had_all),
+            sends_all: earlier.any(|entry| {
+                entry.is_of(write.operation) && entry.adaptations.has(Adaptation::AllArguments)
+            }),
             has_failed: false,
         }
     }
 }
 
 impl RestResource {
-    /// Drops or adds the properties that a rejection names. Returns whether to send the write again.
-    pub(super) async fn adapt(
+    /// Drops or adds the properties that a rejection names. `None` if that gives no other request.
+    pub(super) async fn follow_rejection(
         &self,
         write: Write<'_>,
         (reply, rejection): (&Reply, &Rejection),
-        adaptations: &mut Adaptations,
-    ) -> bool {
+        fallbacks: &mut Fallbacks,
+    ) -> Option<Adaptation> {
         let exchange = write.exchange;
-        let failure = match reply {
-            Reply::Refused(failure, Refusal::Other) => failure,
-            Reply::Refused(_, Refusal::Conflict) => {
-                return exchange.pre_read().withhold_mentioned(rejection);
-            }
-            _ => return false,
+        let Reply::Refused(failure, refusal @ (Refusal::Other | Refusal::Conflict)) = reply else {
+            return None;
         };
-        if exchange.is_main(write.operation) && exchange.pre_read().withhold_mentioned(rejection) {
-            return true;
+        let is_conflict = *refusal == Refusal::Conflict;
+        let may_drop = is_conflict || exchange.is_main(write.operation);
+        if may_drop && exchange.pre_read().withhold_mentioned(rejection) {
+            return Some(Adaptation::DropNamedProperty);
         }
-        if !failure.is_invalid_request() {
-            return false;
+        if is_conflict || !failure.is_invalid_request() {
+            return None;
         }
         let mut unsent = self.left_unsent(write).into_iter();
         if unsent.any(|attribute| is_mentioned(rejection, attribute))
-            && !replace(&mut adaptations.sends_all, true)
+            && !replace(&mut fallbacks.sends_all, true)
         {
-            return true;
+            return Some(Adaptation::AllArguments);
         }
-        Box::pin(self.keep_demanded(write, rejection)).await
+        let has_found = Box::pin(self.keep_demanded(write, rejection)).await;
+        has_found.then_some(Adaptation::AddDemanded)
     }
 
     /// Handles a rejection that names arguments for which the state has no value: reads the server's values, and keeps
@@ -100,7 +102,7 @@ impl RestResource {
         &self,
         write: Write<'_>,
         (reply, rejection): (&Reply, &Rejection),
-        adaptations: &mut Adaptations,
+        fallbacks: &mut Fallbacks,
     ) -> bool {
         let (exchange, operation) = (write.exchange, write.operation);
         let (Reply::Refused(failure, refusal), true) = (reply, exchange.is_main(operation)) else {
@@ -112,16 +114,21 @@ impl RestResource {
             && !self.left_unsent(write).is_empty()
             && !arguments
                 .any(|argument| sent.contains(&argument.name) && is_mentioned(rejection, argument));
-        let mut pre_read = exchange.pre_read();
         // Some frameworks fail with 500 on a property that they do not know. A single failure may have any cause.
-        let has_failed = failure.status() == Some(500) && !pre_read.kept().is_empty();
-        if has_failed && !replace(&mut adaptations.has_failed, true) {
+        let has_failed = failure.status() == Some(500) && !exchange.pre_read().kept().is_empty();
+        if has_failed && !replace(&mut fallbacks.has_failed, true) {
             return true;
         }
         let is_about_body =
             *refusal == Refusal::Other && !failure.is_transient() && failure.status() != Some(401);
-        let drops = (is_about_body || has_failed) && pre_read.withhold_all();
-        let adds = may_lack && !replace(&mut adaptations.sends_all, true);
+        let drops = (is_about_body || has_failed) && exchange.pre_read().withhold_all();
+        let adds = may_lack && !replace(&mut fallbacks.sends_all, true);
+        if drops {
+            exchange.adapt(Adaptation::DropUnmanaged);
+        }
+        if adds {
+            exchange.adapt(Adaptation::AllArguments);
+        }
         drops || adds
     }
 

@@ -3,10 +3,12 @@
 //! One loop, [`RestResource::send_attempts`], sends each of them. A `rejection` gives the next attempt, and each attempt
 //! that the server has accepted or may have applied goes into the ledger.
 
+use super::decide::Way;
 use super::members::Applied;
 use super::parents::Parents;
 use super::progress::Progress;
-use super::rejection::Adaptations;
+use super::rejection::Fallbacks;
+use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Body, Step};
 use crate::exchange::ledger::{Entry, Outcome};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, Retries};
@@ -27,7 +29,7 @@ struct Attempt<'a> {
     way: usize,
     /// The rejection of the first way, which is reported if all fail.
     first_rejection: Option<Reply>,
-    adaptations: Adaptations,
+    fallbacks: Fallbacks,
     /// The changes that earlier requests have made, if the document limits the properties of one (`maxProperties`).
     sent: Vec<&'static Attribute>,
     /// What a JSON Patch needs around its values.
@@ -98,6 +100,10 @@ impl RestResource {
             }
         }
 
+        if let (None, Some(first)) = (requests.main, due.first()) {
+            let write = Write::new(exchange, first.operation, &progress.arguments, decision);
+            Box::pin(self.read_first(write)).await?;
+        }
         if progress.has_followed {
             // The main request may have changed the object's id.
             response.state = plan_or_prior(attributes, content.plan, &response.state);
@@ -124,7 +130,7 @@ impl RestResource {
         Ok(Some((known, progress)))
     }
 
-    /// Sends the main request, after reading the object if that is needed.
+    /// Sends the main request, after reading the object.
     async fn send_main(&self, write: Write<'_>) -> Result<Accepted, Failure> {
         if let Some(memory) = self
             .followers(&self.memory(), write.decision.content())
@@ -164,7 +170,7 @@ impl RestResource {
         &self,
         write: Write<'_>,
     ) -> Result<Reply, Failure> {
-        let ways = std::slice::from_ref(write.decision);
+        let ways = &[Way::new(write.decision.clone(), [])];
         self.send_attempts(write, ways, LastResort::GiveUp).await
     }
 
@@ -173,29 +179,38 @@ impl RestResource {
     pub(super) async fn send_attempts<'a>(
         &self,
         write: Write<'a>,
-        ways: &'a [Decision],
+        ways: &'a [Way],
         last_resort: LastResort,
     ) -> Result<Reply, Failure> {
         let mut attempt = Attempt {
-            adaptations: Adaptations::as_accepted(write),
-            parents: Box::pin(self.find_parents(write.with(&ways[0]))).await?,
+            fallbacks: Fallbacks::as_accepted(write),
+            parents: Box::pin(self.find_parents(write.with(&ways[0].decision))).await?,
             ..Attempt::default()
         };
         loop {
-            let way = write.with(&ways[attempt.way]);
+            for adaptation in &ways[attempt.way].adaptations {
+                write.exchange.adapt(*adaptation);
+            }
+            let way = write.with(&ways[attempt.way].decision);
             let (batch, later) = self.next_batch(way, &attempt.sent);
             let decision = self.decision_of(way, &attempt, &later);
             let write = way.with(&decision);
             let reply = self
-                .send_attempt(write, attempt.adaptations, !later.is_empty())
+                .send_attempt(write, attempt.fallbacks, !later.is_empty())
                 .await?;
             let rejection = way.exchange.last_rejection();
             let rejected = (&reply, &*rejection);
             if self
                 .awaits_reference(way.exchange, &decision, rejected, &mut attempt.pauses)
                 .await
-                || self.adapt(write, rejected, &mut attempt.adaptations).await
             {
+                continue;
+            }
+            if let Some(adaptation) = self
+                .follow_rejection(write, rejected, &mut attempt.fallbacks)
+                .await
+            {
+                write.exchange.adapt(adaptation);
                 continue;
             }
             let last = match reply {
@@ -209,6 +224,7 @@ impl RestResource {
                     continue;
                 }
                 _ if attempt.way + 1 == ways.len() && attempt.parents.assume_missing(&reply) => {
+                    write.exchange.adapt(Adaptation::AddParent);
                     attempt.choose(0);
                     continue;
                 }
@@ -222,10 +238,10 @@ impl RestResource {
                 }
                 reply => reply,
             };
-            let first = write.with(&ways[0]);
+            let first = write.with(&ways[0].decision);
             let rejection = write.exchange.last_rejection();
             if last_resort == LastResort::GiveUp
-                || !self.simplify_body(first, (&last, &rejection), &mut attempt.adaptations)
+                || !self.simplify_body(first, (&last, &rejection), &mut attempt.fallbacks)
             {
                 return Ok(last);
             }
@@ -240,7 +256,7 @@ impl RestResource {
         let mut decision = way.decision.only(&attempt.sent, later);
         decision.omit_masks(config);
         decision.add_parents(&attempt.parents.missing);
-        if attempt.adaptations.sends_all {
+        if attempt.fallbacks.sends_all {
             for attribute in self.left_unsent(way.with(&decision)) {
                 decision.resend(attribute.name);
             }
@@ -252,13 +268,13 @@ impl RestResource {
     async fn send_attempt(
         &self,
         write: Write<'_>,
-        adaptations: Adaptations,
+        fallbacks: Fallbacks,
         has_more: bool,
     ) -> Result<Reply, Failure> {
         let exchange = write.exchange;
         // A repeated request may replace more than the first.
         let is_repeated = exchange.ledger().has_accepted(write.operation);
-        if (is_repeated || adaptations.sends_all) && !exchange.pre_read().is_current() {
+        if (is_repeated || fallbacks.sends_all) && !exchange.pre_read().is_current() {
             Box::pin(self.read_before_write(write)).await?;
         }
         let reply = match self.send_write(write).await {
@@ -269,11 +285,12 @@ impl RestResource {
             if outcome == Outcome::Accepted {
                 self.record_update(write);
             }
+            let adaptations = exchange.take_adaptations();
             exchange.ledger().add(Entry {
                 operation: write.operation,
                 decision: write.decision.clone(),
                 outcome,
-                had_all: adaptations.sends_all,
+                adaptations,
                 has_more,
             });
         }

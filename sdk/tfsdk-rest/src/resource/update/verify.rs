@@ -225,6 +225,7 @@ impl RestResource {
         Carried::Update {
             names,
             contested,
+            intact: self.before_writes(written.exchange).intact,
             is_partial: matches!(body, Body::Changed | Body::JsonPatch),
             has_only_changes: body == Body::Echo || update.is_some_and(is_merge_patch),
         }

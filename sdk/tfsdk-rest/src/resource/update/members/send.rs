@@ -4,6 +4,7 @@ use super::list::ElementRequest;
 use super::requests::Update;
 use super::session::{Obstacle, Session, Stop};
 use super::snapshot::{Snapshot, Trace};
+use crate::client::observe::Adaptation;
 use crate::declaration::Step;
 use crate::exchange::ledger::Outcome;
 use crate::exchange::poll::WaitFailure;
@@ -119,12 +120,16 @@ impl Session<'_> {
                 |kept: &Kept| kept.names().iter().any(|name| rejection.mentions(name));
             if dropped.iter().any(is_mentioned) {
                 dropped.retain(is_mentioned);
+                self.exchange.adapt(Adaptation::DropNamedProperty);
             } else if way + 1 < update.ways.len() {
                 first.get_or_insert(refused);
                 way += 1;
+                self.exchange.adapt(Adaptation::ClearRejected);
                 continue;
             } else if dropped.is_empty() {
                 return Err(first.unwrap_or(refused));
+            } else {
+                self.exchange.adapt(Adaptation::DropUnmanaged);
             }
             for element in &mut update.ways {
                 element.kept.retain(|kept| !dropped.contains(kept));

@@ -5,6 +5,7 @@ use super::list::List;
 use super::plan::forget_computed;
 use super::slots::{Need, Situation, Slot};
 use super::snapshot::{Snapshot, Trace};
+use crate::client::observe::Adaptation;
 use crate::convergence::forget_unread;
 use crate::declaration::Sent;
 use crate::exchange::{Accepted, Exchange};
@@ -153,7 +154,10 @@ impl<'a> Session<'a> {
             let removal =
                 (stop.obstacle).and_then(|one| self.take_removal(slot, one, &mut removals));
             match removal {
-                Some(removal) => self.make_room(removal).await.map_err(|_| failure)?,
+                Some(removal) => {
+                    self.exchange.adapt(Adaptation::MakeRoom);
+                    self.make_room(removal).await.map_err(|_| failure)?;
+                }
                 None => return Err(failure),
             }
             self.complete(slot).await?;

@@ -1,0 +1,344 @@
+//! Compares the object before the writes of an RPC with the object after them, and finds each argument that has changed
+//! although the plan showed no change. Two reads have the same shape, whatever hooks and expressions do to requests.
+
+use super::comparison::folded;
+use super::plan::{is_version, stale_members};
+use crate::declaration::{Attribute, Kind};
+use crate::value::changes::value_changed;
+use crate::value::followers::Changes;
+use crate::value::secrets::may_be_secret;
+use crate::value::{decode_quietly, elements, is_empty, is_zero, member, pair, places};
+use crate::wire::request::kept::may_be_another;
+use crate::wire::request::{Content, Phase, address, is_of_another_variant};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+use tfsdk_conventions::{secret, stamp};
+
+/// By address, what the reads before and after showed; `None` if that may be secret.
+pub(crate) type Unplanned = BTreeMap<String, Option<[Value; 2]>>;
+
+/// One value in Terraform and on the server.
+#[derive(Clone, Copy)]
+pub(crate) struct Sides<'a> {
+    pub plan: &'a Value,
+    pub prior: &'a Value,
+    /// The state that a refresh would have made of `before`.
+    pub refreshed: &'a Value,
+    pub before: &'a Value,
+    pub after: &'a Value,
+}
+
+impl Sides<'_> {
+    fn member(self, name: &str) -> Self {
+        Self {
+            plan: match self.plan {
+                Value::Unknown(_) => self.plan,
+                plan => member(plan, name),
+            },
+            prior: member(self.prior, name),
+            refreshed: member(self.refreshed, name),
+            before: member(self.before, name),
+            after: member(self.after, name),
+        }
+    }
+}
+
+/// The unplanned changes in the top-level `arguments` of an object with `attributes`.
+pub(crate) fn find(
+    attributes: &'static [Attribute],
+    arguments: &[&'static Attribute],
+    content: Content<'_>,
+    object: Sides<'_>,
+) -> Unplanned {
+    let mut search = Search {
+        phase: content.phase,
+        planned: Changes::of(attributes, content.config, content.prior),
+        found: Unplanned::new(),
+    };
+    for argument in arguments {
+        search.member(&[], argument, object);
+    }
+    search.found
+}
+
+struct Search {
+    phase: Phase,
+    planned: Changes,
+    found: Unplanned,
+}
+
+impl Search {
+    fn member(
+        &mut self,
+        outer: &[&'static Attribute],
+        attribute: &'static Attribute,
+        object: Sides<'_>,
+    ) {
+        let sides = object.member(attribute.name);
+        // The server derives or clears the rivals of a configured argument.
+        let is_excluded = sides.plan.is_null() && attribute.has_exclusions()
+            || is_of_another_variant(attribute, object.plan);
+        if is_compared(attribute) && !is_excluded {
+            self.value(&[outer, &[attribute]].concat(), &attribute.kind, sides);
+        }
+    }
+
+    fn value(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
+        let attribute = chain[chain.len() - 1];
+        if sides.before == sides.after {
+            return;
+        }
+        match (kind, sides.plan) {
+            (Kind::Object(members), Value::Object(_)) => {
+                let stale = Vec::from_iter(stale_members(attribute, sides.plan, sides.prior));
+                for inner in *members {
+                    if stale.iter().all(|other| other.name != inner.name) {
+                        self.member(chain, inner, sides);
+                    }
+                }
+            }
+            (Kind::Map(element), Value::Map(_)) if self.phase == Phase::Update => {
+                let maps = [sides.before, sides.after]
+                    .into_iter()
+                    .filter_map(Value::as_map);
+                for key in BTreeSet::from_iter(maps.flat_map(BTreeMap::keys)) {
+                    if !stamp::is_of_server(key) {
+                        self.entry(chain, element, key, sides);
+                    }
+                }
+            }
+            (Kind::List(element) | Kind::Set(element), Value::List(_) | Value::Set(_))
+                if self.phase == Phase::Update =>
+            {
+                self.elements(chain, element, sides);
+                let inside = format!("{}.", address(chain));
+                if !self.found.keys().any(|other| other.starts_with(&inside)) {
+                    self.whole(chain, kind, sides);
+                }
+            }
+            _ => self.whole(chain, kind, sides),
+        }
+    }
+
+    /// An entry has the address of its map, so a change is shown with its key.
+    fn entry(&mut self, chain: &[&'static Attribute], kind: &Kind, key: &str, map: Sides<'_>) {
+        let sides = map.member(key);
+        if !kind.members().is_empty() {
+            self.value(chain, kind, sides);
+        } else if self.is_unplanned(chain[chain.len() - 1], kind, sides) {
+            let [before, after] =
+                [sides.before, sides.after].map(|value| Value::map([(key, value.clone())]));
+            self.add(chain, [&before, &after]);
+        }
+    }
+
+    /// Compares the objects that the plan keeps in a list, and looks for elements that only the write has removed or added.
+    fn elements(&mut self, chain: &[&'static Attribute], kind: &Kind, list: Sides<'_>) {
+        let [plan, prior, refreshed, before, after] = [
+            list.plan,
+            list.prior,
+            list.refreshed,
+            list.before,
+            list.after,
+        ]
+        .map(elements);
+        let to_prior = counterparts(kind, plan, prior);
+        let to_after = counterparts(kind, plan, after);
+        let [to_refreshed, to_before] =
+            [refreshed, before].map(|read| counterparts(kind, prior, read));
+        for (at, planned) in plan.iter().enumerate() {
+            let (Some(old), Some(new)) = (to_prior[at], to_after[at]) else {
+                continue;
+            };
+            match (to_refreshed[old], to_before[old]) {
+                (None, None) => self.add(chain, [list.before, list.after]),
+                (Some(seen), Some(stored)) if !kind.members().is_empty() => {
+                    let sides = Sides {
+                        plan: planned,
+                        prior: &prior[old],
+                        refreshed: &refreshed[seen],
+                        before: &before[stored],
+                        after: &after[new],
+                    };
+                    self.value(chain, kind, sides);
+                }
+                _ => {}
+            }
+        }
+        let [in_prior, in_after] = [prior, after].map(|other| counterparts(kind, refreshed, other));
+        if in_prior
+            .into_iter()
+            .zip(in_after)
+            .any(|places| places == (None, None))
+        {
+            self.add(chain, [list.before, list.after]);
+        }
+    }
+
+    fn whole(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
+        let is_in_list = chain[..chain.len() - 1]
+            .iter()
+            .any(|outer| outer.kind.element().is_some());
+        // The server fills in the members of an element anew, to fit its other members.
+        let is_refilled = is_in_list
+            && sides.refreshed.is_null()
+            && sides.plan.is_null()
+            && !is_zero(sides.after);
+        if !is_refilled && self.is_unplanned(chain[chain.len() - 1], kind, sides) {
+            self.add(chain, [sides.before, sides.after]);
+        }
+    }
+
+    fn is_unplanned(&self, attribute: &Attribute, kind: &Kind, sides: Sides<'_>) -> bool {
+        let differs = |left: &Value, right: &Value| {
+            let is_omitted_zero =
+                is_zero(left) && is_zero(right) && (is_empty(left) || is_empty(right));
+            !is_omitted_zero && value_changed(kind, attribute.sameness(), left, right)
+        };
+        if !differs(sides.before, sides.after) {
+            return false;
+        }
+        if self.phase == Phase::Create {
+            // A create shows no prior values, and lets the server choose. Only a loss is against its plan.
+            let is_open = sides.plan.is_null() || sides.plan.is_unknown();
+            return is_open && is_zero(sides.after) && !attribute.is_form();
+        }
+        if sides.plan.is_unknown()
+            || value_changed(kind, attribute.sameness(), sides.plan, sides.prior)
+        {
+            return false;
+        }
+        // Otherwise the server has only spelled the planned value anew, as a salted hash does.
+        let was_changed_by_others = differs(sides.refreshed, sides.prior);
+        let is_hidden =
+            sides.plan.is_null() && self.planned.tie_of(attribute, sides.before).is_none();
+        was_changed_by_others || is_hidden
+    }
+
+    fn add(&mut self, chain: &[&'static Attribute], values: [&Value; 2]) {
+        let is_secret = holds_secret(chain) || values.into_iter().any(names_credential);
+        self.found
+            .entry(address(chain))
+            .or_insert_with(|| (!is_secret).then(|| values.map(Value::clone)));
+    }
+}
+
+fn is_compared(attribute: &Attribute) -> bool {
+    attribute.is_argument() && attribute.returned && !attribute.write_only && !is_version(attribute)
+}
+
+fn holds_secret(chain: &[&Attribute]) -> bool {
+    chain.iter().any(|attribute| may_be_secret(attribute))
+        || chain
+            .last()
+            .is_some_and(|last| last.kind.has(may_be_secret))
+}
+
+/// Whether someone else may have put a secret into a map or a document.
+fn names_credential(value: &Value) -> bool {
+    match value.undynamic() {
+        Value::Map(entries) | Value::Object(entries) => entries
+            .iter()
+            .any(|(key, entry)| secret::mentions_credential(key) || names_credential(entry)),
+        Value::String(text) => secret::mentions_credential(text),
+        other => elements(other).iter().any(names_credential),
+    }
+}
+
+/// For each element of `left`, the position of the same one in `right`. An object stays the same unless its key changes.
+fn counterparts(kind: &Kind, left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
+    let Kind::Object(members) = kind else {
+        let positions = BTreeMap::from_iter(right.iter().map(folded).zip(0..));
+        return left
+            .iter()
+            .map(|element| positions.get(&folded(element)).copied())
+            .collect();
+    };
+    let is_same = |element: &Value, other: &Value| {
+        element == other || !may_be_another(members, [element, other])
+    };
+    let pairs = left.iter().zip(pair(left, right));
+    pairs
+        .map(|(element, partner)| partner.filter(|at| is_same(element, &right[*at])))
+        .collect()
+}
+
+/// An object in a response, before and after its hooks and expressions.
+#[derive(Clone, Copy)]
+pub(crate) struct Converted<'a> {
+    pub raw: &'a Json,
+    pub json: &'a Json,
+}
+
+/// The changes that a conversion hides, as whole minutes hide that 90 seconds have become 60.
+pub(crate) fn find_raw(attributes: &'static [Attribute], reads: [Converted<'_>; 2]) -> Unplanned {
+    let mut found = Unplanned::new();
+    for chain in leaves(attributes, &[]) {
+        let address = address(&chain);
+        let [before, after] = reads.map(|read| raw_by_converted(attributes, &address, read));
+        let change = before.iter().find_map(|(converted, old)| {
+            let new = after.get(converted)?;
+            // Elements may share a converted value, and the plan may take it from some of them.
+            let lost = old.iter().find(|raw| !new.contains(raw))?;
+            let gained = new.iter().find(|raw| !old.contains(raw));
+            let replacement = gained.or(new.get(old.len() - 1))?;
+            Some([lost.clone(), replacement.clone()])
+        });
+        if let Some(values) = change {
+            let is_secret = values.iter().any(names_credential);
+            found.insert(address, (!is_secret).then_some(values));
+        }
+    }
+    found
+}
+
+/// The paths to the arguments without members. The stored form of a secret may change with every write.
+fn leaves(
+    attributes: &'static [Attribute],
+    outer: &[&'static Attribute],
+) -> Vec<Vec<&'static Attribute>> {
+    let mut found = Vec::new();
+    for attribute in attributes {
+        let chain = [outer, &[attribute]].concat();
+        match attribute.kind.members() {
+            _ if !is_compared(attribute) || may_be_secret(attribute) => {}
+            [] if attribute.inline => {}
+            [] => found.push(chain),
+            members => found.extend(leaves(members, &chain)),
+        }
+    }
+    found
+}
+
+/// The raw values of the attribute at `address`, by what each was converted to. Only scalars and lists of them count,
+/// in any order: a raw object may have properties that are no part of the argument.
+fn raw_by_converted(
+    attributes: &[Attribute],
+    address: &str,
+    read: Converted<'_>,
+) -> BTreeMap<Value, Vec<Value>> {
+    let mut found = BTreeMap::<_, Vec<_>>::new();
+    for place in places::of(attributes, address, read.json, places::in_response) {
+        let raw = read.raw.pointer(&place).and_then(scalars);
+        if let Some((raw, converted)) = raw.zip(read.json.pointer(&place)) {
+            found
+                .entry(decode_quietly(&Kind::Dynamic, converted))
+                .or_default()
+                .push(raw);
+        }
+    }
+    found
+}
+
+fn scalars(json: &Json) -> Option<Value> {
+    match json {
+        Json::Null | Json::Object(_) => None,
+        Json::Array(all) => {
+            let mut values = all.iter().map(scalars).collect::<Option<Vec<_>>>()?;
+            values.sort();
+            Some(Value::List(values))
+        }
+        scalar => Some(decode_quietly(&Kind::Dynamic, scalar).undynamic().clone()),
+    }
+}

@@ -1,0 +1,91 @@
+//! What is known of an object just before the writes of one RPC. All conclusions about who has changed a value rest on it.
+
+use crate::declaration::Attribute;
+use crate::exchange::{Exchange, further_reads};
+use crate::resource::RestResource;
+use crate::value::{changed, member, put};
+use std::collections::BTreeSet;
+use tfsdk::Value;
+
+pub(super) struct Before {
+    /// Terraform's part of the object, as the server returned it.
+    pub stored: Value,
+    /// The state that a refresh would have given.
+    pub state: Value,
+    /// The top-level arguments that a read has shown. The objects above say nothing of any other.
+    pub read: BTreeSet<&'static str>,
+    /// The top-level arguments that were as in the prior state, by that read or by the condition of the update.
+    pub intact: BTreeSet<&'static str>,
+}
+
+impl Before {
+    /// Whether someone else has changed the argument since the plan, unless the read has lagged.
+    pub(super) fn has_drifted(&self, name: &str) -> bool {
+        self.read.contains(name) && !self.intact.contains(name)
+    }
+}
+
+impl RestResource {
+    pub(super) fn before_writes(&self, exchange: &Exchange<'_>) -> Before {
+        let prior = exchange.concurrent_changes().prior().clone();
+        let is_guarded = exchange.concurrent_changes().is_guarded();
+        let (stored, read) = self.merged_reads(exchange, &prior);
+        let state = self.refreshed(&prior, stored.clone());
+        let is_intact = |argument: &&Attribute| match read.contains(argument.name) {
+            true => !changed(
+                argument,
+                member(&state, argument.name),
+                member(&prior, argument.name),
+            ),
+            false => is_guarded && !self.is_from_further_read(argument),
+        };
+        let intact = self.readable_arguments().filter(is_intact);
+        Before {
+            intact: intact.map(|argument| argument.name).collect(),
+            stored: self.managed_part(&prior, stored),
+            state,
+            read,
+        }
+    }
+
+    /// The object from the reads before the writes, and the arguments that they had.
+    fn merged_reads(
+        &self,
+        exchange: &Exchange<'_>,
+        prior: &Value,
+    ) -> (Value, BTreeSet<&'static str>) {
+        let (mut stored, mut names) = (prior.clone(), BTreeSet::new());
+        if let Some(baseline) = exchange.pre_read().baseline() {
+            let is_read =
+                |argument: &&Attribute| baseline.has_parts || !self.is_from_further_read(argument);
+            names.extend(
+                self.readable_arguments()
+                    .filter(is_read)
+                    .map(|argument| argument.name),
+            );
+            stored.clone_from(&baseline.value);
+        }
+        for (name, value) in exchange.concurrent_changes().late_reads() {
+            if names.insert(*name) {
+                put(&mut stored, name, value.clone());
+            }
+        }
+        (stored, names)
+    }
+
+    /// The top-level arguments that reads return, apart from the identity.
+    pub(super) fn readable_arguments(&self) -> impl Iterator<Item = &'static Attribute> {
+        let identity = self.identity();
+        self.declaration.attributes.iter().filter(move |attribute| {
+            attribute.is_argument()
+                && attribute.returned
+                && !attribute.write_only
+                && !identity.contains(&attribute.name)
+        })
+    }
+
+    fn is_from_further_read(&self, attribute: &Attribute) -> bool {
+        further_reads::of(self.declaration)
+            .any(|read| further_reads::supplied(read).contains(&attribute.name))
+    }
+}

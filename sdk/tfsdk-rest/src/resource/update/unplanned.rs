@@ -1,0 +1,127 @@
+//! Warns of each argument that the writes have changed although the plan showed no change. It sends no request.
+
+use crate::client::observe::Adaptation;
+use crate::convergence::observations;
+use crate::convergence::unplanned::{self, Converted, Sides, Unplanned};
+use crate::exchange::Exchange;
+use crate::resource::RestResource;
+use crate::resource::settle::{Observed, Written};
+use crate::value::member;
+use std::collections::BTreeSet;
+use tfsdk::{Diagnostics, Value};
+
+impl RestResource {
+    /// Leaves out the addresses that other warnings have `named`, or will name as differences from the plan.
+    pub(in crate::resource) fn warn_of_unplanned(
+        &self,
+        written: Written<'_>,
+        observed: &Observed,
+        mut named: BTreeSet<String>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let differences = observed
+            .compared
+            .differences
+            .iter()
+            .chain(&observed.compared.similar);
+        named.extend(
+            differences.map(|difference| observations::address(self.declaration, &difference.path)),
+        );
+        let mut changes = self
+            .hidden_by_conversions(written.exchange)
+            .unwrap_or_default();
+        changes.extend(self.unplanned_changes(written, &observed.stored));
+        for (address, values) in changes {
+            if !named.iter().any(|other| is_within(&address, other)) {
+                warn(written.exchange, &address, values, diagnostics);
+            }
+        }
+        self.warn_of_unchecked(written, diagnostics);
+    }
+
+    fn unplanned_changes(&self, written: Written<'_>, after: &Value) -> Unplanned {
+        let (before, content) = (self.before_writes(written.exchange), written.content);
+        let mut arguments = Vec::from_iter(self.readable_arguments());
+        arguments.retain(|argument| before.read.contains(argument.name));
+        let sides = Sides {
+            plan: content.plan,
+            prior: content.prior,
+            refreshed: &before.state,
+            before: &before.stored,
+            after,
+        };
+        unplanned::find(self.declaration.attributes, &arguments, content, sides)
+    }
+
+    fn hidden_by_conversions(&self, exchange: &Exchange<'_>) -> Option<Unplanned> {
+        let before = exchange.pre_read().baseline()?;
+        let after = exchange.last_captured()?;
+        let reads = [
+            Converted {
+                raw: before.raw(),
+                json: &before.captured.json,
+            },
+            Converted {
+                raw: after.original.as_ref()?,
+                json: &after.json,
+            },
+        ];
+        Some(unplanned::find_raw(self.declaration.attributes, reads))
+    }
+
+    /// Names the unchanged arguments that an adaptation has added to a body, if the read before it has failed.
+    fn warn_of_unchecked(&self, written: Written<'_>, diagnostics: &mut Diagnostics) {
+        let (exchange, content) = (written.exchange, written.content);
+        let has_baseline = exchange.pre_read().baseline().is_some();
+        if has_baseline || exchange.concurrent_changes().is_guarded() {
+            return;
+        }
+        let mut names = BTreeSet::new();
+        for entry in exchange.ledger().accepted() {
+            if entry.adaptations.has(Adaptation::RepeatUnchanged) {
+                names.extend(entry.names());
+            }
+        }
+        names.retain(|name| member(content.plan, name) == member(content.prior, name));
+        if !names.is_empty() {
+            let names = Vec::from_iter(names).join("`, `");
+            diagnostics.warning(
+                format!("The update sent `{names}` again"),
+                format!(
+                    "The plan did not change `{names}`, but the API has once reset what an update omitted. The object \
+                     could not be read first, so if someone else has changed such a value since the plan, set it again."
+                ),
+            );
+        }
+    }
+}
+
+fn is_within(address: &str, outer: &str) -> bool {
+    address
+        .strip_prefix(outer)
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+}
+
+/// The summary has the address, because Terraform folds warnings with equal summaries.
+fn warn(
+    exchange: &Exchange<'_>,
+    address: &str,
+    values: Option<[Value; 2]>,
+    diagnostics: &mut Diagnostics,
+) {
+    let reads = match &values {
+        Some(values) => {
+            let [before, after] = exchange.shown_pair(values.each_ref());
+            format!("{before} before the write and {after} after it")
+        }
+        None => "another value after the write than before it".to_owned(),
+    };
+    diagnostics.warning(
+        format!("`{address}` has changed although the plan did not show it"),
+        format!(
+            "For `{address}`, the API returned {reads}. The request may have overwritten a change that someone made since \
+             the plan, the API may derive the value, or the first read may have lagged. If the earlier value was right, \
+             configure it or set it again."
+        ),
+    );
+}
