@@ -1,9 +1,12 @@
 # shellcheck shell=bash
-# Sourced by `run` and `full`: the environment of the tests, and steps that report their time.
+# Sourced by `run`, `full` and `explore`: the environment of the tests, and steps that report their time.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+# A result must not depend on what the caller has set to repeat one test.
 unset LIFECYCLE_TERRAFORM TERRAFORM_BINARY UPDATE
+unset SEED DRAWS SEQUENCES HAZARDS MUTATIONS KEYS EPISODE PROPTEST_CASES
+export PROPTEST_RNG_SEED=0
 # Tests run in the folders of their crates.
 [[ -z ${CORPUS:-} ]] || CORPUS=$(realpath -e "$CORPUS")
 # Many tests wait for a retry or a poll.
@@ -14,28 +17,28 @@ export GOGC=400
 export TEST_SERVERS_CACHE=${TEST_SERVERS_CACHE:-${TMPDIR:-/tmp}/provider-gen-servers}
 export "CARGO_TARGET_$(rustc --print host-tuple | tr 'a-z-' 'A-Z_')_RUNNER=$PWD/.ci/timed"
 
-tools=$PWD/target/tools logs=$PWD/target/ci
+tools=$PWD/target/tools
 PATH=$tools/bin:$PATH
-rm -rf "$logs"
-mkdir -p "$logs"
-trap 'printf "\n== times\n"; cat "$logs/times"; echo "$SECONDS s in all"' EXIT
+scratch=$(mktemp -d)
+
+finish() {
+  [[ ! -f $scratch/times ]] || printf '\n== times\n%s\n%d s in all\n' "$(<"$scratch/times")" "$SECONDS"
+  rm -rf "$scratch"
+}
+trap finish EXIT
 
 # step NAME COMMAND...
 step() {
   local status=0 TIMEFORMAT="%0R s (processor: %0U + %0S s)  $1"
   printf '\n== %s (after %d s)\n' "$1" "$SECONDS"
   # In a subshell, so that the time excludes steps in the background.
-  (time "${@:2}" 2>&1) 2>>"$logs/times" || status=$?
-  ((status == 0)) || echo "FAILED: $1" >>"$logs/times"
+  (time "${@:2}" 2>&1) 2>>"$scratch/times" || status=$?
+  ((status == 0)) || echo "FAILED: $1" >>"$scratch/times"
   return "$status"
 }
 
-# Prints the filters in .ci/slow.
-slow_tests() { sed '/^#/d; /^$/d' .ci/slow; }
+# Prints a file without its comments and empty lines.
+rows() { sed '/^#/d; /^$/d' "$1"; }
 
-# Prints the tests whose reason names the corpus. `--list` gives no reasons, so it selects the ignored tests without running them.
-corpus_tests() {
-  local names
-  mapfile -t names < <(cargo test --workspace --tests -- --list --ignored 2>/dev/null | sed -n 's/: test$//p')
-  cargo test --workspace --tests -- --exact "${names[@]}" 2>/dev/null | sed -n 's/^test \([^ ]*\) .* ignored, .*the corpus.*/\1/p' | grep .
-}
+# random_run TEST SEED VARIABLE=COUNT
+random_run() { env "SEED=$2" "PROPTEST_RNG_SEED=$2" "$3" .ci/selected --show-output "$1"; }

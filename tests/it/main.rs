@@ -6,6 +6,7 @@ mod api_quirks;
 mod authentication;
 mod case_lifecycles;
 mod cases;
+mod ci;
 mod commands;
 mod compatibility;
 mod conventions;

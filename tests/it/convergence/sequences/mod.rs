@@ -159,7 +159,7 @@ fn run_random_sequences(refresh: Refresh) {
     check_seeds(("SEQUENCES", 20), 40, |seed| {
         let excused = run_seed(refresh, seed)?;
         if !excused.is_empty() {
-            println!("SEED={seed} {refresh:?}: {excused:?}");
+            println!("known failures of SEED={seed} {refresh:?}: {excused:?}");
         }
         Ok(())
     });

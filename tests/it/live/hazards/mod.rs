@@ -194,7 +194,7 @@ fn no_foreign_object_changes_and_the_mapping_converges() {
     check_seeds(("HAZARDS", 3), 6, |seed| {
         let excused = check(seed)?;
         if !excused.is_empty() {
-            println!("SEED={seed}: {excused:?}");
+            println!("known failures of SEED={seed}: {excused:?}");
         }
         Ok(())
     });

@@ -1,0 +1,178 @@
+# shellcheck shell=bash
+# The parts of the full check, in the order in which they run. Each is a function `part_NAME`.
+# Split one that takes more than about twenty minutes on two cores.
+# shellcheck source=.ci/prerequisites.sh
+. .ci/prerequisites.sh
+
+# Prints the prose that a part's result depends on, as Git's pathspecs.
+prose_read_by() {
+  case $1 in
+  tests | terraform) echo . ;;
+  builds) echo docs/authentication.md ;;
+  exhaustive) echo docs/reference/faults.md ;;
+  corpus) echo docs/measurements.md ;;
+  # The pages that `gen guide` and `gen explain` print.
+  scenarios) realpath --relative-to=. generator/*.md ;;
+  esac
+}
+
+# ignored_tests PART [GREP_ARGUMENT...] runs the ignored tests of a part, or those of them that match.
+ignored_tests() {
+  local listed names
+  (($# > 1)) || set -- "$1" .
+  listed=$(.ci/ignored | sed -n "s/^$1 //p" | grep "${@:2}") || return
+  mapfile -t names <<<"$listed"
+  # `--tests` leaves out documentation examples, where `ignore` marks fragments that do not compile.
+  cargo test --workspace --tests --no-fail-fast -- --ignored --exact "${names[@]}"
+}
+
+# Runs a part's rows of .ci/seeds.
+fixed_seeds() {
+  local part test seed count
+  while read -r -u 3 part test seed count; do
+    [[ $part != "$1" ]] || check "$test with SEED=$seed $count" random_run "$test" "$seed" "$count"
+  done 3< <(rows .ci/seeds)
+}
+
+shell_scripts() {
+  grep -rlIE --exclude-dir={.git,target} --exclude=*.{md,rs,hbs} '^(#!.*[/ ](ba)?sh$|# shellcheck shell=)' .
+}
+
+part_format() {
+  local scripts
+  needs programs
+  mapfile -t scripts < <(shell_scripts)
+  check "rustfmt" cargo fmt --all --check
+  check "shellcheck" shellcheck --external-sources "${scripts[@]}"
+  check "actionlint" actionlint .github/workflows/*
+}
+
+part_tests() {
+  needs programs linted_tests
+  check "public API" .ci/public-api
+  check "the README's test command" cargo test --workspace
+}
+
+part_terraform() {
+  local command real='real_servers::|live::real::|acceptance::real::|authentication::'
+  needs root programs linted_tests
+  check "real servers" ignored_tests terraform -E "$real"
+  check "other ignored tests" ignored_tests terraform -vE "$real"
+  check "--fix on invented APIs" scripts/check/fixed-styles 1-3
+  check "states after a growth" scripts/check/grown-states tests/growth/*
+  for command in terraform-1.11 tofu; do
+    check "states under $command" env "TERRAFORM_BINARY=$(command -v "$command")" .ci/selected compatibility::matrix
+  done
+}
+
+# The build of the tests lints only the features that they use.
+part_lint() {
+  check "clippy with all features" cargo clippy --workspace --all-targets --all-features --keep-going -- -D warnings
+}
+
+# The part `tests` compares with the last release.
+part_releases() {
+  needs programs linted_tests
+  check "public API of earlier releases" .ci/public-api 0dfe6773 465658cc 949f64dc 253384e8 7cf4d5ef e1b8b5c3
+}
+
+part_random() {
+  needs linted_tests
+  fixed_seeds random
+}
+
+part_sweeps() {
+  needs linted_tests
+  fixed_seeds sweeps
+}
+
+part_versions() {
+  needs programs linted_tests
+  check "Terraform 1.11" .ci/compatibility terraform-1.11
+  check "OpenTofu" .ci/compatibility tofu
+}
+
+part_builds() {
+  needs root corpus programs musl plain_tests
+  check "tests that compile the SDK again" ignored_tests builds
+}
+
+part_exhaustive() {
+  needs programs plain_tests
+  check "exhaustive tests" ignored_tests exhaustive
+}
+
+part_corpus() {
+  needs corpus programs plain_tests
+  check "tests of real documents" ignored_tests corpus
+}
+
+part_live() {
+  needs root corpus programs plain_tests
+  check "the live test on real servers" ignored_tests live
+}
+
+part_servers() {
+  needs root corpus programs plain_tests
+  check "providers on the slower servers" ignored_tests servers
+}
+
+# A part of its own, because this build takes as long as the parts that need it.
+part_optimised() {
+  needs optimised_gen
+}
+
+part_scenarios() {
+  needs programs optimised_gen
+  check "scenarios" tests/scenarios/run
+}
+
+# docs/measurements.md explains the pairs that are not kept.
+growth() {
+  scripts/check/grown-documents | tee "${scratch:?}/growth.log"
+  grep -qE '^(7[89]|80) of 80 kept; regeneration stopped 0;' "$scratch/growth.log"
+}
+
+part_regeneration() {
+  needs corpus programs optimised_gen
+  check "real documents that grow" growth
+  check "real documents with other names" scripts/check/grown-documents --kind parameters --kind names --seeds 742
+}
+
+part_histories() {
+  needs histories programs optimised_gen
+  check "real documents that change" scripts/check/changed-documents "$CORPUS/histories"
+  check "states after those changes" scripts/check/changed-states "$CORPUS"/histories/*/
+}
+
+part_styles() {
+  needs programs optimised_gen
+  check "a mapping for each style" scripts/check/styles each dense:1-40
+}
+
+part_fixes() {
+  needs programs optimised_gen
+  check "--fix on invented APIs" scripts/check/fixed-styles 4-20 28 32
+}
+
+part_further_fixes() {
+  needs programs optimised_gen
+  check "--fix on further styles" scripts/check/fixed-styles --plugin tests/styles/further.py each
+}
+
+part_nautobot() {
+  needs root programs optimised_gen
+  check "the recorded live test of Nautobot" env PORT=18100 tests/servers/nautobot/sample
+}
+
+static_package() {
+  local archive
+  archive=$(scripts/archive --profile dev --out "$scratch") &&
+    tar -xzf "$archive" --strip-components 1 -C "$scratch" &&
+    scripts/release/chroot "$scratch/bin/gen"
+}
+
+part_package() {
+  needs root programs musl
+  check "a static package in an empty root folder" static_package
+}

@@ -1,0 +1,27 @@
+//! `.ci/full` has fixed seeds, to which `.ci/explore` adds its finds.
+
+use super::Repository;
+
+/// A random test that fails if its seeds include 507.
+const CARGO: &str = r#"
+[[ $1 == test ]] || exit 0
+echo "test sweep::draws ... done"
+echo "known failures of SEED=503"
+if ((SEED <= 507 && 507 < SEED + DRAWS)); then echo "SEED=507 DRAWS=1: wrong"; exit 101; fi
+"#;
+
+#[test]
+#[ignore = "needs git"]
+fn a_fresh_seed_fails_the_gate_only_once_it_is_fixed() {
+    let repository = Repository::new();
+    repository.replace_cargo(CARGO);
+    repository.write(".ci/seeds", "random sweep::draws 0 DRAWS=10\n");
+    repository.run("SEED=500 .ci/full random", 0);
+    repository.run("SEED=100 .ci/explore", 0);
+    repository.run("SEED=500 .ci/explore; SEED=505 .ci/explore", 1);
+    assert_eq!(
+        repository.run("cat .ci/seeds", 0),
+        "random sweep::draws 0 DRAWS=10\nrandom sweep::draws 507 DRAWS=1\n"
+    );
+    repository.run(".ci/full random", 1);
+}
