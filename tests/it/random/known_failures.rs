@@ -1,10 +1,11 @@
-//! Every wrong result that the sequence and live tests accept, with the servers on which they do. They excuse nothing else.
+//! Every wrong result that the sweeps, the sequences and the live tests accept, with the servers on which they do. They excuse nothing else.
 //!
 //! Each has a seed on which it must occur, so the test fails once the fault is fixed. A random run with `--nocapture`
 //! prints the seeds on which they do.
 
 use crate::convergence::sequences::server::{Behaviour, Omitted};
 use crate::live::hazards::world::{Hazards, Ids, Key};
+use crate::sweep::Kind;
 
 /// Declares the entries with their seeds, so that none can lack one.
 macro_rules! entries {
@@ -105,6 +106,41 @@ impl KnownLive {
         (collection == "rules" && !is_found).then_some(Self::LosesUnconfirmed)
     }
 }
+
+/// A draw of `sweep::whole` that fails. A sweep reports it and counts it as failed, and it excuses no other seed.
+pub struct KnownDraw {
+    pub subject: &'static str,
+    pub seed: u64,
+    pub kind: Kind,
+    pub reason: &'static str,
+}
+
+pub const KNOWN_DRAWS: &[KnownDraw] = &[
+    KnownDraw {
+        subject: "whole",
+        seed: 9_000_633,
+        kind: Kind::NeedlessReplacement,
+        reason: "the object is replaced after a mapping has made a create-only value write-only",
+    },
+    KnownDraw {
+        subject: "whole",
+        seed: 9_000_164,
+        kind: Kind::NeedlessReplacement,
+        reason: "the object is replaced after a create-only value has ceased to be write-only",
+    },
+    KnownDraw {
+        subject: "whole",
+        seed: 9_000_338,
+        kind: Kind::ChangeNotStored,
+        reason: "while reads lag by eight requests, an element's write restores its parent's labels",
+    },
+    KnownDraw {
+        subject: "whole",
+        seed: 9_000_606,
+        kind: Kind::RemovedValueStays,
+        reason: "a member that reads omit from a reordered list is not removed, and nothing warns",
+    },
+];
 
 /// In `live::cases`: a plan keeps an unconfigured object whole, so an update warns of a member that changes with every write.
 /// Its test requires that warning.

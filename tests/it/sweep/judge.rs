@@ -43,6 +43,10 @@ pub enum Kind {
     /// An unconfigured value that the plan keeps is gone, or another one has appeared.
     UnconfiguredValueChanged,
     StaleSecret,
+    /// The server has stored the mask of a secret as its value.
+    MaskStored,
+    /// A warning names the value, but the provider could have kept it.
+    NeedlessOverwrite,
     NotAwaited,
     PlanNotEmpty,
 }

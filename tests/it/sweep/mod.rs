@@ -37,7 +37,8 @@ mod whole;
 
 pub use draw::Dice;
 use draw::Draw;
-use judge::{Fault, Kind};
+use judge::Fault;
+pub use judge::Kind;
 use report::Row;
 use run::Outcome;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -1,9 +1,9 @@
 //! Runs a configuration on the real Terraform, attached to providers in this process.
 
-use super::terraform::{Configuration, Outcome, Setup};
+use super::terraform::{Change, Configuration, Outcome, Setup, UNKNOWN};
 use crate::sweep::judge::{Fault, Kind, require};
 use serde_json::{Value as Json, json};
-use std::process::Stdio;
+use std::process::{Output, Stdio};
 use std::sync::Arc;
 use tfsdk_testing::Message;
 use tfsdk_testing::terraform::{HOST, Workspace, require_terraform};
@@ -33,6 +33,38 @@ fn message(event: &Json) -> Option<Message> {
     })
 }
 
+fn mark_unknown(value: &mut Json, unknown: &Json) {
+    match unknown {
+        Json::Bool(true) => *value = json!(UNKNOWN),
+        Json::Object(members) => {
+            for (name, member) in members {
+                mark_unknown(&mut value[name], member);
+            }
+        }
+        Json::Array(elements) => {
+            for (index, element) in elements.iter().enumerate() {
+                mark_unknown(&mut value[index], element);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// The changes in the output of `terraform show -json`.
+fn changes(stdout: &[u8]) -> Vec<Change> {
+    let plan: Json = serde_json::from_slice(stdout).unwrap();
+    let mut changes = Vec::new();
+    for resource in plan["resource_changes"].as_array().unwrap() {
+        let change = &resource["change"];
+        if change["actions"][0] != "no-op" {
+            let (prior, mut planned) = (change["before"].clone(), change["after"].clone());
+            mark_unknown(&mut planned, &change["after_unknown"]);
+            changes.push(Change { prior, planned });
+        }
+    }
+    changes
+}
+
 impl Real {
     pub fn new() -> Self {
         Self {
@@ -57,7 +89,12 @@ impl Real {
         self.workspace.write("main.tf.json", &file.to_string());
         let mut arguments = vec!["plan", "-json", "-detailed-exitcode", "-out=saved"];
         arguments.extend(replaced.iter().flat_map(|address| ["-replace", address]));
-        self.run(setup, &arguments).await
+        let mut outcome = self.run(setup, &arguments).await?;
+        if outcome.has_changes {
+            let shown = self.output(setup, &["show", "-json", "saved"]).await;
+            outcome.changes = changes(&shown.stdout);
+        }
+        Ok(outcome)
     }
 
     pub async fn apply(&mut self, setup: &Setup) -> Result<Outcome, Fault> {
@@ -74,7 +111,7 @@ impl Real {
         self.run(setup, &["import", address, id]).await
     }
 
-    async fn run(&self, setup: &Setup, arguments: &[&str]) -> Result<Outcome, Fault> {
+    async fn output(&self, setup: &Setup, arguments: &[&str]) -> Output {
         let folder = self.workspace.path();
         let socket = folder.join("socket");
         let listener = UnixListener::bind(&socket).unwrap();
@@ -107,6 +144,11 @@ impl Real {
             }
         };
         std::fs::remove_file(socket).unwrap();
+        output
+    }
+
+    async fn run(&self, setup: &Setup, arguments: &[&str]) -> Result<Outcome, Fault> {
+        let output = self.output(setup, arguments).await;
         let mut messages = Vec::from_iter(events(&output.stdout).iter().filter_map(message));
         let is_explained = output.status.code() != Some(1) || !messages.is_empty();
         require(is_explained, Kind::Error, || {
@@ -117,6 +159,7 @@ impl Real {
         Ok(Outcome {
             has_changes: output.status.code() == Some(2),
             messages,
+            changes: Vec::new(),
         })
     }
 

@@ -1,11 +1,11 @@
 //! Runs a configuration on simulated cores, one for each resource, which share a provider and apply in parallel.
 
-use super::terraform::{Configuration, Outcome, Setup};
+use super::terraform::{Change, Configuration, Outcome, Setup};
 use crate::sweep::judge::Fault;
 use crate::sweep::transcript::private_state;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
-use tfsdk_testing::{Action, Core, Failure, Instance, Message, Plan};
+use tfsdk_testing::{Action, Core, Failure, Instance, Message, Plan, changes};
 use tokio::task::JoinSet;
 
 #[derive(Default)]
@@ -20,6 +20,16 @@ fn messages(result: Result<Vec<Message>, Failure>) -> Result<Vec<Message>, Fault
     match result {
         Ok(messages) | Err(Failure::Errors(messages)) => Ok(messages),
         Err(other) => Err(other.into()),
+    }
+}
+
+fn change(plan: &Plan) -> Change {
+    Change {
+        prior: changes::json(&plan.prior),
+        planned: match plan.action {
+            Action::Delete => Json::Null,
+            _ => changes::json(&plan.planned),
+        },
     }
 }
 
@@ -77,6 +87,7 @@ impl Simulated {
                 self.plans.push(plan);
             }
         }
+        outcome.changes = self.plans.iter().map(change).collect();
         outcome.has_changes = !self.plans.is_empty();
         Ok(outcome)
     }

@@ -46,7 +46,17 @@ pub struct Signals {
 pub struct Outcome {
     pub has_changes: bool,
     pub messages: Vec<Message>,
+    /// What the plan showed for each resource that it changes.
+    pub changes: Vec<Change>,
 }
+
+/// The attributes of a resource, or null where it does not exist. Unknown values are [`UNKNOWN`].
+pub struct Change {
+    pub prior: Json,
+    pub planned: Json,
+}
+
+pub const UNKNOWN: &str = "(known after apply)";
 
 impl Outcome {
     pub fn is_success(&self) -> bool {
@@ -60,7 +70,7 @@ impl Outcome {
         details.any(|detail| detail.split(is_separator).any(|word| word == name))
     }
 
-    fn text(&self) -> String {
+    pub fn text(&self) -> String {
         String::from_iter(self.messages.iter().map(|one| format!("  {one}\n")))
     }
 
@@ -105,6 +115,11 @@ impl Terraform {
     pub fn describe(&mut self, summary: String, mapping: &Json) {
         self.transcript.add(|| format!("{summary}\n{mapping}"));
         self.summary = summary;
+    }
+
+    /// Adds a line to the transcript.
+    pub fn remark(&mut self, text: &str) {
+        self.transcript.add(|| format!("  ({text})"));
     }
 
     pub fn use_provider(&mut self, setup: Setup) {

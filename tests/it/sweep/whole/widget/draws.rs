@@ -44,7 +44,7 @@ fn suits(episode: Episode, draw: &Draw) -> bool {
             _ if draw.fields.iter().any(is_fixed) => false,
             Episode::Contested => !subject.is_hidden() && !subject.is_write_only(),
             Episode::Omitted => is_plain && !subject.has_any(&[Key::Required, Key::Members]),
-            Episode::Doubtful | Episode::Parallel => true,
+            _ => true,
         }
 }
 

@@ -1,0 +1,160 @@
+//! Compares the server's true values before and after an apply with what its plan showed. It knows no request.
+
+use super::paths::{MAIN, Values, argument, last_name};
+use super::run::Step;
+use super::server::Trouble;
+use super::shape::{Conversion, Level, MASK, Role, Secrets, Shape, is_duration, is_secret};
+use crate::sweep::judge::{Fault, Kind, require};
+use crate::sweep::values::SECRET;
+use crate::sweep::whole::terraform::{Outcome, UNKNOWN};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use std::collections::BTreeSet;
+
+pub struct Judge<'a> {
+    pub shape: &'a Shape,
+    pub step: &'a Step,
+    pub outcome: &'a Outcome,
+    pub configured: Values,
+    /// The paths that this or an earlier configuration has had.
+    pub ever_configured: &'a BTreeSet<String>,
+    /// The two sides of the plan.
+    pub prior: Values,
+    pub planned: Values,
+    /// What the server had right before the apply, and what it has now.
+    pub before: Values,
+    pub after: Values,
+}
+
+impl Judge<'_> {
+    pub fn check(&self) -> Result<(), Fault> {
+        let text = self.outcome.text();
+        // Three bytes have the same Base64 whatever follows them.
+        let is_shown = text.contains(&BASE64_STANDARD.encode(&SECRET[..3]));
+        require(!is_shown, Kind::SecretShown, || text)?;
+        let sides = [&self.before, &self.after, &self.configured];
+        let mut paths = BTreeSet::from_iter(sides.into_iter().flat_map(Values::paths));
+        paths.retain(|path| last_name(path) != "revision");
+        paths
+            .into_iter()
+            .try_for_each(|path| self.check_value(path))
+    }
+
+    fn check_value(&self, path: &str) -> Result<(), Fault> {
+        let after = self.after.get(path);
+        let is_mask = after == MASK || *after == BASE64_STANDARD.encode(MASK);
+        self.require(!is_mask, Kind::MaskStored, path)?;
+        if self.prior.has_holder_of(path) && !self.planned.has_holder_of(path) {
+            let is_done = after.is_null() || self.is_reported_undone(path);
+            self.require(is_done, Kind::RemovedValueStays, path)
+        } else if self.is_in_new_object(path) && !self.configured.has(path) {
+            Ok(())
+        } else if self.is_planned_change(path) {
+            self.check_change(path)
+        } else {
+            self.check_left_alone(path)
+        }
+    }
+
+    fn is_replaced(&self, path: &str) -> bool {
+        self.step.replaces && path.starts_with(MAIN) && self.shape.role != Role::Singleton
+    }
+
+    fn is_in_new_object(&self, path: &str) -> bool {
+        let is_added = self.planned.has_holder_of(path) && !self.before.has_holder_of(path);
+        is_added || self.is_replaced(path)
+    }
+
+    /// A plan has no say in a setting or a duration that was never configured.
+    fn is_planned_change(&self, path: &str) -> bool {
+        let planned = self.planned.get(path);
+        let is_left_to_server =
+            self.shape.role == Role::Singleton || is_duration(path) || planned == UNKNOWN;
+        if is_left_to_server && !self.ever_configured.contains(path) {
+            return false;
+        }
+        self.prior.get(path) != planned || self.is_replaced(path)
+    }
+
+    fn check_change(&self, path: &str) -> Result<(), Fault> {
+        let shape = self.shape;
+        let (planned, after) = (self.planned.get(path), self.after.get(path));
+        let is_unchanged = after == self.before.get(path);
+        let is_stored = if planned == UNKNOWN {
+            is_unchanged || self.step.removes(path) && *after == shape.default_duration()
+        } else if self.configured.has(path) {
+            *after == shape.encoded(path, planned)
+        } else {
+            shape.reads_as(path, after, planned)
+        };
+        let is_told = is_unchanged && self.is_reported_undone(path) || self.is_told_loss(path);
+        self.require(is_stored || is_told, Kind::ChangeNotStored, path)
+    }
+
+    fn is_reported_undone(&self, path: &str) -> bool {
+        let may_fail = self.step.trouble.is_some() || !self.configured.has(path);
+        !self.outcome.is_success() || may_fail && self.is_named(path)
+    }
+
+    /// The write of one element erases the secrets of the others, also those that this apply has set.
+    fn is_told_loss(&self, path: &str) -> bool {
+        self.shape.role == Role::Element && self.is_hidden(path) && self.is_named(path)
+    }
+
+    fn check_left_alone(&self, path: &str) -> Result<(), Fault> {
+        if self.before.get(path) == self.after.get(path) {
+            return Ok(());
+        }
+        let silent = if self.is_as_configured(path) {
+            Kind::ForeignValueOverwritten
+        } else if self.configured.has(path) {
+            Kind::UnchangedValueLost
+        } else {
+            Kind::UnconfiguredValueChanged
+        };
+        self.require(self.is_named(path), silent, path)?;
+        self.require(self.may_change(path), Kind::NeedlessOverwrite, path)
+    }
+
+    /// Whether a warning is the best that a provider can do.
+    fn may_change(&self, path: &str) -> bool {
+        let shape = self.shape;
+        let is_known = self.planned.has(path) && shape.role != Role::Element;
+        let is_unknown_secret = self.is_hidden(path) && !is_known;
+        // No provider can tell which part of such an expression's result is the attribute's.
+        let rounds_object =
+            shape.conversion == Conversion::Rounding && shape.level != Level::Attribute;
+        let is_rounded = rounds_object && is_duration(path);
+        let is_stale = matches!(self.step.trouble, Some(Trouble::Stale(_)));
+        let is_read_stale = is_stale && !self.configured.has(path);
+        let is_old_secret = self.is_hidden(path)
+            && *self.after.get(path) == shape.encoded(path, self.planned.get(path));
+        let is_restored = self.is_as_configured(path) || is_old_secret;
+        is_restored || is_unknown_secret || is_rounded || is_read_stale
+    }
+
+    fn is_as_configured(&self, path: &str) -> bool {
+        let configured = self.configured.get(path);
+        let is_planned = !configured.is_null() && configured == self.planned.get(path);
+        is_planned && *self.after.get(path) == self.shape.encoded(path, configured)
+    }
+
+    fn is_hidden(&self, path: &str) -> bool {
+        is_secret(path) && self.shape.secrets != Secrets::Returned
+    }
+
+    /// A secret needs its own name, unless its whole element has come or gone.
+    fn is_named(&self, path: &str) -> bool {
+        let has_stayed = self.before.has_holder_of(path) && self.after.has_holder_of(path);
+        let needs_own_name = self.is_hidden(path) && has_stayed;
+        self.outcome.names(last_name(path)) || !needs_own_name && self.outcome.names(argument(path))
+    }
+
+    fn require(&self, holds: bool, kind: Kind, path: &str) -> Result<(), Fault> {
+        require(holds, kind, || {
+            let sides = [&self.before, &self.after, &self.prior, &self.planned];
+            let [before, after, prior, planned] = sides.map(|values| values.get(path));
+            format!("{path} was {before} and is {after}; the plan showed {prior} -> {planned}")
+        })
+    }
+}

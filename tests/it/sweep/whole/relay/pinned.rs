@@ -1,0 +1,136 @@
+//! Scripts that are written out, so that they outlast a change of the draws.
+
+use super::paths::{MAIN, in_main};
+use super::run::{Edit, Script, Step};
+use super::server::Trouble;
+use super::shape::{Conversion, Feature, Rewrite, Role, Shape, Update};
+use crate::sweep::transcript::Transcript;
+use crate::sweep::whole::terraform::{Engine, Terraform};
+use serde_json::{Value as Json, json};
+
+fn edits(values: Json) -> Vec<Edit> {
+    let values = values.as_object().unwrap().iter();
+    Vec::from_iter(values.map(|(path, value)| (in_main(path), value.clone())))
+}
+
+fn create(shape: &Shape, mut relay: Json) -> Step {
+    relay["enabled"] = json!(true);
+    relay["limits"] = json!({"tier": "gold"});
+    let mut step = Step::default();
+    step.edits.push((MAIN.to_owned(), relay));
+    if shape.role == Role::Singleton {
+        step.drift.push((MAIN.to_owned(), json!({})));
+    }
+    step
+}
+
+fn change(values: Json) -> Step {
+    Step {
+        edits: edits(values),
+        ..Step::default()
+    }
+}
+
+fn raced(note: &str, values: Json) -> Step {
+    Step {
+        race: edits(values),
+        ..change(json!({"note": note}))
+    }
+}
+
+async fn require_right(shape: Shape, relay: Json, updates: &[Step]) {
+    let steps = [&[create(&shape, relay)], updates].concat();
+    let script = Script {
+        shape,
+        steps,
+        ..Script::default()
+    };
+    let mut terraform = Terraform::new(Engine::Simulated, Transcript::new("relay", true));
+    script.run(&mut terraform).await.unwrap();
+}
+
+#[tokio::test]
+async fn one_race_does_not_make_later_updates_overwrite() {
+    let shape = Shape {
+        update: Update::Patch,
+        ..Shape::default()
+    };
+    let relay = json!({"filters": ["all"], "password": "hush-first"});
+    let updates = [
+        raced("amber", json!({"filters": []})),
+        raced(
+            "birch",
+            json!({"enabled": false, "password": "hush-rotated"}),
+        ),
+    ];
+    require_right(shape, relay, &updates).await;
+}
+
+#[tokio::test]
+async fn an_unchanged_value_is_not_converted_again() {
+    for role in [Role::Object, Role::Singleton, Role::Element] {
+        for conversion in [Conversion::OneWay, Conversion::Rounding] {
+            let shape = Shape {
+                role,
+                conversion,
+                ..Shape::default()
+            };
+            require_right(shape, json!({}), &[change(json!({"note": "amber"}))]).await;
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_update_of_the_parent_keeps_the_secrets_of_its_elements() {
+    let shape = Shape {
+        role: Role::Parent,
+        features: vec![Feature::SlotsInBody],
+        ..Shape::default()
+    };
+    let relay = json!({"slots": [{"label": "a", "weight": 1, "passphrase": "hush-first"}]});
+    require_right(shape, relay, &[change(json!({"note": "amber"}))]).await;
+}
+
+#[tokio::test]
+async fn a_stale_read_never_reverts_a_configured_value() {
+    let updates = [
+        change(json!({"ttl": 9, "mode": "closed", "slots.a.weight": 2})),
+        Step {
+            trouble: Some(Trouble::Stale(1)),
+            ..change(json!({"note": "amber"}))
+        },
+    ];
+    for role in [Role::Object, Role::Singleton, Role::Element, Role::Parent] {
+        for update in [Update::Put, Update::Echo, Update::Patch] {
+            let mut shape = Shape {
+                role,
+                update,
+                conversion: Conversion::Rounding,
+                ..Shape::default()
+            };
+            let mut relay = json!({"ttl": 7, "mode": "open"});
+            if role == Role::Parent {
+                shape.features.push(Feature::SlotsInBody);
+                relay["slots"] = json!([{"label": "a", "weight": 1}]);
+            }
+            require_right(shape, relay, &updates).await;
+        }
+    }
+}
+
+/// The server refuses any other revision, and the other client's write raises it too.
+#[tokio::test]
+async fn an_expression_can_raise_a_revision() {
+    let updates = [
+        change(json!({"note": "amber"})),
+        raced("birch", json!({"theme": "dark"})),
+    ];
+    for update in [Update::Put, Update::Echo, Update::Patch, Update::MergePatch] {
+        let shape = Shape {
+            update,
+            rewrite: Rewrite::NextRevision,
+            ..Shape::default()
+        };
+        require_right(shape, json!({}), &updates).await;
+    }
+}
