@@ -1,6 +1,7 @@
 //! Providers without a mapping, against servers that do more or less than their documents say.
 
 mod absence;
+mod adaptations;
 mod addressing;
 pub(crate) mod api;
 mod coincidences;
@@ -10,6 +11,7 @@ mod default_shapes;
 mod default_values;
 mod denials;
 mod expressions;
+mod first_writes;
 mod followers;
 mod identity;
 mod ignoring;
@@ -40,6 +42,7 @@ mod structures;
 mod unconfirmed;
 mod unknown_collections;
 mod unoffered;
+mod unplanned;
 mod unreadable;
 mod verdicts;
 mod writes;

@@ -170,3 +170,23 @@ async fn a_lowered_flag_is_the_servers_unless_it_is_configured() {
     api.converges(&json!({"name": "c", "verified": true})).await;
     assert_eq!(api.first()["verified"], true);
 }
+
+#[tokio::test]
+async fn a_removed_string_that_the_update_requires_is_emptied() {
+    for method in ["put", "patch"] {
+        let mut document = document(method, json!({"description": text()}));
+        let body = &mut document["paths"]["/widgets/{id}"][method]["requestBody"];
+        body["content"]["application/json"]["schema"]["required"] = json!(["name", "description"]);
+        let mut api = api(&document, "", |store, line, body| {
+            match line.starts_with('P') && !body["description"].is_string() {
+                true => (422, json!({"message": "description is required"})),
+                false => store.respond(line, body),
+            }
+        })
+        .await;
+        api.converges(&json!({"name": "a", "description": "old"}))
+            .await;
+        api.converges(&json!({"name": "a"})).await;
+        assert_eq!(api.first()["description"], "", "{method}");
+    }
+}

@@ -15,6 +15,9 @@ use crate::wire::request::{Content, Phase, View, carries, explicit_null, kind, m
 use std::borrow::Cow;
 use tfsdk::Value;
 
+/// Each string that is emptied alone may cost a rejected request.
+const MAX_SINGLE_STRINGS: usize = 3;
+
 /// Sets to null each unknown value in `plan` that stands for a removed optional and computed argument.
 pub(crate) fn mark(
     attributes: &'static [Attribute],
@@ -131,10 +134,46 @@ impl Removal<'_> {
             self.first_value(attribute, peers, is_top)
                 .or_else(|| last_resort_value(attribute, peers.prior))
         });
-        if !plans.contains(&last) {
-            plans.push(last);
+        for plan in self.with_empty_strings(plan).into_iter().chain([last]) {
+            if !plans.contains(&plan) {
+                plans.push(plan);
+            }
         }
         plans.split_off(1)
+    }
+
+    /// The plans with an empty string for a removed one that the server should choose, but that the update may require.
+    /// Each is first emptied alone, so that the server still chooses those that can be omitted.
+    fn with_empty_strings(self, plan: &Value) -> Vec<Value> {
+        let mut keys = Vec::new();
+        let all = self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
+            let first = self.first_value(attribute, peers, is_top);
+            if first.is_none() && self.may_require_string(attribute, is_top) {
+                keys.push(peers.key.clone());
+                return Some(Value::string(""));
+            }
+            first.or_else(|| last_resort_value(attribute, peers.prior))
+        });
+        let alone = keys.iter().map(|key| {
+            self.fill_removed(plan, self.prior, |attribute, peers, is_top| {
+                match peers.key == *key {
+                    true => Some(Value::string("")),
+                    false => self.first_value(attribute, peers, is_top),
+                }
+            })
+        });
+        alone.take(MAX_SINGLE_STRINGS).chain([all]).collect()
+    }
+
+    /// A partial body has null for a removed property, so its rejection does not show that the property is required.
+    fn may_require_string(self, attribute: &Attribute, is_top: bool) -> bool {
+        let may_be_required = match (View::of(self.update), is_top) {
+            (View::Whole, _) | (View::Top, false) => true,
+            _ => is_top && self.update.always.contains(&attribute.name),
+        };
+        let can_be_empty =
+            attribute.clear == Clear::ByBody && zero(attribute, &Value::Null).is_some();
+        may_be_required && can_be_empty && is_chosen_string(attribute)
     }
 
     /// The value that clears `attribute` if the first choice did not. `peers.other` is what the server still has.
@@ -225,7 +264,7 @@ impl Removal<'_> {
         self,
         plan: &Value,
         stored: &Value,
-        choose: impl Fn(&'static Attribute, &Peers<'_>, bool) -> Option<Value>,
+        mut choose: impl FnMut(&'static Attribute, &Peers<'_>, bool) -> Option<Value>,
     ) -> Value {
         let mut plan = plan.clone();
         let (attributes, root) = (self.attributes, Peers::root(self.prior, stored));
@@ -281,10 +320,16 @@ pub(super) fn tries_empty(attribute: &Attribute) -> bool {
 
 /// The empty value, unless the plan leaves the choice of a string to the server.
 fn empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
-    let is_chosen = attribute.presence == Presence::OptionalComputed
+    if is_chosen_string(attribute) {
+        return None;
+    }
+    zero(attribute, stored)
+}
+
+fn is_chosen_string(attribute: &Attribute) -> bool {
+    attribute.presence == Presence::OptionalComputed
         && matches!(attribute.kind, Kind::String)
-        && attribute.returned;
-    zero(attribute, stored).filter(|_| !is_chosen)
+        && attribute.returned
 }
 
 /// The empty value, if the document allows it. That of an object clears each member that `stored` has.

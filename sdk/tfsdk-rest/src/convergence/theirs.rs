@@ -34,7 +34,10 @@ impl Theirs {
             &mut |attribute, value, peers| {
                 let is_open = peers.other.is_null() && attribute.provider_default().is_none()
                     || is_ignored(&peers.address());
+                // An element that they have added is not one of the plan, however similar the two are.
+                let is_in_their_element = peers.listed && !peers.has_prior_object();
                 let is_theirs = is_open
+                    && !is_in_their_element
                     && !peers.guessed
                     && can_be_theirs(attribute)
                     && !value.is_null()

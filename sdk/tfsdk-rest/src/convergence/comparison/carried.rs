@@ -73,8 +73,12 @@ impl Comparison<'_> {
         else {
             return false;
         };
-        // Someone else has changed this attribute, so an unconfigured value in it may be theirs.
-        if node.config.is_null() && contested.contains(node.outermost().name) {
+        // Someone else has changed this attribute, so an unconfigured value in it may be theirs, unless this write
+        // has added the element around it.
+        let is_in_new_element =
+            parent.within.list && parent.prior.is_null() && !parent.config.is_null();
+        if node.config.is_null() && !is_in_new_element && contested.contains(node.outermost().name)
+        {
             return true;
         }
         if parent.parent.is_none() {

@@ -16,6 +16,8 @@ pub(crate) struct ConcurrentChanges {
     is_guarded: bool,
     /// The attributes that were read only just before their own requests, as those under `members` are.
     late_reads: BTreeMap<&'static str, Value>,
+    /// Whether the object after the writes has been compared with that before them.
+    is_reported: bool,
     unconfigured: Option<Theirs>,
     contested: BTreeSet<&'static str>,
     state: Value,
@@ -48,6 +50,14 @@ impl ConcurrentChanges {
 
     pub(crate) fn is_guarded(&self) -> bool {
         self.is_guarded
+    }
+
+    pub(crate) fn mark_reported(&mut self) {
+        self.is_reported = true;
+    }
+
+    pub(crate) fn is_reported(&self) -> bool {
+        self.is_reported
     }
 
     pub(crate) fn record_late_read(&mut self, name: &'static str, value: Value) {

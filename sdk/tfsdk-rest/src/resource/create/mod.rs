@@ -73,7 +73,9 @@ impl RestResource {
             ));
         };
         let known = Known::nothing().config(request.config).plan(request.plan);
-        let exchange = self.exchange(self.client()?, request.context, known);
+        let exchange = self
+            .exchange(self.client()?, request.context, known)
+            .keeping_originals();
         let _locks = self.lock(request.context, &[request.plan]).await?;
         let completed = Box::pin(self.with_ids_from_read(&exchange, request.plan)).await?;
         let request = CreateRequest {

@@ -158,7 +158,10 @@ async fn a_conflict_leads_to_the_object_in_the_list() {
     let state = response.state().unwrap();
     assert_eq!(state.attribute("id"), Some(&7.into()));
     assert_eq!(state.attribute("note"), Some(&"cold".into()));
-    assert_eq!(mock.lines()[3..], [r#"PATCH /drinks/7 {"note":"cold"}"#]);
+    assert_eq!(
+        mock.lines()[3..],
+        ["GET /drinks/7", r#"PATCH /drinks/7 {"note":"cold"}"#]
+    );
 }
 
 #[tokio::test]

@@ -132,3 +132,17 @@ async fn likely_secrets_are_masked_by_name_by_description_and_in_paths() {
     );
     assert!(!text.contains("leak"), "{text}");
 }
+
+#[tokio::test]
+async fn an_adaptation_is_logged_with_its_name_and_the_resource_type() {
+    let mock = Mock::start(|_| answer(200, r#"{"id": 7, "name": "Untitled"}"#)).await;
+    let written = Written::default();
+    let mut front = Front::new(&BY_PATCH, &mock).await;
+    front.context = Context::default().with_logger(Logger::new(written.clone(), Some(Level::Info)));
+    front
+        .create(&[("stand", "n".into()), ("name", "Tea".into())])
+        .await;
+    let text = String::from_utf8(written.0.lock().unwrap().clone()).unwrap();
+    let message = format!("adaptation complete_create in {}", BY_PATCH.type_name);
+    assert_eq!(text.matches(&message).count(), 1, "{text}");
+}

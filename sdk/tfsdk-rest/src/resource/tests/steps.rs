@@ -95,7 +95,11 @@ async fn only_the_steps_that_change_something_follow_an_update() {
     assert_eq!(response.state, drink(&front, 4.into(), "Old"));
     assert_eq!(
         mock.lines(),
-        [r#"PUT /drinks/a/price {"price":4}"#, "GET /drinks/a"]
+        [
+            "GET /drinks/a",
+            r#"PUT /drinks/a/price {"price":4}"#,
+            "GET /drinks/a"
+        ]
     );
 }
 
@@ -127,6 +131,7 @@ async fn after_a_failed_step_the_state_says_what_was_done() {
     assert_eq!(
         mock.lines(),
         [
+            "GET /drinks/a",
             r#"PUT /drinks/a/price {"price":4}"#,
             r#"POST /drinks/a/rename {"to":"New"}"#
         ]
@@ -165,6 +170,7 @@ async fn an_update_may_answer_with_another_id() {
     assert_eq!(
         mock.lines(),
         [
+            "GET /silence/old",
             r#"POST /silences {"id":"old","comment":"b"}"#,
             "GET /silence/new"
         ]

@@ -183,6 +183,7 @@ async fn what_only_an_update_sets_follows_the_create() {
         mock.lines(),
         [
             r#"POST /drinks {"name":"x"}"#,
+            "GET /drinks/a",
             r#"PATCH /drinks/a {"late":"y"}"#,
             "GET /drinks/a"
         ]

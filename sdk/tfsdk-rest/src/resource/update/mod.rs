@@ -98,6 +98,9 @@ impl RestResource {
             self.verify(written, progress, response).await
         };
         let outcome = steps.await;
+        if !exchange.concurrent_changes().is_reported() {
+            self.warn_of_overwritten(exchange, content, &mut response.diagnostics);
+        }
         self.warn_of_resent_secrets(exchange, decision, &mut response.diagnostics);
         let Err(failure) = outcome else {
             return Ok(());

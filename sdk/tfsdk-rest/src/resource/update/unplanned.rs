@@ -4,9 +4,11 @@ use crate::client::observe::Adaptation;
 use crate::convergence::observations;
 use crate::convergence::unplanned::{self, Converted, Sides, Unplanned};
 use crate::exchange::Exchange;
+use crate::exchange::ledger::Entry;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
-use crate::value::member;
+use crate::value::{member, places};
+use crate::wire::request::{Content, Phase, View};
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
 
@@ -30,6 +32,13 @@ impl RestResource {
         let mut changes = self
             .hidden_by_conversions(written.exchange)
             .unwrap_or_default();
+        if written.content.phase == Phase::Create {
+            let (attributes, config) = (self.declaration.attributes, written.content.config);
+            changes.retain(|address, _| {
+                let configured = places::values(&places::chain(attributes, address), config);
+                configured.into_iter().all(Value::is_null)
+            });
+        }
         changes.extend(self.unplanned_changes(written, &observed.stored));
         for (address, values) in changes {
             if !named.iter().any(|other| is_within(&address, other)) {
@@ -37,6 +46,48 @@ impl RestResource {
             }
         }
         self.warn_of_unchecked(written, diagnostics);
+        written.exchange.concurrent_changes().mark_reported();
+    }
+
+    /// For an update that ends without a read: names the changes of others for which its requests had the planned values.
+    pub(super) fn warn_of_overwritten(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let (before, ledger) = (self.before_writes(exchange), exchange.ledger().clone());
+        let replacing = ledger
+            .entries()
+            .iter()
+            .filter(|entry| View::of(entry.operation) != View::Merge);
+        let mut sent = BTreeSet::from_iter(replacing.flat_map(Entry::names));
+        sent.extend(ledger.edited_collections());
+        let mut arguments = Vec::from_iter(self.readable_arguments());
+        arguments
+            .retain(|argument| before.has_drifted(argument.name) && sent.contains(argument.name));
+        let mut expected = content.plan.clone();
+        if let Some(theirs) = exchange.concurrent_changes().unconfigured() {
+            theirs.put_into(&mut expected);
+        }
+        let sides = Sides {
+            plan: content.plan,
+            prior: content.prior,
+            refreshed: &before.state,
+            before: &before.state,
+            after: &expected,
+        };
+        for address in
+            unplanned::find(self.declaration.attributes, &arguments, content, sides).keys()
+        {
+            diagnostics.warning(
+                format!("The update may have overwritten `{address}`"),
+                format!(
+                    "The read before the update showed that `{address}` had changed since the plan, and no read shows \
+                     what the update has left of that change. Check the value in the API."
+                ),
+            );
+        }
     }
 
     fn unplanned_changes(&self, written: Written<'_>, after: &Value) -> Unplanned {

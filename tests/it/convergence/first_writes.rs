@@ -1,0 +1,87 @@
+//! The writes of a create keep what the object already has, as those of an update do.
+
+use super::api::{Response, Store, api, content, document};
+use super::mismatches::text;
+use serde_json::{Value as Json, json};
+
+/// A create chooses a `zone` and an undocumented `theme`, and ignores `pinned`. An update replaces the object.
+fn choosing(store: &mut Store, line: &str, body: &Json) -> Response {
+    store.editing(line, body, |widget| {
+        *widget = match line.starts_with("POST") {
+            true => json!({"name": body["name"], "zone": "north", "note": "welcome", "theme": "dark", "pinned": false}),
+            false => body.clone(),
+        };
+        widget["id"] = json!("w1");
+    })
+}
+
+/// Only the update takes `pinned`.
+fn completed_by(method: &str) -> Json {
+    let mut document = document(
+        method,
+        json!({"zone": text(), "note": text(), "pinned": {"type": "boolean"}}),
+    );
+    let schema = &mut document["paths"]["/widgets"]["post"]["requestBody"]["content"]["application/json"]
+        ["schema"];
+    schema["properties"]
+        .as_object_mut()
+        .unwrap()
+        .remove("pinned");
+    document
+}
+
+#[tokio::test]
+async fn a_full_update_after_the_create_keeps_what_the_server_chose() {
+    let repaired = document(
+        "put",
+        json!({"zone": text(), "note": text(), "pinned": {"type": "boolean"}}),
+    );
+    for document in [completed_by("put"), repaired] {
+        let mut api = api(&document, "", choosing).await;
+        api.converges(&json!({"name": "a", "pinned": true})).await;
+        let expected = json!({"id": "w1", "name": "a", "zone": "north", "note": "welcome", "theme": "dark", "pinned": true});
+        assert_eq!(api.first(), expected);
+    }
+}
+
+#[tokio::test]
+async fn a_partial_update_that_erases_it_is_reported() {
+    let mut api = api(&completed_by("patch"), "", choosing).await;
+    let warning = api.apply(&json!({"name": "a", "pinned": true})).await;
+    assert!(
+        warning.contains("For `zone`") && warning.contains("For `note`"),
+        "{warning}"
+    );
+}
+
+fn singleton(method: &str) -> Json {
+    let properties = json!({"note": text(), "motto": text(), "version": {"type": "integer"}});
+    let body = content(&json!({"type": "object", "properties": properties}));
+    json!({"openapi": "3.0.3", "info": {"title": "Acme", "version": "1"}, "paths": {"/widget": {
+        "get": {"responses": {"200": body}},
+        method: {"requestBody": body, "responses": {"200": body}},
+    }}})
+}
+
+#[tokio::test]
+async fn the_first_write_of_a_singleton_has_its_version_and_names_what_it_erases() {
+    let mapping = "resources: {widget: {at: /widget, etag: {field: version}, attributes: {version: {computed: true}}}}";
+    for method in ["put", "patch"] {
+        let mut api = api(&singleton(method), mapping, |store, line, body| {
+            if !line.starts_with("GET") {
+                if body["version"] != store.count {
+                    return (409, json!({"message": "changed since it was read"}));
+                }
+                store.count += 1;
+            }
+            match store.count {
+                0 => (200, json!({"version": 0, "motto": "theirs"})),
+                version => (200, json!({"version": version, "note": "ours"})),
+            }
+        })
+        .await;
+        let warning = api.apply(&json!({"note": "ours"})).await;
+        assert!(warning.contains("For `motto`"), "{method}: {warning}");
+        assert_eq!(api.store().count, 1);
+    }
+}

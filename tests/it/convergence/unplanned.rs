@@ -1,0 +1,214 @@
+//! An apply names each argument that it has changed although its plan showed no change.
+
+use super::api::{Api, Store, api, document, text_of};
+use super::mismatches::text;
+use super::writes::{mapping, with_part};
+use serde_json::{Value as Json, json};
+
+/// Applies `config`, after `meanwhile` has happened since the plan. Returns the warnings.
+pub(super) async fn race(api: &mut Api, config: &Json, meanwhile: impl FnOnce(&Api)) -> String {
+    let plan = api.plan(config).await;
+    meanwhile(api);
+    api.lines();
+    text_of(&api.core.apply_plan(&plan, config.clone()).await.unwrap())
+}
+
+fn rules() -> Json {
+    let properties = json!({"name": text(), "note": text(), "action": text()});
+    json!({"type": "array", "items": {"type": "object", "required": ["name"], "properties": properties}})
+}
+
+fn rule(note: &str, action: &str) -> Json {
+    json!({"name": "r", "note": note, "action": action})
+}
+
+#[tokio::test]
+async fn an_overwritten_part_of_a_changed_value_is_named_once() {
+    let labels = json!({"type": "object", "additionalProperties": text()});
+    let tags = json!({"type": "array", "items": text()});
+    let properties =
+        json!({"rule": rules()["items"], "rules": rules(), "labels": labels, "tags": tags});
+    let config = |note| {
+        let rule = rule(note, "allow");
+        json!({"name": "a", "rule": rule, "rules": [rule], "labels": rule, "tags": ["kept", note]})
+    };
+    for method in ["put", "patch"] {
+        for (address, theirs) in [
+            ("rule.action", rule("old", "deny")),
+            ("rules.action", json!([rule("old", "deny")])),
+            ("rules", json!([rule("old", "allow"), {"name": "theirs"}])),
+            ("labels", rule("old", "deny")),
+            ("tags", json!(["kept", "old", "theirs"])),
+            ("tags", json!(["old"])),
+        ] {
+            let mut api = api(&document(method, properties.clone()), "", Store::respond).await;
+            api.converges(&config("old")).await;
+            let property = address.split('.').next().unwrap();
+            let warning = race(&mut api, &config("new"), |api| api.set(property, theirs)).await;
+            assert!(
+                warning.starts_with(&format!("For `{address}`")),
+                "{method} {address}: {warning}"
+            );
+            assert_eq!(warning.matches("For `").count(), 1, "{warning}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_warning_shows_both_reads_unless_they_are_secret() {
+    let properties = json!({"note": text(), "pin": {"type": "string", "format": "password"}});
+    let mut api = api(&document("put", properties), "", Store::respond).await;
+    let config = |name| json!({"name": name, "note": "ours", "pin": "first word"});
+    api.converges(&config("a")).await;
+    let meanwhile = |api: &Api| {
+        api.set("note", json!("theirs"));
+        api.set("pin", json!("second word"));
+    };
+    let warning = race(&mut api, &config("b"), meanwhile).await;
+    assert!(
+        warning.contains(r#""theirs" before the write and "ours" after"#),
+        "{warning}"
+    );
+    assert!(
+        warning.contains("`pin`") && !warning.contains("word"),
+        "{warning}"
+    );
+}
+
+#[tokio::test]
+async fn a_change_that_a_conversion_hides_is_named() {
+    let mapping =
+        mapping("{attributes: {delay: {to: {jq: '. * 60'}, from: {jq: '. / 60 | floor'}}}}");
+    let document = document("put", json!({"delay": {"type": "integer"}}));
+    let mut api = api(&document, &mapping, |store, line, body| {
+        store.editing(line, body, |widget| widget["delay"] = json!(60))
+    })
+    .await;
+    api.converges(&json!({"name": "a", "delay": 1})).await;
+    api.set("delay", json!(90));
+    let warning = api.apply(&json!({"name": "b", "delay": 1})).await;
+    assert!(
+        warning.contains("`delay`, the API returned 90 before the write and 60"),
+        "{warning}"
+    );
+}
+
+#[tokio::test]
+async fn the_request_for_a_member_is_compared_too() {
+    let rule_properties = rules()["items"]["properties"].clone();
+    let mut document = with_part(
+        document("patch", json!({"rules": rules()})),
+        "post",
+        rule_properties,
+    );
+    let part = document["paths"]["/widgets/{id}/part"].clone();
+    let key = json!({"name": "rule", "in": "path", "required": true, "schema": text()});
+    document["paths"]["/widgets/{id}/part/{rule}"] = json!({
+        "parameters": [part["parameters"][0], key], "put": part["post"], "delete": {"responses": part["post"]["responses"]},
+    });
+    let mapping = mapping(
+        "{members: {rules: {key: name, add: 'POST /widgets/{id}/part', \
+         update: 'PUT /widgets/{id}/part/{rules.name}', remove: 'DELETE /widgets/{id}/part/{rules.name}'}}}",
+    );
+    let mut api = api(&document, &mapping, |store, line, body| {
+        match line.contains("/part") {
+            true => store.respond("PATCH /widgets/w1", &json!({"rules": [body]})),
+            false => store.respond(line, body),
+        }
+    })
+    .await;
+    let config = |note| json!({"name": "a", "rules": [rule(note, "allow")]});
+    api.converges(&config("old")).await;
+    let warning = race(&mut api, &config("new"), |api| {
+        api.set("rules", json!([rule("old", "deny")]))
+    })
+    .await;
+    assert!(warning.contains("For `rules.action`"), "{warning}");
+}
+
+#[tokio::test]
+async fn an_element_is_compared_too() {
+    const RULE: &str = "acme_rule.r";
+    let mapping = "resources: {widget: {attributes: {rules: {ignore: true}}}, rule: {\
+        element: {of: 'GET /widgets/{id}', write: 'PUT /widgets/{id}', at: rules, key: name}, \
+        attributes: {action: {from: {jq: ascii_downcase}}}}}";
+    let mut api = api(
+        &document("put", json!({"rules": rules()})),
+        mapping,
+        |store, line, body| {
+            store.editing(line, body, |widget| {
+                if let Some(action) = widget.pointer_mut("/rules/0/action") {
+                    *action = json!("allow");
+                }
+            })
+        },
+    )
+    .await;
+    api.converges(&json!({"name": "a"})).await;
+    let config = |note| json!({"widget_id": "w1", "name": "r", "note": note, "action": "allow"});
+    api.core.apply(RULE, config("old")).await.unwrap();
+    for (old, new, theirs) in [("old", "new", "deny"), ("new", "newer", "ALLOW")] {
+        let plan = api.core.plan(RULE, config(new)).await.unwrap();
+        api.set("rules", json!([rule(old, theirs)]));
+        let warning = text_of(&api.core.apply_plan(&plan, config(new)).await.unwrap());
+        assert!(
+            warning.contains(&format!("`action`, the API returned {theirs:?}")),
+            "{warning}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_value_that_the_server_derives_stays_the_servers() {
+    let nullable = json!({"type": "string", "nullable": true});
+    for (method, derived, first) in [
+        ("patch", "encrypted_password", json!("short")),
+        ("put", "encrypted_password", json!("short")),
+        ("patch", "encrypted_password", Json::Null),
+        ("patch", "strength", json!("short")),
+    ] {
+        let document = document(method, json!({"password": nullable, derived: nullable}));
+        let mut api = api(&document, "", move |store, line, body| {
+            store.editing(line, body, |widget| {
+                widget[derived] = json!(
+                    widget["password"]
+                        .as_str()
+                        .map(|word| format!("v1 {}", word.len()))
+                );
+            })
+        })
+        .await;
+        api.converges(&json!({"name": "a", "password": first}))
+            .await;
+        let config = json!({"name": "a", "password": "much longer"});
+        api.apply(&config).await;
+        api.plan(&config).await.expect_empty();
+        assert_eq!(api.first()[derived], "v1 11");
+    }
+}
+
+#[tokio::test]
+async fn an_update_that_fails_after_its_write_names_what_it_may_have_overwritten() {
+    let mut api = api(
+        &document("put", json!({"note": text()})),
+        "",
+        |store, line, body| {
+            let response = store.respond(line, body);
+            match (line.starts_with("PUT"), response.1["name"] == "b") {
+                (true, _) => (204, Json::Null),
+                (false, true) => (400, json!({"message": "not now"})),
+                (false, false) => response,
+            }
+        },
+    )
+    .await;
+    let config = |name| json!({"name": name, "note": "ours"});
+    api.converges(&config("a")).await;
+    let plan = api.plan(&config("b")).await;
+    api.set("note", json!("theirs"));
+    let failure = api.core.apply_plan(&plan, config("b")).await.unwrap_err();
+    assert!(
+        format!("{failure:?}").contains("may have overwritten `note`"),
+        "{failure:?}"
+    );
+}
