@@ -363,6 +363,7 @@ impl<'a> Exchange<'a> {
                 && response::is_empty_for_null(request.gone, &response)
             || self.names_missing_object(request, &response);
         if response.is_success() && !gone {
+            self.note_received(request, &response);
             self.transform_response(request, &mut response);
             if let Some(body) = request.keyed.resolved(&response.body) {
                 response.body = body.into();

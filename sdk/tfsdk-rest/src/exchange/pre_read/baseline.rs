@@ -4,8 +4,8 @@ use super::PreRead;
 use crate::exchange::Exchange;
 use crate::exchange::capture::Captured;
 use crate::failure::Failure;
-use crate::wire::request::Phase;
-use crate::wire::response;
+use crate::wire::request::{Phase, Request};
+use crate::wire::response::{self, Response};
 use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -44,6 +44,11 @@ impl PreRead {
         self.baseline.clone()
     }
 
+    /// The objects before and after the writes, each before the expression of its operation, if that has one.
+    pub(crate) fn as_received(&self) -> [Option<Json>; 2] {
+        [self.baseline_received.clone(), self.received.clone()]
+    }
+
     /// The newest read before a write, which may follow earlier writes of this RPC.
     pub(crate) fn latest(&self) -> Option<Arc<Baseline>> {
         self.latest.clone()
@@ -73,6 +78,29 @@ impl Exchange<'_> {
         Ok(())
     }
 
+    /// Keeps the object in the `response` to a main read or write, before the expression of that operation changes it.
+    pub(in crate::exchange) fn note_received(&self, request: &Request, response: &Response) {
+        let (Some(transforms), Some(resource), Some(operation)) =
+            (self.transforms, self.resource, request.operation)
+        else {
+            return;
+        };
+        let is_read = resource
+            .binding
+            .read
+            .iter()
+            .any(|read| std::ptr::eq(read, operation));
+        if !is_read && !self.is_main(operation) {
+            return;
+        }
+        let mut object = None;
+        if transforms.takes_response(operation) && operation.among.is_empty() {
+            let body = response::parse_quietly(&response.body).unwrap_or_default();
+            object = response::unwrap(&body, operation.unwraps).cloned();
+        }
+        self.pre_read().received = object;
+    }
+
     fn keep_read(&self, read: Baseline) {
         let last_write = self
             .ledger()
@@ -87,6 +115,7 @@ impl Exchange<'_> {
         };
         if is_baseline {
             pre_read.baseline = Some(read.clone());
+            pre_read.baseline_received = pre_read.received.clone();
         }
         pre_read.latest = Some(read);
     }

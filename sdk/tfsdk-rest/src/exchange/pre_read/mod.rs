@@ -18,6 +18,7 @@ use crate::wire::request::Order;
 use crate::wire::request::kept::{Kept, Reason};
 use std::collections::BTreeSet;
 use std::sync::{Arc, MutexGuard};
+use tfsdk::value::json::Json;
 
 /// A shorter value could be in an error message by chance.
 const MIN_MENTIONED_VALUE: usize = 4;
@@ -25,6 +26,9 @@ const MIN_MENTIONED_VALUE: usize = 4;
 #[derive(Debug, Default)]
 pub(crate) struct PreRead {
     baseline: Option<Arc<Baseline>>,
+    /// The last object that was received and that of the baseline, if the expression of an operation has changed them.
+    received: Option<Json>,
+    baseline_received: Option<Json>,
     latest: Option<Arc<Baseline>>,
     /// The unmanaged properties that a write sends back, so that they are not erased.
     kept: Vec<Kept>,

@@ -10,6 +10,7 @@ use crate::resource::settle::{Observed, Written};
 use crate::value::{member, places};
 use crate::wire::request::{Content, Phase, View};
 use std::collections::BTreeSet;
+use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 impl RestResource {
@@ -107,17 +108,20 @@ impl RestResource {
     fn hidden_by_conversions(&self, exchange: &Exchange<'_>) -> Option<Unplanned> {
         let before = exchange.pre_read().baseline()?;
         let after = exchange.last_captured()?;
-        let reads = [
-            Converted {
-                raw: before.raw(),
-                json: &before.captured.json,
-            },
-            Converted {
-                raw: after.original.as_ref()?,
-                json: &after.json,
-            },
-        ];
-        Some(unplanned::find_raw(self.declaration.attributes, reads))
+        let received = exchange.pre_read().as_received();
+        let compare = |old: &Json, new: &Json| {
+            let reads = [(old, &before.captured.json), (new, &after.json)];
+            unplanned::find_raw(
+                self.declaration.attributes,
+                reads.map(|(raw, json)| Converted { raw, json }),
+            )
+        };
+        let (old, new) = (before.raw(), after.original.as_ref()?);
+        let mut changes = compare(old, new);
+        if let [Some(old), received] = &received {
+            changes.extend(compare(old, received.as_ref().unwrap_or(new)));
+        }
+        Some(changes)
     }
 
     /// Names the unchanged arguments that an adaptation has added to a body, if the read before it has failed.
