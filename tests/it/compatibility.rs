@@ -3,9 +3,11 @@
 mod api;
 mod apiary;
 mod badges;
+mod bakery;
 mod cellar;
 mod dairy;
 mod harbour;
+mod hook_points;
 mod matrix;
 mod mill;
 mod orchard;
@@ -48,6 +50,13 @@ fn copy(from: &Path, to: &Path) {
             fs::copy(from, to).expect("a copy");
         }
     }
+}
+
+/// A copy of a fixture that a test may change.
+fn project(fixture: &str) -> tempfile::TempDir {
+    let folder = tempfile::tempdir().expect("a folder");
+    copy(&frozen(fixture), folder.path());
+    folder
 }
 
 fn gen_in(folder: &Path, arguments: &str) -> Command {
@@ -98,10 +107,14 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
     for (folder, model) in [
         ("apiary", "crate/model.yaml"),
         ("apiary", "package/model.yaml"),
+        ("bakery", "crate/model.yaml"),
+        ("bakery", "package/model.yaml"),
         ("cellar", "crate/model.yaml"),
         ("cellar", "package/model.yaml"),
         ("dairy", "package/model.yaml"),
         ("depot", "crate/model.yaml"),
+        ("forge", "crate/model.yaml"),
+        ("foundry", "crate/model.yaml"),
         ("harbour", "crate/model.yaml"),
         ("kiosk", "model.yaml"),
         ("mill", "crate/model.yaml"),

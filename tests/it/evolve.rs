@@ -3,6 +3,7 @@
 mod branches;
 mod changes;
 mod command;
+mod conversions;
 mod losses;
 mod names;
 mod offers;
@@ -10,6 +11,8 @@ mod plans;
 mod properties;
 mod replay;
 mod requests;
+mod unchanged;
+mod unsent;
 mod upgrades;
 
 use generator::diagnostic::Sink;

@@ -16,6 +16,7 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::sent_back", "see `sweep::inferred`"),
     ("Extensions::read_only", "it needs mapping version 5"),
     ("Extensions::expressions", "see `sweep::expressions`"),
+    ("Extensions::basic_logins", "see `authentication::login`"),
     ("Extensions::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     (
@@ -286,7 +287,7 @@ fn the_kiosk_uses_every_word_of_the_declaration() {
 }
 
 /// The number of words in the SDK of each `api-level`. A released word is never removed, so the number identifies them.
-const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499), (7, 499), (8, 503)];
+const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499), (7, 499), (8, 503), (9, 507)];
 
 #[test]
 fn a_new_word_raises_the_api_level() {

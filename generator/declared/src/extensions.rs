@@ -47,7 +47,7 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
     });
     let expressions = model.expressions().into_iter();
     let expressions = expressions.map(|(address, all)| (text(&address), pairs(&all)));
-    declared::Extensions::new()
+    with_hook_points(model.extensions.hook_points)
         .controls()
         .expressions(slice(expressions))
         .read_only(slice(read_only))
@@ -62,6 +62,7 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
                 .map(|(name, operations)| (text(name), text(operations))),
         ))
         .digest(slice(model.extensions.digest().map(text)))
+        .basic_logins(slice(model.extensions.basic_logins().map(text)))
         .discovery(slice(discovery))
         .private_key_jwt(slice(keys))
         .oidc(slice(oidc))
@@ -70,6 +71,15 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
             deactivations.map(|(name, call)| (text(name), text(&call))),
         ))
         .arguments(slice(model.extensions.arguments.iter().map(argument)))
+}
+
+fn with_hook_points(points: Option<model::HookPoints>) -> declared::Extensions {
+    let extensions = declared::Extensions::new();
+    match points {
+        Some(model::HookPoints::Basic) => extensions.hook_points(declared::HookPoints::Basic),
+        Some(model::HookPoints::All) => extensions.hook_points(declared::HookPoints::All),
+        _ => extensions,
+    }
 }
 
 /// The codec of one resource, with its expressions.

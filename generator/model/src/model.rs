@@ -67,7 +67,8 @@ pub use element::Element;
 #[doc(hidden)]
 pub use expressions::Expressions;
 pub use extensions::{
-    BEFORE_REQUEST, Discovery, Extensions, HookArgument, Oidc, OidcFlow, SchemeExtension,
+    BEFORE_REQUEST, Discovery, Extensions, HookArgument, HookPoints, Oidc, OidcFlow,
+    SchemeExtension,
 };
 pub use facts::{Fact, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};

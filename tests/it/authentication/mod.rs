@@ -3,6 +3,7 @@
 mod carriers;
 mod digest;
 mod hook;
+mod login;
 mod oauth;
 mod oidc;
 mod recipes;

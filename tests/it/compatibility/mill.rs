@@ -1,6 +1,6 @@
 //! The mapping, the crate, the installed package, the state and the live record in `tests/compatibility/mill`.
 
-use super::{Api, REGENERATE, copy, frozen, gen_in, instances, read, succeed};
+use super::{Api, REGENERATE, gen_in, instances, project, read, succeed};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use std::path::Path;
@@ -23,12 +23,6 @@ fn assert_unchanged(diff: &str) {
     assert_eq!(diff.lines().next(), Some("0 changes, 0 breaking"), "{diff}");
 }
 
-fn project() -> tempfile::TempDir {
-    let folder = tempfile::tempdir().expect("a folder");
-    copy(&frozen("mill"), folder.path());
-    folder
-}
-
 #[test]
 fn the_state_has_the_private_data_that_this_release_added() {
     let all = instances("mill").into_values();
@@ -41,7 +35,7 @@ fn the_state_has_the_private_data_that_this_release_added() {
 
 #[tokio::test]
 async fn the_crate_and_the_package_plan_as_the_release_did() -> Result<(), Failure> {
-    let (api, project) = (Api::start("mill").await, project());
+    let (api, project) = (Api::start("mill").await, project("mill"));
     let installed = project
         .path()
         .join(format!("package/{BINARY}_v0.0.2858461"));
@@ -97,7 +91,7 @@ async fn an_unconfirmed_value_is_still_reported() -> Result<(), Failure> {
 
 #[test]
 fn the_mapping_gives_the_same_provider_and_its_proof_stays_fresh() {
-    let project = project();
+    let project = project("mill");
     let folder = project.path();
     let diff = "diff package/model.yaml --spec openapi.yaml --deny-stale";
     assert_unchanged(&succeed(folder, diff));
@@ -120,7 +114,7 @@ fn the_mapping_gives_the_same_provider_and_its_proof_stays_fresh() {
 
 #[test]
 fn the_dismissals_still_name_the_findings() {
-    let project = project();
+    let project = project("mill");
     let findings = || {
         let arguments = "coverage --spec openapi.yaml --format json";
         let report: Json = succeed(project.path(), arguments).parse().expect("JSON");

@@ -343,3 +343,26 @@ fn a_correction_that_cannot_hold_is_an_error_with_its_fix() {
         assert!(text.contains(part), "{entry}: {text}");
     }
 }
+
+#[test]
+fn a_pattern_that_refuses_its_own_default_is_not_checked() {
+    let text =
+        |default: &str| json!({"type": "string", "pattern": "^[0-9]+h$", "default": default});
+    for (schema, is_checked) in [
+        (text("30d"), false),
+        (json!({"type": "array", "items": text("30d")}), false),
+        (
+            json!({"type": "array", "items": text("1h"), "default": ["30d"]}),
+            false,
+        ),
+        (text("1h"), true),
+        (text(""), true),
+    ] {
+        let document = crate::convergence::api::document("put", json!({"rest": schema}));
+        for version in [1, 5] {
+            let model = regenerated(None, &document, &mapping(version, ""));
+            let validators = &model.resources["acme_widget"].attributes["rest"].validators;
+            assert_eq!(validators.len(), usize::from(is_checked), "{schema}");
+        }
+    }
+}

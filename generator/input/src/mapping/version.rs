@@ -139,6 +139,8 @@ pub enum Rule {
     StandaloneNames,
     /// Variants share a property only if its unions are the same in each, and all bodies follow the first one's layout.
     AlignedVariants,
+    /// `replace: false` does not add an option of the create to the body of the update.
+    CreateOptions,
 }
 
 impl Rule {
@@ -195,6 +197,7 @@ impl Rule {
             | Self::RequiredInputs
             | Self::TaggedVariants
             | Self::AlignedVariants
+            | Self::CreateOptions
             | Self::NamedEnvelopes
             | Self::OptionalScopes
             | Self::ServerValues

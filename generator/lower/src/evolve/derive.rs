@@ -2,7 +2,7 @@
 //! its new schema, and lists the changes that need the author's decision.
 
 use super::moves::{self, Names};
-use super::{merged, pairs, simulate, type_name};
+use super::{conversions, merged, pairs, simulate, type_name};
 use crate::compare::equivalence;
 use crate::diagnostic::nearest;
 use crate::model::{
@@ -23,6 +23,9 @@ pub(super) struct Derived {
     pub(super) losses: Vec<Loss>,
     /// Whether no read returns the object that is being compared.
     in_unreturned: bool,
+    /// Whether the value that is being compared is converted in another way than before.
+    in_converted: bool,
+    with_other_hooks: BTreeSet<String>,
 }
 
 /// A stored value that has no place in the new schema, and that no refresh would bring back.
@@ -49,7 +52,11 @@ pub(super) enum Remedy {
 /// Derives the steps that turn `stored` into the attributes of `new`, and lists what no step can handle. `stored` is
 /// the attributes of `old` after the mapping's own upgrade steps.
 pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Derived {
-    let mut derived = Derived::default();
+    let mut derived = Derived {
+        in_converted: conversions::differ_for_object(old, new),
+        with_other_hooks: conversions::with_other_hooks(old, new),
+        ..Derived::default()
+    };
     let (original, mut stored) = (stored, stored.clone());
     let has = |attributes: &Attributes, path: &str| simulate::find(attributes, path).is_ok();
     let read = |resource: &Resource| resource.operations.read.as_ref().map(pairs::call);
@@ -160,11 +167,14 @@ impl Derived {
             new_at,
         );
         for ((from, old), (to, new)) in pairs.kept {
-            let outer = self.in_unreturned;
+            let outer = (self.in_unreturned, self.in_converted);
             self.in_unreturned |= old.returned == Returned::Never;
             let (to, from) = (format!("{new_at}{to}"), format!("{old_at}{from}"));
+            self.in_converted |= conversions::differ_for_attribute(old, new)
+                || self.with_other_hooks.contains(&from)
+                || self.with_other_hooks.contains(&to);
             self.attribute(old, new, &to, &from);
-            self.in_unreturned = outer;
+            (self.in_unreturned, self.in_converted) = outer;
         }
     }
 
@@ -236,7 +246,7 @@ impl Derived {
             _ => {}
         }
         // JSON text may hold a whole list, so it is not the single element of one.
-        let is_ambiguous = self.steps.len() > before && *from == Kind::Json;
+        let is_ambiguous = self.steps.len() > before && (*from == Kind::Json || self.in_converted);
         if !is_ambiguous && self.kind(from, to, new_at, old_at) {
             return;
         }
@@ -256,8 +266,12 @@ impl Derived {
             return self.steps.push(Migration::Drop(new_at.to_owned()));
         }
         let (from, to) = (type_name(&old.kind), type_name(&new.kind));
+        let mut what = format!("`{old_at}` changes from {from} to {to}");
+        if self.in_converted {
+            what += ", and an expression, a hook or `as` converts it in another way";
+        }
         self.obstacles.push(Obstacle {
-            what: format!("`{old_at}` changes from {from} to {to}"),
+            what,
             remedy: Some(Remedy::Drop(old_at.to_string())),
         });
     }
@@ -279,6 +293,7 @@ impl Derived {
             }
             (Kind::String | Scalar(_), Kind::String | Scalar(_))
             | (Integer | Number, Integer | Number) => return true,
+            _ if self.in_converted => return old == new,
             (Integer | Number | Boolean, Kind::String | Scalar(_)) => Migration::ToString,
             (Kind::String | Scalar(_) | Json | Boolean, Integer) => Migration::ToInteger,
             (Kind::String | Scalar(_) | Json | Boolean, Number) => Migration::ToNumber,

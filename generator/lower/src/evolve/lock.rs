@@ -237,6 +237,19 @@ impl Lock {
         Some(Version::of_recorded(recorded))
     }
 
+    /// Shows the previous model to `inspect`, also if it is ignored: `--no-lock` leaves the hand-written code in place.
+    pub(super) fn inspect_existing<T>(
+        &self,
+        name: &str,
+        inspect: impl FnOnce(&Provider) -> T,
+    ) -> Option<T> {
+        if let Some(previous) = self.previous() {
+            return Some(inspect(previous));
+        }
+        let ignored = read(&self.file(name)?, &Sources::default(), &mut Sink::default());
+        Some(inspect(&ignored.ok()?))
+    }
+
     fn file(&self, name: &str) -> Option<PathBuf> {
         let path = match self.place.as_ref()? {
             Place::Crate(folder) => folder.join("model.yaml"),

@@ -3,13 +3,16 @@
 //! `lock` finds and reads the previous `model.yaml`. `history` and `derive` give resources their schema versions and
 //! state upgrades, and `moves` finds the steps to suggest. `diff` lists the changes that users would notice, which
 //! `entries` groups for `gen diff` and the `changelog`. `offers` reports those that the lock holds back.
+//! `conversions` finds the values that no derived step may convert, and `hook_points` keeps hooks where they ran.
 
 mod advice;
 pub mod changelog;
+mod conversions;
 mod derive;
 mod diff;
 mod entries;
 mod history;
+mod hook_points;
 mod lock;
 mod merged;
 mod moves;

@@ -4,7 +4,7 @@ use super::json_pointer;
 use crate::infer;
 use crate::lexicon::credentials;
 use crate::model::Names;
-use crate::openapi::{Api, Operation, Schema};
+use crate::openapi::{Api, Operation, Schema, SecurityScheme};
 
 /// The request's property names, if they are unambiguous and differ from `username` and `password`.
 pub fn names(api: &Api, call: &Operation) -> Option<Names> {
@@ -16,6 +16,18 @@ pub fn names(api: &Api, call: &Operation) -> Option<Names> {
     let usual =
         names.username == credentials::USERNAMES[0] && names.password == credentials::PASSWORDS[0];
     (!usual).then_some(names)
+}
+
+/// Whether the operation asks for HTTP basic authentication, and its body for no credentials.
+pub(crate) fn takes_basic(api: &Api, call: &Operation) -> bool {
+    let requirements = call.security.as_ref().or(api.security.as_ref());
+    let mut schemes = requirements.into_iter().flatten().flatten();
+    let has_credentials = infer::flat_request(api, call).is_some_and(|body| {
+        let mut names = credentials::PASSWORDS.iter();
+        names.any(|name| body.property(name).is_some())
+    });
+    !has_credentials
+        && schemes.any(|name| api.security_schemes.get(name) == Some(&SecurityScheme::Basic))
 }
 
 /// The pointer to the token in the response, unless it is OAuth 2's `access_token`.

@@ -287,9 +287,10 @@ impl Pinned {
         let (outer, name) = address.rsplit_once('.').unwrap_or(("", address));
         self.any_at(outer, |object| {
             member(object, name).is_some_and(|one| {
-                one.sent == crate::model::Sent::Always
-                    && !one.replaces
-                    && decided::on_attribute(one, Aspect::Replacement)
+                // A lock is read without the reasons of nested attributes.
+                let may_be_stated =
+                    !outer.is_empty() || decided::on_attribute(one, Aspect::Replacement);
+                one.sent == crate::model::Sent::Always && !one.replaces && may_be_stated
             })
         })
     }

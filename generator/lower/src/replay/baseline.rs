@@ -1,8 +1,9 @@
 //! Reads the previous run's `model.yaml` (the lock) quickly: as a stream, skipping its bulky documentation.
 
-use super::{Faults, nesting};
+use super::{Faults, hook_points, nesting};
 use crate::diagnostic::Sink;
-use crate::model::Provider;
+use crate::model::{Fact, Provider};
+use std::io::{BufRead, BufReader};
 use std::path::Path;
 
 /// The depth of a field in `resources.NAME`.
@@ -10,9 +11,13 @@ const RESOURCE_DEPTH: usize = 3;
 /// The depth of a field in `resources.NAME.attributes.NAME`.
 const ROOT_ATTRIBUTE_DEPTH: usize = 5;
 
+/// The facts that a comparison of two models needs at any depth, and in every kind of type.
+const CONVERSIONS: [Fact; 3] = [Fact::Expression, Fact::ReadAs, Fact::SentAs];
+
 /// Reads the model at `path` like [`read`](super::read), but without descriptions, examples and explanations. `None` if
 /// the file is invalid or was reformatted: call `read` then, for the model or the errors.
 pub fn baseline(path: &Path) -> Option<Provider> {
+    let has_conversions = has_conversions(path)?;
     let mut in_resources = false;
     streamed(path, &mut |owner, field, depth| {
         if depth == 1 {
@@ -20,13 +25,33 @@ pub fn baseline(path: &Path) -> Option<Provider> {
             return matches!(field, "description" | "pages" | "candidates" | "skipped");
         }
         match field.as_bytes() {
-            // Keep these reasons: lowering needs a resource's facts, and `gen diff` an attribute's wire encoding.
+            b"reasons" if has_conversions => false,
+            // Lowering needs the facts of a resource and of its top-level attributes.
             b"reasons" => !(in_resources && matches!(depth, RESOURCE_DEPTH | ROOT_ATTRIBUTE_DEPTH)),
             b"example" => owner == "Attribute",
             b"description" | b"doubts" => true,
             _ => false,
         }
     })
+}
+
+fn has_conversions(path: &Path) -> Option<bool> {
+    if !path.is_file() {
+        return None;
+    }
+    let mut file = BufReader::with_capacity(1 << 16, std::fs::File::open(path).ok()?);
+    let mut line = Vec::new();
+    while file.read_until(b'\n', &mut line).ok()? > 0 {
+        if let Some(rule) = line.trim_ascii().strip_prefix(b"- rule: ")
+            && CONVERSIONS
+                .iter()
+                .any(|fact| fact.rule().as_bytes() == rule)
+        {
+            return Some(true);
+        }
+        line.clear();
+    }
+    Some(false)
 }
 
 /// Like [`baseline`], but with the documentation.
@@ -40,5 +65,6 @@ fn streamed(path: &Path, skip: &mut dyn FnMut(&str, &str, usize) -> bool) -> Opt
     nesting::check(&model, &mut Faults { file: 0, sink });
     sink.stop_if_errors().ok()?;
     model.link().ok()?;
+    hook_points::recover(&mut model, path);
     Some(model)
 }

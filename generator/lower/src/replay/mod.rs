@@ -1,6 +1,7 @@
 //! Reads and validates a `model.yaml`, for `--model` and the lock. It may have been edited, so nothing is trusted.
 
 mod baseline;
+pub(crate) mod hook_points;
 mod nesting;
 mod references;
 mod values;
@@ -10,7 +11,7 @@ pub(crate) use baseline::whole;
 
 use crate::check;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped, nearest};
-use crate::model::{FORMAT_KEY, FORMAT_VERSION, Provider};
+use crate::model::{FORMAT_KEY, FORMAT_VERSION, HookPoints, Provider};
 use crate::naming;
 use crate::source::{self, Pointer, Position, Sources};
 
@@ -40,6 +41,7 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
     if let Err(message) = model.link() {
         sink.push(error(message));
     }
+    hook_points::recover(&mut model, &file.path);
     sink.stop_if_errors().map(|()| model)
 }
 
@@ -74,7 +76,12 @@ pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> R
 /// # Errors
 /// The diagnostics are in `sink`.
 pub fn checked(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
-    let model = read(sources, number, sink)?;
+    let mut model = read(sources, number, sink)?;
+    if hook_points::are_relevant(&model) {
+        // The files that are about to be generated would pass for those of 0.1.5.
+        let points = &mut model.extensions.hook_points;
+        points.get_or_insert(HookPoints::Unknown);
+    }
     let mut faults = Faults { file: number, sink };
     references::check(&model, &mut faults);
     values::check(&model, &mut faults);

@@ -155,8 +155,8 @@ pub struct Client {
     pub secret: Source,
 }
 
-/// The property names in a login's request body.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// The property names in a login's request body; empty if it has no credentials.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Names {
     pub username: String,

@@ -31,6 +31,22 @@ pub struct Extensions {
     pub default_values: BTreeMap<String, Vec<String>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub beside: Option<super::Beside>,
+    /// `None` if the provider has no hook that depends on them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hook_points: Option<HookPoints>,
+}
+
+/// Where the hooks `encode`, `decode` and `after_read` run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum HookPoints {
+    /// As up to 0.1.4.
+    Basic,
+    /// As since 0.1.5.
+    All,
+    /// Nothing shows which release the hooks were written for, so the crate declares no points.
+    Unknown,
 }
 
 /// How a scheme differs from its plain kind.
@@ -48,6 +64,9 @@ pub struct SchemeExtension {
     pub private_key_jwt: Option<Source>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub oidc: Option<Oidc>,
+    /// A login sends its username and password by HTTP basic authentication.
+    #[serde(skip_serializing_if = "super::is_false")]
+    pub basic_login: bool,
 }
 
 /// The attributes for a workload's identity token, and how the token request has it.
@@ -143,6 +162,13 @@ impl Extensions {
     pub fn digest(&self) -> impl Iterator<Item = &str> {
         let schemes = self.schemes.iter();
         schemes.filter_map(|(name, one)| one.digest.then_some(name.as_str()))
+    }
+
+    /// The first attributes of the logins that use basic authentication.
+    #[doc(hidden)]
+    pub fn basic_logins(&self) -> impl Iterator<Item = &str> {
+        let schemes = self.schemes.iter();
+        schemes.filter_map(|(name, scheme)| scheme.basic_login.then_some(name.as_str()))
     }
 
     /// Its attributes of the provider block, each with its environment variable.

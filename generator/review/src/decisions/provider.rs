@@ -106,7 +106,11 @@ fn credential(model: &Provider, scheme: &Authentication) -> String {
             &format!("base64 of {username}:{password}"),
         ),
         Authentication::Granted(grant) => {
-            return format!("{}: {}", words(scheme.attributes()), granted(grant));
+            let mut credentials = words(scheme.attributes());
+            if extension.is_some_and(|extension| extension.basic_login) {
+                credentials += ", by HTTP basic authentication";
+            }
+            return format!("{credentials}: {}", granted(grant));
         }
     };
     format!("{}: sent {sent}", words(scheme.attributes()))

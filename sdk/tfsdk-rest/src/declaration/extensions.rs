@@ -1,6 +1,6 @@
 //! Additions to a provider's declaration.
 
-use super::{Layout, Operation, Source};
+use super::{HookPoints, Layout, Operation, Source};
 use crate::hooks::BeforeRequest;
 
 /// Optional features of a provider, which [`serve_extended`](crate::serve_extended) adds to its declaration.
@@ -24,6 +24,8 @@ pub struct Extensions {
     pub(crate) before_request: Option<BeforeRequest>,
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
+    hook_points: Option<HookPoints>,
+    pub(crate) basic_logins: &'static [&'static str],
     pub(crate) refreshed_from_list: &'static [&'static str],
     pub(crate) keeping_omitted: &'static [&'static str],
     pub(crate) default_values: &'static [(&'static str, &'static [&'static str])],
@@ -48,6 +50,8 @@ impl Extensions {
             before_request: None,
             arguments: &[],
             has_controls: false,
+            hook_points: None,
+            basic_logins: &[],
             refreshed_from_list: &[],
             keeping_omitted: &[],
             default_values: &[],
@@ -189,10 +193,32 @@ impl Extensions {
         self
     }
 
+    /// Sets where the hooks `encode`, `decode` and `after_read` run. Without it they run at all points, except on a
+    /// template whose `before_…` hook makes the same conversion itself.
+    pub const fn hook_points(mut self, points: HookPoints) -> Self {
+        self.hook_points = Some(points);
+        self
+    }
+
+    /// Makes these [`login`](super::login) schemes, named by their first attribute, send the username and the password
+    /// by HTTP basic authentication. The body has them too, unless their [`names`](super::Grant::names) are empty.
+    pub const fn basic_logins(mut self, schemes: &'static [&'static str]) -> Self {
+        self.basic_logins = schemes;
+        self
+    }
+
     /// Adds provider arguments, which that hook reads with [`Attempt::argument`](crate::hooks::Attempt::argument).
     pub const fn arguments(mut self, arguments: &'static [HookArgument]) -> Self {
         self.arguments = arguments;
         self
+    }
+
+    /// The declared hook points, or those of 0.1.5 if the declaration has a feature that no earlier release printed.
+    pub(crate) fn known_hook_points(&self) -> Option<HookPoints> {
+        let is_since_0_1_5 =
+            !self.expressions.is_empty() || !self.read_only.is_empty() || !self.polls.is_empty();
+        self.hook_points
+            .or(is_since_0_1_5.then_some(HookPoints::All))
     }
 
     /// The argument for the discovery URL of `scheme`, and its default.

@@ -13,8 +13,18 @@ impl<'a> Exchange<'a> {
     /// Enables the hooks and expressions of a resource or data source.
     pub(crate) fn with_hooks(mut self, owner: Owner, known: Known<'a>) -> Self {
         let expressions = owner.expressions(&self.client.extensions);
-        self.transforms = Transforms::new(owner, expressions, known);
+        let points = self.client.extensions.known_hook_points();
+        let transforms = Transforms::new(owner, expressions, known);
+        self.transforms = transforms.map(|transforms| transforms.at_points(points));
         self
+    }
+
+    /// A copy for a point at which only some crates run their hooks.
+    pub(crate) fn beyond_basic_points(&self) -> Self {
+        Self {
+            transforms: self.transforms.map(Transforms::beyond_basic_points),
+            ..self.clone()
+        }
     }
 
     /// Enables those that apply to the further reads of `resource`, which follow the read of `main`.
@@ -97,7 +107,7 @@ impl<'a> Exchange<'a> {
     /// The `object` of a response as a write starts from it, which the transforms for requests turn back.
     pub(crate) fn writable(&self, object: &Json) -> Result<Json, Failure> {
         Ok(match self.transforms {
-            Some(transforms) => transforms.writable(object, transforms.object(object.clone())?),
+            Some(transforms) => transforms.writable(object, transforms.echoed(object)?),
             None => object.clone(),
         })
     }
@@ -108,9 +118,10 @@ impl<'a> Exchange<'a> {
         decision: &Decision,
         current: Option<&Json>,
     ) -> Result<Json, Failure> {
-        let writable = current.map(|json| self.writable(json)).transpose()?;
+        let exchange = self.beyond_basic_points();
+        let writable = current.map(|json| exchange.writable(json)).transpose()?;
         let json = element_body(decision, writable.as_ref())?;
-        match self.transforms {
+        match exchange.transforms {
             Some(transforms) => transforms.element(decision, json, current.unwrap_or(&Json::Null)),
             None => Ok(json),
         }

@@ -11,6 +11,7 @@ mod expression;
 mod known;
 mod outgoing;
 mod planning;
+mod points;
 #[doc(hidden)]
 pub mod remote;
 mod requests;

@@ -31,19 +31,23 @@ impl Draft<'_> {
         let (Some(transforms), Some(role)) = (transforms, role) else {
             return Request::build_onto(self.operation, self.source, self.decision, self.others);
         };
-        let rewriter = transforms.rewriter(role, self.source.arguments, self.current);
-        let others = Others {
-            rewrite: Some(&rewriter),
-            ..self.others
-        };
-        let mut request = Request::build_onto(self.operation, self.source, self.decision, others)?;
         let (known, is_planned) = (transforms.known, !transforms.known.plan.is_null());
         let known = match self.decision.map(Decision::content) {
             Some(of) if is_planned => known.config(of.config).plan(of.plan).prior(of.prior),
             None if is_planned || !known.prior.is_null() => known.prior(self.source.arguments),
             _ => known,
         };
-        (transforms.knowing(known)).run_before(self.operation, &mut request)?;
+        let hooks = transforms.knowing(known);
+        let mut request = hooks.build_at_points(self.operation, |limited| {
+            let transforms = limited.knowing(transforms.known);
+            let rewriter = transforms.rewriter(role, self.source.arguments, self.current);
+            let others = Others {
+                rewrite: Some(&rewriter),
+                ..self.others
+            };
+            Request::build_onto(self.operation, self.source, self.decision, others)
+        })?;
+        hooks.run_before(self.operation, &mut request)?;
         Ok(request)
     }
 

@@ -13,7 +13,9 @@
 
 use super::expression::{Expression, PLAN, PRIOR, Variables};
 use super::{BeforeCall, Convert, Known};
-use crate::declaration::{self, Attribute, DataSource, Extensions, Hooks, Operation, Resource};
+use crate::declaration::{
+    self, Attribute, DataSource, Extensions, HookPoints, Hooks, Operation, Resource,
+};
 use tfsdk::Value;
 
 /// The resource or data source that has the hooks.
@@ -101,6 +103,8 @@ pub(crate) struct Transforms<'a> {
     pub(super) known: Known<'a>,
     /// Whether the responses are those of further reads, which are not the object.
     pub(super) is_for_parts: bool,
+    /// `None` if the declaration does not show them.
+    pub(super) points: Option<HookPoints>,
 }
 
 impl<'a> Transforms<'a> {
@@ -116,6 +120,7 @@ impl<'a> Transforms<'a> {
             expressions,
             known,
             is_for_parts: false,
+            points: None,
         })
     }
 
@@ -130,6 +135,7 @@ impl<'a> Transforms<'a> {
             expressions: self.expressions,
             known,
             is_for_parts: self.is_for_parts,
+            points: self.points,
         }
     }
 
@@ -140,7 +146,7 @@ impl<'a> Transforms<'a> {
 
     pub(crate) fn for_parts(mut self) -> Self {
         self.is_for_parts = true;
-        self
+        self.beyond_basic_points()
     }
 
     /// Whether an object is read in the same way whatever its state, so that one list can serve many refreshes.

@@ -110,7 +110,8 @@ impl RestResource {
         let objects = places.filter_map(|place| response::unwrap(&json, place));
         let shown = objects.map(|object| {
             // The response need not be the object that the transforms expect.
-            let transformed = write.exchange.after_hooks(object).ok().flatten();
+            let exchange = write.exchange.beyond_basic_points();
+            let transformed = exchange.after_hooks(object).ok().flatten();
             response::decode(attributes, transformed.as_ref().unwrap_or(object), "").value
         });
         Vec::from_iter(shown.flat_map(|one| renew_secrets(self.declaration, [config, &one], state)))

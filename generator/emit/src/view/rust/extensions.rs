@@ -4,7 +4,7 @@
 use super::authentication::source;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use crate::model::{BEFORE_REQUEST, Discovery, Fact, HookArgument, Provider, Resource};
+use crate::model::{BEFORE_REQUEST, Discovery, Fact, HookArgument, HookPoints, Provider, Resource};
 
 /// The right side of a resource's `LAYOUT`, if it needs one.
 pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<String> {
@@ -119,6 +119,11 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         ]))
     });
     all = with_list(all, "oidc", oidc.collect());
+    let basic_logins = model.basic_logins().map(string);
+    all = with_list(all, "basic_logins", basic_logins.collect());
+    if let Some(points @ (HookPoints::Basic | HookPoints::All)) = model.hook_points {
+        all = all.method("hook_points", [atom(format!("HookPoints::{points:?}"))]);
+    }
     if model.before_request {
         let function = format!("crate::hooks::{BEFORE_REQUEST}::{BEFORE_REQUEST}");
         all = all.method("before_request", [atom(function)]);

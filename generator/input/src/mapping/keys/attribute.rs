@@ -28,7 +28,7 @@ blocks! {
         "hide": Flag => "Keeps a `const` out of the Terraform schema.";
         "sensitive": Flag => "Terraform hides the value. Removing it then keeps it on the server, unless `clear` is set. `false` confirms that it is not a secret.";
         "write_only": Flag => "Keeps the value out of plan and state (Terraform 1.11).";
-        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether a change replaces the object. With `false`, updates send it, unless it is an option that only the create takes, no read returns and that is no secret: a later change of that does nothing.";
+        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether a change replaces the object. With `false`, updates send it. Version 5 excepts an option that only the create takes, no read returns and that is no secret: a later change of that does nothing.";
         "stable": Flag => "A computed value survives updates, so plans keep it.";
         "volatile": Flag => "A computed value may change with every update.";
         "read": Words(&["never", "always"]) => "With `never`, responses are ignored and the configured value stays. With `always`, they are read although the document lacks the property.";

@@ -440,6 +440,11 @@ provider: {default_values: [tags]}
 # `default_labels` reaches maps, lists of keys and values, and nested labels.
 provider: {default_values: [{at: labels, lists: true}, metadata.labels]}
 ---
+# The hooks of a crate from before 0.1.5 also run on body templates and further reads.
+provider: {hook_points: all}
+resources:
+  widget: {hooks: [encode.name, decode.name]}
+---
 # Your own Rust signs each request with a secret of the provider block.
 provider:
   hooks: [before_request]

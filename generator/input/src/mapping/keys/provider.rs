@@ -43,6 +43,7 @@ blocks! {
         "extra_headers": Flag => "Adds the attribute `headers`, a map that is sent with every request.";
         "default_values": List(&Either(&[Text, Object(&DEFAULT_VALUES)])) => "Attributes, such as `labels` or `metadata.labels`, to which the provider block's `default_labels` adds entries in every resource. `labels_all` has the result. A string is short for `at`.";
         "hooks": List(&Words(&["before_request"])) => "Writes `src/hooks/before_request.rs` once: a function that can sign or change each attempt of each request.";
+        "hook_points": Words(&["basic", "all"]) => "Where `encode`, `decode` and `after_read` hooks run. `basic` leaves out body templates, deletes, elements, further reads and the results of `then` and `wait`, as the releases up to 0.1.4 did. Default: the points of the existing crate, or `all` for new hooks.";
         "arguments": Map(&Object(&ARGUMENT)) => "String attributes of the provider block that the hook reads, by name.";
         "beside": Either(&[Text, Object(&BESIDE)]) => "An old provider that keeps its provider block, and each of its types until that has `takes_over`. A string is short for `executable`.";
     }

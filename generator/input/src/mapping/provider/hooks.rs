@@ -2,7 +2,7 @@
 
 use crate::mapping::keys;
 use crate::mapping::read::Reader;
-use crate::model::BEFORE_REQUEST;
+use crate::model::{BEFORE_REQUEST, HookPoints};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
@@ -13,6 +13,8 @@ use std::collections::BTreeMap;
 pub struct HooksMapping {
     pub before_request: bool,
     pub arguments: BTreeMap<String, ArgumentMapping>,
+    /// `provider.hook_points`
+    pub points: Option<HookPoints>,
     /// `provider.default_values`
     pub default_values: Vec<crate::mapping::Placed<String>>,
     /// The `lists` flag of each of those, by address.
@@ -56,6 +58,15 @@ impl Reader<'_> {
             self.reject(&hook.position, &name, wanted);
         }
         !hooks.is_empty()
+    }
+
+    pub(super) fn hook_points(&mut self, tree: &Tree, at: &Position) -> Option<HookPoints> {
+        self.keyword(
+            tree,
+            at,
+            ["basic", "all"],
+            [HookPoints::Basic, HookPoints::All],
+        )
     }
 
     /// `arguments: {secret_key: {env: ACME_SECRET}, region: {sensitive: false}}`

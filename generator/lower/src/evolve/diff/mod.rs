@@ -10,6 +10,7 @@ mod keys;
 mod request;
 mod resource;
 mod structure;
+mod unsent;
 mod validation;
 
 pub use beside::serves;

@@ -8,8 +8,8 @@ use super::{ChangeLog, Rule, code};
 use crate::evolve::pairs;
 use crate::evolve::simulate::MOVED;
 use crate::model::{
-    Action, Attribute, AttributeMap, DataSource, Ephemeral, Expressions, Kind, Presence, Provider,
-    Reset, Resource, Sent, Then, When,
+    Action, Attribute, AttributeMap, DataSource, Ephemeral, Expressions, HookPoints, Kind,
+    Presence, Provider, Reset, Resource, Sent, Then, When,
 };
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,18 +28,33 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         connections.each_ref(),
         &log.renames,
     ));
+    hook_points(old, new, log);
     // The hook's arguments are compared with the other attributes of the provider block.
     let [old, new] = [old, new].map(|one| {
         let mut extensions = one.extensions.clone();
         extensions.arguments.clear();
         extensions.formats.clear();
         extensions.example_scheme = None;
+        extensions.hook_points = None;
         extensions
     });
     found.extend(structure::compare("extensions", [&old, &new], &log.renames));
     report("", found, log, |path, one| {
         path[0] != "headers" || one.new.is_null()
     });
+}
+
+fn hook_points(old: &Provider, new: &Provider, log: &mut ChangeLog) {
+    let what = match [old, new].map(|model| model.extensions.hook_points) {
+        [Some(HookPoints::Basic), Some(HookPoints::All)] => {
+            "changed `hook_points` from `basic` to `all`"
+        }
+        [Some(HookPoints::All), Some(HookPoints::Basic)] => {
+            "changed `hook_points` from `all` to `basic`"
+        }
+        _ => return,
+    };
+    log.breaking("", Rule::Request, what, REVIEW);
 }
 
 /// Puts each scheme's name in place of its index, and drops the differences that `credentials` reports.

@@ -2,7 +2,7 @@
 
 use super::attribute::{self, Usage};
 use super::consequences::Versions;
-use super::{ChangeLog, Rule, code, request};
+use super::{ChangeLog, Rule, code, request, unsent};
 use crate::evolve::derive::{PARKED, derive};
 use crate::evolve::{pairs, simulate};
 use crate::model::{
@@ -72,6 +72,7 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
     {
         versions.explain(change);
     }
+    unsent::compare(old, new, log);
 }
 
 /// Describes the objects that a move `to` a path has made as the `new` schema does, so that only the move is reported.

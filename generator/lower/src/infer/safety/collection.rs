@@ -9,6 +9,7 @@ use crate::lexicon::operations;
 use crate::naming::{self, Verb};
 use crate::openapi::{Api, Method, Operation, Shape};
 use crate::source::Position;
+use std::cell::LazyCell;
 use tfsdk_conventions::id;
 
 /// Whether the operation at `write` may change objects of its collection, so that it must not be tried as their create.
@@ -98,11 +99,12 @@ impl Write<'_> {
         let creates = adds || is_upsert || !overwrites && wording::creates(operation);
         let yields_id = self.yields_id();
         let inputs = fields::inputs(self.api, operation);
+        let shares_update_fields = LazyCell::new(|| self.shares_update_fields());
         // As in "Add a label to all open tickets". A list of ids in the body would instead be the things added.
         let adds_to_others = meaning.states(Verb::Add)
             && !yields_id
             && !wording::has_status(operation, "201")
-            && self.shares_update_fields()
+            && *shares_update_fields
             && inputs.iter().any(|one| {
                 self.selects(one, &returned_fields) && (one.is_in_query || !self.lists_keys(one))
             });
@@ -111,7 +113,7 @@ impl Write<'_> {
         }
         let selector = inputs.iter().find(|one| match is_post && !updates {
             // A POST may only link the selected objects, or store the condition in the new object.
-            true => self.shares_update_fields() && (self.lists_keys(one) || !yields_id),
+            true => *shares_update_fields && (self.lists_keys(one) || !yields_id),
             false => true,
         } && self.selects(one, &returned_fields));
         if let Some(selector) = selector {
@@ -124,7 +126,7 @@ impl Write<'_> {
             return None;
         }
         let is_described =
-            updates || infer::bulk::is_bulk(self.api, operation) && self.shares_update_fields();
+            updates || infer::bulk::is_bulk(self.api, operation) && *shares_update_fields;
         let is_harmful = match (is_post, yields_id) {
             (true, true) => updates && self.taken.key("id", &self.noun).is_some(),
             (true, false) => is_described || overwrites || self.repeats_update(&returned_fields),

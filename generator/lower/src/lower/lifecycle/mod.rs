@@ -1,5 +1,6 @@
 //! The lifecycle pass: how a resource is imported, updated, waited for and destroyed.
 
+mod create_options;
 pub mod destroy;
 pub mod element_delete;
 pub mod hooks;
@@ -39,7 +40,7 @@ pub fn decide(
     sink: &mut Sink,
 ) {
     further_reads::drop_unused(resource);
-    stated_update::settle(subject, resource);
+    stated_update::settle(subject, resource, sink);
     members::settle(subject.entry, resource, sink);
     import_id::complete(
         &mut resource.import,

@@ -1,20 +1,26 @@
 //! Applies the mapping's statements about updates, which hold even if the documented update request lacks the property.
 
+use super::create_options;
+use crate::diagnostic::Sink;
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, Aspect};
 use crate::lower::overrides::renaming;
 use crate::mapping::version::Rule;
 use crate::model::{
-    Attribute, AttributeMap, Body, Clear, Fact, Kind, PlanRule, Presence, Reset, Resource,
-    Returned, Sent, Topic, When, mentioned,
+    Attribute, AttributeMap, Body, Clear, Fact, Kind, PlanRule, Presence, Reset, Resource, Sent,
+    Topic, mentioned,
 };
-use tfsdk_conventions::secret;
 
 /// Applies `replace: false` and `clear: omit`. Attributes that the mapping sends as parameters of the update stop
 /// forcing replacement.
-pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
-    let options = keep_in_create(subject, resource);
+pub fn settle(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
+    let options = create_options::find(subject, resource, sink);
+    for address in &options {
+        if let Some(attribute) = resource.attributes.find_mut(address) {
+            keep_in_create(attribute);
+        }
+    }
     let (attributes, import) = (&mut resource.attributes, &resource.import);
     let Some((type_entry, update)) = subject.entry.zip(resource.operations.update.as_ref()) else {
         return;
@@ -68,57 +74,11 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource) {
     }
 }
 
-/// Applies `replace: false` to the arguments that stay out of updates, and returns their addresses. These are all that no
-/// update can send, and the *options* of the create: no read shows them, and they are no secrets. Any other is sent.
-fn keep_in_create(subject: Subject<'_>, resource: &mut Resource) -> Vec<String> {
-    let Some(entry) = subject.entry else {
-        return Vec::new();
-    };
-    let update = resource.operations.update.as_ref();
-    let mut addresses = Vec::new();
-    for (address, stated) in &entry.attributes {
-        if stated.replace != Some(false) || !stated.replace_when.is_empty() {
-            continue;
-        }
-        let was_updated = subject.context.objects.pinned.was_updated(address);
-        let address = renaming::followed(address, entry);
-        let Some(attribute) = resource.attributes.find_mut(&address) else {
-            continue;
-        };
-        let is_option = is_option(attribute) && !stated.is_undocumented() && !was_updated;
-        let stays = match update {
-            Some(update) if update.inputs().any(|name| name == address) => false,
-            Some(update) => {
-                attribute.sent == Sent::OnCreate && (is_option || !update.sends_object())
-            }
-            None => is_option && matches!(attribute.sent, Sent::Always | Sent::OnCreate),
-        };
-        let mut later = resource.operations.then.iter();
-        if stays
-            && !later.any(|then| then.when != When::Create && then.carried().contains(&&*address))
-        {
-            attribute.sent = Sent::OnCreate;
-            let because =
-                "only the create takes it, and the mapping lets a later change do nothing";
-            attribute.reasons.push(Fact::CreateOption.because(because));
-            make_members_updatable(attribute);
-            addresses.push(address);
-        }
-    }
-    addresses
-}
-
-fn is_option(attribute: &Attribute) -> bool {
-    let is_secret = |attribute: &Attribute| {
-        let name = crate::naming::attribute(&attribute.wire).unwrap_or_default();
-        let is_likely =
-            !decided::on_attribute(attribute, Aspect::Sensitivity) && secret::is_likely(&name);
-        attribute.sensitive || attribute.write_only || is_likely
-    };
-    attribute.returned == Returned::Never
-        && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
-        && !is_secret(attribute)
-        && !attribute.kind.contains(is_secret)
+fn keep_in_create(attribute: &mut Attribute) {
+    attribute.sent = Sent::OnCreate;
+    let because = "only the create takes it, and the mapping lets a later change do nothing";
+    attribute.reasons.push(Fact::CreateOption.because(because));
+    make_members_updatable(attribute);
 }
 
 /// Stops the attribute at `address` from forcing replacement, because a parameter or follow-up request updates it.

@@ -1,11 +1,14 @@
 //! Derives Terraform validators from the constraints of a schema: lengths, ranges, patterns, enums and formats.
 
 use super::{formats, pattern, values};
-use crate::model::{Kind, Validator};
+use crate::model::{Kind, Literal, Validator};
 use crate::openapi::{Additional, Api, Schema, Shape};
 use crate::source::Tree;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+
+/// A pattern may be slow on a longer string.
+const LONGEST_DEFAULT: usize = 1000;
 
 /// The validators of a configured value.
 pub fn lower(api: &Api, schema: &Rc<Schema>, kind: &Kind) -> Vec<Validator> {
@@ -39,7 +42,28 @@ pub fn lower(api: &Api, schema: &Rc<Schema>, kind: &Kind) -> Vec<Validator> {
     // The validators of scalars apply to each element of a collection.
     let (inner, kind) = scalar(api, schema, kind);
     validators.extend(single(&inner, kind));
+    for default in [&schema.default, &inner.default].into_iter().flatten() {
+        validators.retain(|validator| !is_disproved(validator, default));
+    }
     validators
+}
+
+/// Whether `validator` is a pattern that refuses a string in the server's own `default`. The empty string only stands
+/// for no value, and a pattern between slashes is corrected later.
+fn is_disproved(validator: &Validator, default: &Tree) -> bool {
+    if !matches!(validator, Validator::Pattern(pattern) if !pattern.starts_with("/^")) {
+        return false;
+    }
+    if let Some(text) = default.as_str() {
+        let is_checked = !text.is_empty() && text.len() <= LONGEST_DEFAULT;
+        return is_checked
+            && validator
+                .refuses(&Literal::String(text.to_owned()))
+                .is_some();
+    }
+    let values = default.members().iter().map(|(_, value)| value);
+    let mut parts = default.elements().iter().chain(values);
+    parts.any(|part| is_disproved(validator, part))
 }
 
 /// The schema and the type of the innermost elements, or of the value itself.

@@ -402,6 +402,9 @@ fn status(
         if extensions.key_id_of(declared.name()).is_some() {
             source.use_private_key();
         }
+        if extensions.basic_logins.contains(&declared.name()) {
+            source.use_basic_login();
+        }
         return Status::Fetched(Arc::new(source));
     }
     let values: Vec<String> = values.iter().map(|words| words.concat()).collect();

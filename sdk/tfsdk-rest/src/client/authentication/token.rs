@@ -12,6 +12,7 @@ use crate::client::transport::HttpClient;
 use crate::declaration::{Flow, Grant, OidcFlow};
 use crate::failure::Failure;
 use crate::value::secrets::{Learned, Secrets};
+use base64::prelude::{BASE64_STANDARD, Engine};
 use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime};
@@ -29,6 +30,8 @@ pub(crate) struct TokenSource {
     /// For `private_key_jwt`.
     pub(super) key: Option<ClientKey>,
     identity: Option<Identity>,
+    /// The `Authorization` header of a login.
+    login_authorization: Option<String>,
     /// The audience of the assertions that the server has accepted.
     pub(super) audience: OnceCell<String>,
     secrets: Secrets,
@@ -122,6 +125,7 @@ impl TokenSource {
             audience: OnceCell::new(),
             key: None,
             identity: None,
+            login_authorization: None,
             secrets,
             learned,
             http: OnceCell::new(),
@@ -136,6 +140,14 @@ impl TokenSource {
             self.secrets.add(identity.given.text().trim());
         }
         self.identity = Some(identity);
+    }
+
+    /// Makes a login send its username and password by HTTP basic authentication.
+    pub(super) fn use_basic_login(&mut self) {
+        let Inputs { first, second, .. } = self.inputs(None);
+        let pair = BASE64_STANDARD.encode(format!("{first}:{second}"));
+        self.secrets.add(&pair);
+        self.login_authorization = Some(format!("Basic {pair}"));
     }
 
     /// Makes the client's secret a private key, which signs assertions and is never sent.
@@ -313,7 +325,9 @@ impl TokenSource {
     /// The token request with the configured credentials.
     fn first_request(&self, grant: &Grant) -> Result<TokenRequest, Failure> {
         let Some(identity) = &self.identity else {
-            return Ok(grant::request(grant, self.inputs(None)));
+            let mut request = grant::request(grant, self.inputs(None));
+            request.authorization = self.login_authorization.clone().or(request.authorization);
+            return Ok(request);
         };
         let token = identity.token()?;
         self.learned.add(&token);

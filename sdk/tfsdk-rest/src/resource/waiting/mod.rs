@@ -305,6 +305,7 @@ impl RestResource {
                 }
             } else {
                 // A result need not be the object that the transforms expect.
+                let exchange = exchange.beyond_basic_points();
                 let transformed = exchange.after_hooks(result).ok().flatten();
                 let object = transformed.as_ref().unwrap_or(result);
                 let object = response::decode(attributes, object, "").value;

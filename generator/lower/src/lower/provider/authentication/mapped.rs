@@ -356,6 +356,13 @@ impl Entry<'_> {
             let response = (operation, operation.success());
             response_property::report(self.api, response, location, Wanted::Text, sink);
         }
+        // A requirement of the whole document may not be meant for the login, whose body then keeps the credentials.
+        if self
+            .basic_login()
+            .is_some_and(|login| login.security.is_some())
+        {
+            grant.names = Some(model::Names::default());
+        }
         if grant.names.is_none() {
             grant.names = operation.and_then(|call| login::names(self.api, call));
         }

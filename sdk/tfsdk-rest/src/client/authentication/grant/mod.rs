@@ -113,6 +113,7 @@ pub(super) fn with_client(
 fn login(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
     let (first, second) = grant.names;
     let mut members = vec![(first, inputs.first), (second, inputs.second)];
+    members.retain(|(name, _)| !name.is_empty());
     members.extend(grant.fields);
     if grant.form {
         return TokenRequest {

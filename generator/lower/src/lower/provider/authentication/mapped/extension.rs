@@ -1,10 +1,13 @@
-//! Lowers digest authentication, OpenID Connect discovery and `private_key_jwt` in an entry of the mapping's `auth`.
+//! Lowers digest authentication, basic logins, OpenID Connect discovery and `private_key_jwt` in an entry of the mapping's `auth`.
 
 use super::super::mechanism;
 use super::Entry;
+use crate::infer::login;
+use crate::lower::reference::lookup::is_called;
 use crate::mapping::Variables;
 use crate::mapping::version::Rule;
 use crate::model::{Authentication, Discovery, Flow, SchemeExtension};
+use crate::openapi::Operation;
 
 impl Entry<'_> {
     pub(super) fn extension(&self, way: &Authentication) -> SchemeExtension {
@@ -19,9 +22,21 @@ impl Entry<'_> {
                 let key_id = || self.role("private_key_id");
                 extension.private_key_jwt = self.stated.private_key_jwt.then(key_id);
             }
+            Authentication::Granted(grant) if grant.flow == Flow::Login => {
+                extension.basic_login = self.basic_login().is_some();
+            }
             _ => {}
         }
         extension
+    }
+
+    /// The login operation, if it takes its credentials by basic authentication. `names` states that the body has them.
+    pub(super) fn basic_login(&self) -> Option<&Operation> {
+        let call = self.stated.call.as_ref()?;
+        let mut operations = self.api.operations.iter();
+        let operation = operations.find(|operation| is_called(&call.value, operation))?;
+        (self.stated.names.is_empty() && login::takes_basic(self.api, operation))
+            .then_some(operation)
     }
 
     pub(super) fn is_digest(&self) -> bool {

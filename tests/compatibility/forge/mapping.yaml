@@ -1,0 +1,12 @@
+version: 5
+provider:
+  name: forge
+  registry: example.com/test/forge
+generate: {docs: false, tests: none, data_sources: listed, actions: listed}
+resources:
+  anvil:
+    at: /anvils
+    read: ["GET /anvils/{id}", "GET /anvils/{id}/assay"]
+    then: [{when: update, call: "POST /anvils/{id}/stamp", body: {text: "{mark}"}}]
+    delete: {body: {text: "{mark}"}}
+    hooks: [encode.mark, decode.mark, decode.grade, before_then]
