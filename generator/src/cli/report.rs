@@ -68,7 +68,7 @@ pub fn mapping_warnings(sink: &Sink, sources: &Sources, input: &InputArguments) 
                 | Code::RuleUnmatched
                 | Code::OverlayUnmatched
         );
-        if is_about_line && one.severity == Severity::Warning {
+        if one.is_side_effect() || is_about_line && one.severity == Severity::Warning {
             warnings.push(one.clone());
         }
     }
@@ -119,7 +119,8 @@ pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
     // In older mapping versions, a line without effect must not fail a CI pipeline that used to pass.
     let is_lenient = !Version::of_recorded(model.mapping_version).follows(Rule::StrictLines);
     let is_tolerated = |one: &Diagnostic| {
-        is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning)
+        one.is_side_effect()
+            || is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning)
     };
     model.skipped.iter().all(|skipped| skipped.deliberate)
         && sink

@@ -69,7 +69,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
     (
         "resource.undocumented call.undocumented call.unwrap defaults.undocumented defaults.unwrap \
          defaults.order defaults.server_defaults attribute.rename_from attribute.max_depth \
-         resource.variants",
+         attribute.inferred resource.variants",
         "gives a model that the drawn keys and documents also give",
     ),
     (

@@ -314,6 +314,8 @@ impl Reader<'_> {
                 "type" => attribute.of = self.attribute_type(value, &place),
                 // Lowering reads it, because it must fit the final type.
                 "example" => {}
+                "inferred" if matches!(value.as_str(), Some("keep" | "undo")) => {}
+                "inferred" => self.reject(&place, value, "`keep` or `undo`"),
                 "undocumented" => drop(self.flag(value, &place)),
                 "variants" => attribute.variants = self.variants_of_attribute(value, &place),
                 "clear" => attribute.clear = self.clear(value, &place),

@@ -3,17 +3,19 @@
 //! | Asked of | When | Functions |
 //! | --- | --- | --- |
 //! | A type's entry | In any phase | [`in_entry`], [`has_attribute_entry`], [`refers_to`], [`names_property`], [`sensitivity`] |
+//! | An attribute's entry, or a rule | In any phase | [`keeps_inferred`], [`undoes_conventions`], [`is_argument`], [`reading`] |
 //! | An operation's entry | In any phase | [`in_operation`], [`key_locations`], [`query_parameter`] |
-//! | An attribute's reasons, which also show the mapping's `rules` | After the overrides | [`on_attribute`] |
+//! | An attribute's reasons, which also show the mapping's `rules` | After the overrides | [`on_attribute`], [`by_mention`] |
 //!
 //! Similar questions differ in their arguments, and released mapping versions depend on each difference. The caller also
 //! chooses the entry: `Subject::entry` includes the keys that the search has found, and `Subject::user_entry` does not.
 //!
 //! Code that applies or validates a key reads the entry itself, and `locked` compares the reasons of two models.
 
-use crate::mapping::{Id, Mapping, OperationMapping, ResourceMapping, Step};
-use crate::model::{Attribute, Body};
+use crate::mapping::{AttributeMapping, Id, Mapping, OperationMapping, ResourceMapping, Step};
+use crate::model::{Attribute, Body, Fact, Presence};
 use crate::naming::fold;
+use crate::source::{Position, Tree};
 use tfsdk_conventions::{is_listed, placeholder};
 
 /// A key of a type's entry.
@@ -54,16 +56,86 @@ pub fn in_entry(entry: Option<&ResourceMapping>, keys: &[EntryKey]) -> bool {
         EntryKey::Relations => !entry.relations.is_empty(),
         EntryKey::SkippedDelete => entry.skip.contains(&Step::Delete),
         EntryKey::SkippedUpdate => entry.skip.contains(&Step::Update),
-        EntryKey::To => entry.attributes.values().any(|own| own.to.is_some()),
+        EntryKey::To => entry
+            .attributes
+            .values()
+            .any(|own| own.to.is_some() && !keeps_inferred(own)),
         EntryKey::Update => entry.update.is_some(),
         EntryKey::Variants => entry.variants.is_some(),
         EntryKey::Wait => entry.waiting.waits.is_some(),
     })
 }
 
+fn value<'a>(keys: &'a AttributeMapping, key: &str) -> Option<&'a Tree> {
+    let (_, value) = keys.written.iter().find(|(name, _)| &**name == key)?;
+    Some(value)
+}
+
+/// Whether the entry or rule has `inferred: keep`, so that its mere existence decides nothing.
+pub fn keeps_inferred(keys: &AttributeMapping) -> bool {
+    value(keys, "inferred").and_then(Tree::as_str) == Some("keep")
+}
+
+/// Whether it is written in order to turn off conventions.
+pub fn undoes_conventions(keys: &AttributeMapping) -> bool {
+    keys.written.is_empty()
+        || value(keys, "ignore") == Some(&Tree::Boolean(false))
+        || value(keys, "inferred").and_then(Tree::as_str) == Some("undo")
+}
+
+/// Whether its keys only make sense for a value that requests have.
+pub fn is_argument(keys: &AttributeMapping) -> bool {
+    let of_arguments = "clear const default replace to undocumented validate write_only";
+    match keys.presence {
+        Some(presence) => presence != Presence::Computed,
+        None => keys
+            .written
+            .iter()
+            .any(|(key, _)| is_listed(key, of_arguments)),
+    }
+}
+
+/// Whether it decides where, whether or as which type the attribute is read.
+pub fn reading(keys: &AttributeMapping) -> bool {
+    let of_reads = "from read rename_from type write_only";
+    keys.written.is_empty()
+        || value(keys, "ignore") == Some(&Tree::Boolean(false))
+        || keys.written.iter().any(|(key, _)| is_listed(key, of_reads))
+}
+
+/// The same for the attribute `name` of a type's entry.
+pub fn reading_of(entry: Option<&ResourceMapping>, name: &str) -> bool {
+    entry
+        .and_then(|entry| entry.attributes.get(name))
+        .is_some_and(reading)
+}
+
+/// Whether the entry has `inferred: keep` for the attribute `name`.
+pub fn keeps_inferred_of(entry: Option<&ResourceMapping>, name: &str) -> bool {
+    entry
+        .and_then(|entry| entry.attributes.get(name))
+        .is_some_and(keeps_inferred)
+}
+
+/// The one attribute that `id` names, if only that key mentions it.
+pub fn id_without_entry(entry: Option<&ResourceMapping>) -> Option<(&str, &Position)> {
+    let id = entry?.identity.id.as_ref()?;
+    let Id::Attributes(names) = &id.value else {
+        return None;
+    };
+    let [name] = &names[..] else { return None };
+    (!entry?.attributes.contains_key(name)).then_some((name, &id.position))
+}
+
 /// Whether `address` is listed under the entry's `attributes`, even without a key.
 pub fn has_attribute_entry(entry: Option<&ResourceMapping>, address: &str) -> bool {
-    entry.is_some_and(|entry| entry.attributes.contains_key(address))
+    let own = entry.and_then(|entry| entry.attributes.get(address));
+    own.is_some_and(counts_as_mention)
+}
+
+/// Whether the rules that decide an attribute's role stand back for this entry.
+pub fn counts_as_mention(keys: &AttributeMapping) -> bool {
+    !keeps_inferred(keys) || is_argument(keys)
 }
 
 /// Whether the entry sets a key of the attribute `name`, or uses it in the identity, an import ID or a request.
@@ -75,7 +147,7 @@ pub fn refers_to(entry: Option<&ResourceMapping>, name: &str) -> bool {
     let placeholder = format!("{{{name}}}");
     let mut formats = entry.state.import.iter();
     let mut calls = entry.calls();
-    own.is_some_and(|own| !own.written.is_empty())
+    own.is_some_and(|own| !own.written.is_empty() && !keeps_inferred(own))
         || entry.state.identity.iter().any(|key| key == name)
         || formats.any(|format| format.contains(&placeholder))
         || calls.any(|call| call.placeholders().any(|used| used == name))
@@ -98,8 +170,12 @@ pub fn names_property(
     let Some(entry) = entry else {
         return false;
     };
-    let mut named = Vec::from_iter(entry.attributes.keys());
-    for attribute in entry.attributes.values() {
+    let mut named = Vec::new();
+    for (address, attribute) in &entry.attributes {
+        if keeps_inferred(attribute) {
+            continue;
+        }
+        named.push(address);
         named.extend(&attribute.from);
         if paths == PropertyPaths::FromAndTo {
             named.extend(&attribute.to);
@@ -193,8 +269,11 @@ pub enum Aspect {
     Description,
     /// Whether, and how much of it, is read back.
     Reading,
+    /// Whether plans keep its prior value.
+    Stability,
     Replacement,
     Sensitivity,
+    Type,
     /// What it means that the argument is not configured.
     Unconfigured,
     /// The same for an argument of a singleton, where its syntax and equality also count.
@@ -207,12 +286,23 @@ pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
         Aspect::Any => return attribute.is_mapped(),
         Aspect::Description => "description",
         Aspect::Reading => "own read",
+        Aspect::Stability => "stable volatile",
         Aspect::Replacement => "replace",
         Aspect::Sensitivity => "sensitive",
+        Aspect::Type => "type",
         Aspect::Unconfigured => "clear computed default optional own read stable volatile",
         Aspect::UnconfiguredSetting => {
             "block clear computed default equal optional own read stable volatile"
         }
     };
     attribute.mapped_keys().any(|key| is_listed(key, keys))
+}
+
+/// Like [`on_attribute`], but any entry or rule counts unless it has `inferred: keep`.
+pub fn by_mention(attribute: &Attribute, aspect: Aspect) -> bool {
+    if attribute.is(Fact::KeepsInferred) {
+        on_attribute(attribute, aspect)
+    } else {
+        attribute.is_mapped()
+    }
 }

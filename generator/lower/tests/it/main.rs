@@ -5,6 +5,7 @@ mod growth;
 mod guesses;
 mod harm;
 mod layers;
+mod local_lines;
 mod surface;
 mod versions;
 

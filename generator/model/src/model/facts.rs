@@ -192,6 +192,8 @@ facts! {
     PageText = "page.text",
     /// Only the create sends it, and the mapping's `replace: false` lets a later change do nothing.
     CreateOption = "mapping.create_option",
+    /// Its entry or a rule has `inferred: keep`.
+    KeepsInferred = "mapping.inferred",
 }
 
 impl Fact {

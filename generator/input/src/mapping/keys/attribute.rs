@@ -12,6 +12,7 @@ blocks! {
         "to": Either(&[Text, Object(&WIRE)]) => "Its property path in requests, and its spelling there.";
         "extra": Flag => "Adds an attribute that the API does not have, for hooks and fixed bodies. It is an optional string by default.";
         "undocumented": Flag => "The API has the attribute, although the document omits it in some or all bodies. It is in requests and responses, unless `computed`, `read: never` or `replace: true` leaves some out, and its `type` holds whatever the document says. Default type: the document's, else `string`.";
+        "inferred": Words(&["keep", "undo"]) => "With `keep`, the other keys change only what they name. With `undo`, mentioning the attribute also turns off the conventions for it, such as its being computed. Default: `undo`, with a warning where that matters.";
         "version": Value::Name => "Adds a number attribute of this name that tracks changes of a write-only value.";
         "own": Words(&["all", "listed"]) => "With `listed`, elements that are not configured are left alone. Default: `all`.";
         "block": Words(&["single", "list", "set"]) => "In a resource, makes an object or a list of objects a nested block. An object in a `list` or `set` is its only element.";

@@ -313,6 +313,12 @@ resources:
       source: {variants: flat}
       children: {max_depth: 2}
 ---
+# A description that leaves the attribute computed, although requests share its schema.
+resources:
+  widget:
+    attributes:
+      updated_at: {description: When the widget was last changed., inferred: keep}
+---
 # An argument that only a body template uses.
 resources:
   widget:

@@ -24,7 +24,8 @@ use std::rc::Rc;
 
 /// Keys that are not checked: they take effect outside the lowering of their type, or they name an operation, a type or
 /// an attribute to pin it against changes in the document.
-const UNCHECKED: [&str; 16] = [
+const UNCHECKED: [&str; 17] = [
+    "inferred",
     "at",
     "call",
     "into",
@@ -142,6 +143,11 @@ pub fn report(
     }
 }
 
+/// Whether the attributes may be lowered again `times` times.
+pub fn is_affordable(attributes: &AttributeMap, times: usize) -> bool {
+    count(attributes) * times <= BUDGET
+}
+
 fn count(attributes: &AttributeMap) -> usize {
     let nested = attributes.values().filter_map(|one| one.kind.object());
     attributes.len() + nested.map(|members| count(members)).sum::<usize>()
@@ -180,7 +186,7 @@ fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
     all
 }
 
-fn without_types(mapping: &Mapping) -> Mapping {
+pub fn without_types(mapping: &Mapping) -> Mapping {
     let mut base = mapping.clone();
     base.resources.clear();
     base.data_sources.clear();

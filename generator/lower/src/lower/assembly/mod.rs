@@ -12,6 +12,7 @@ mod other_values;
 mod overruled;
 mod pairing;
 mod proposals;
+mod side_effects;
 mod split;
 mod unworkable;
 
@@ -107,6 +108,7 @@ pub(super) fn add_types(
     locked::record(context, &proposals, provider);
     expressions::report(context, provider, sink);
     if !sink.has_errors() {
+        side_effects::report(context, &proposals, (&empty, provider), sink);
         ineffective_keys::report(context, locked, &proposals, &empty, sink);
     }
     let called = operation_index::called(provider);

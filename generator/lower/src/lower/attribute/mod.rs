@@ -2,7 +2,7 @@
 //!
 //! `tree` is the entry point; `object`, `from_field` and `kind` recurse. The table `PRESENCE` in `presence` decides
 //! whether an attribute is required, optional or computed. `corrections` applies the mapping's corrections to a field
-//! before it is lowered, so every rule sees a correct schema.
+//! before it is lowered, so every rule sees a correct schema, and `placement` its `from`, `to` and `undocumented`.
 
 pub mod additional_properties;
 pub mod address;
@@ -24,6 +24,7 @@ mod listed_secrets;
 pub mod max_depth;
 pub mod noise;
 pub mod object;
+mod placement;
 pub mod presence;
 pub mod relocated;
 pub mod required_in_tests;
@@ -33,6 +34,7 @@ pub mod scope;
 mod server_default;
 pub mod settings;
 pub mod tree;
+pub mod tree_overrides;
 pub mod undescribed;
 pub mod unordered;
 mod update_constant;

@@ -2,13 +2,14 @@
 
 use super::collision::{Claim, Collision};
 use super::corrections::{reference, undocumented};
+use super::placement::{self, Unplaced};
 use super::scope::Scope;
 use super::{
     additional_properties, extensions, from_field, relocated, required_in_tests, undescribed,
     update_constant, variants, visible_constants,
 };
 use crate::lower::field::per_body::Shapes;
-use crate::lower::field::{Field, Fields, compatibility, conventions};
+use crate::lower::field::{Field, compatibility};
 use crate::lower::schema::relations;
 use crate::lower::union::layout::{self, Layout};
 use crate::lower::union::speakeasy;
@@ -40,12 +41,10 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
             .borrow_mut()
             .extend(undescribed::properties(api, create, is_named, is_added));
     }
-    let (added, left) = undocumented::take(api, &shapes, scope);
-    let (moved, left) = relocated::take(api, &left, scope);
-    let mut attributes = field_attributes(api, &left, scope);
+    let (placed, unplaced) = placement::apply(api, &shapes, scope);
+    let mut attributes = field_attributes(api, unplaced, scope);
     tags.explain(&mut attributes);
-    relocated::add(moved, scope, &mut attributes);
-    relocated::add(added, scope, &mut attributes);
+    relocated::add(placed, scope, &mut attributes);
     additional_properties::add(
         api,
         &undocumented::with_names(&shapes, scope),
@@ -84,11 +83,8 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
 
 /// Lowers each field to an attribute. Of several fields with one Terraform name, [`precedence`] picks one, and the
 /// others are recorded in `scope` as dropped.
-fn field_attributes(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
-    let (fields, mut dropped) = match scope.site(api) {
-        Some(site) => conventions::apply(api, shapes, &site),
-        None => (Fields::of(shapes), Vec::new()),
-    };
+fn field_attributes(api: &Api, unplaced: Unplaced, scope: &Scope) -> AttributeMap {
+    let (fields, shapes, mut dropped) = (unplaced.fields, &unplaced.shapes, unplaced.dropped);
     let mut claims: BTreeMap<String, Vec<&Field>> = BTreeMap::new();
     let fields = reference::apply(api, fields.iter(), scope);
     for field in &fields {
@@ -137,18 +133,24 @@ fn field_attributes(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
 }
 
 /// The Terraform name: from the mapping, an extension, a convention or the property.
-fn name_of(api: &Api, field: &Field, scope: &Scope) -> Option<String> {
+pub fn name_of(api: &Api, field: &Field, scope: &Scope) -> Option<String> {
+    match scope.given_name(&field.wire) {
+        // A paired argument keeps its name where another attribute reads the same property.
+        Some(given) if field.sent_at.is_none() => Some(given),
+        _ => inferred_name(api, field, scope),
+    }
+}
+
+pub fn inferred_name(api: &Api, field: &Field, scope: &Scope) -> Option<String> {
     let stated = extensions::name(api, field);
     let called = stated
         .as_ref()
         .or(field.name.as_ref())
         .unwrap_or(&field.wire);
-    scope
-        .given_name(&field.wire)
-        .or_else(|| match scope.open.len() <= 1 {
-            true => Some(naming::root_property(called, &scope.noun).ok()?.name),
-            false => naming::property(called).ok(),
-        })
+    match scope.open.len() <= 1 {
+        true => Some(naming::root_property(called, &scope.noun).ok()?.name),
+        false => naming::property(called).ok(),
+    }
 }
 
 /// Sort key for fields that map to the same Terraform name: the smallest keeps the name.

@@ -3,17 +3,17 @@
 use super::budget::Budget;
 use super::cache::Objects;
 use super::collision::Collision;
-use super::corrections::Corrections;
+use super::tree_overrides::TreeOverrides;
 use crate::diagnostic::Diagnostic;
 use crate::lower::field::conventions::{PathParameters, Site, noise};
 use crate::lower::union::layout::{self, Layout};
 use crate::lower::union::naming::Naming;
 use crate::mapping::version::{Rule, Version};
-use crate::mapping::{AttributeMapping, Collections, ServerDefaults, Variants};
+use crate::mapping::{Collections, ServerDefaults, Variants};
 use crate::openapi::{Api, Contradiction, Schema};
 use crate::source::Position;
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The context of the object whose attributes are being lowered.
@@ -113,8 +113,9 @@ impl Scope {
         known.get_or_init(|| noise::collections(api))
     }
 
-    /// What the field conventions need to know of this object, if they apply to it.
-    pub fn site(&self, api: &Api) -> Option<Site<'_>> {
+    /// What the field conventions need to know of this object, if they apply to it. They do not learn of the `from`
+    /// and `to` of the attributes in `disregarded`.
+    pub fn site(&self, api: &Api, disregarded: &[&str]) -> Option<Site<'_>> {
         let overrides = &self.overrides;
         if !self.follows(Rule::FieldConventions)
             || overrides.is_element
@@ -124,10 +125,10 @@ impl Scope {
         }
         let named = overrides.named.iter().filter_map(|one| self.member(one));
         let placed = overrides.places.keys().filter_map(|one| self.member(one));
-        let chosen = overrides
-            .given
-            .iter()
-            .filter(|(one, _)| self.member(one).is_some());
+        let chosen = overrides.given.iter().filter(|(address, _)| {
+            self.member(address)
+                .is_some_and(|name| !disregarded.contains(&name))
+        });
         let mentioned = overrides.mentioned.iter().chain(&overrides.named);
         let mentioned = mentioned.filter_map(|address| self.member(address));
         let structured = mentioned.clone().filter_map(|rest| rest.split_once('.'));
@@ -151,9 +152,36 @@ impl Scope {
             parameters: &self.parameters,
             collections: self.collections_of_api(api),
             named: named.filter_map(|rest| rest.split('.').next()).collect(),
-            placed: placed.collect(),
+            placed: placed.filter(|name| !disregarded.contains(name)).collect(),
+            entries: self.members(&overrides.named),
+            arguments: self.members(&overrides.arguments),
+            read_as_stated: self.members(&overrides.read_as_stated),
             chosen: chosen.map(|(_, property)| property.as_str()).collect(),
         })
+    }
+
+    /// The attributes of this object that have `from`, `to` or `undocumented`.
+    pub fn placed_names(&self) -> Vec<&str> {
+        let names = BTreeSet::from_iter(self.members(self.overrides.placed()));
+        names
+            .into_iter()
+            .filter(|name| !name.contains('.'))
+            .collect()
+    }
+
+    /// Whether the mapping spells out the attribute `name`, or one of its members.
+    pub fn is_mentioned(&self, name: &str) -> bool {
+        let addresses = self.members(self.overrides.named.iter().chain(&self.overrides.mentioned));
+        addresses
+            .iter()
+            .any(|address| super::address::is_within(address, name))
+    }
+
+    fn members<'a>(&self, addresses: impl IntoIterator<Item = &'a String>) -> Vec<&'a str> {
+        addresses
+            .into_iter()
+            .filter_map(|address| self.member(address))
+            .collect()
     }
 
     /// `address` relative to this object, if it is inside it.
@@ -251,73 +279,6 @@ impl Scope {
             let name = address.strip_prefix(&self.address)?;
             (given == wire && !name.contains('.')).then(|| name.to_owned())
         })
-    }
-}
-
-/// The mapping's settings that must be known before attributes exist, keyed by attribute address.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct TreeOverrides {
-    /// The property that each `from` names.
-    pub given: BTreeMap<String, String>,
-    /// `from` and `to`, where either is set.
-    pub places: BTreeMap<String, (Option<String>, Option<String>)>,
-    /// Attributes with `read: always`, whose members and `from` need not be documented.
-    pub observed: BTreeSet<String>,
-    /// The `variants` keys; that of the top-level object has an empty address.
-    pub variants: BTreeMap<String, Variants>,
-    /// The `max_depth` keys.
-    pub depths: BTreeMap<String, usize>,
-    /// Attributes with an `order` of their own.
-    pub ordered: Vec<String>,
-    /// The addresses at which a schema recurred under a `max_depth`.
-    pub recursions: RefCell<BTreeSet<String>>,
-    /// All attributes that have an entry.
-    pub named: Vec<String>,
-    /// The addresses that entries, rules and placeholders spell out.
-    pub mentioned: Vec<String>,
-    /// Whether a rule with a wildcard has `type: reference`, which needs the objects as the document has them.
-    pub states_references: bool,
-    /// Whether the document does not describe responses, so that `from` may name any property.
-    pub is_open: bool,
-    /// An element is written back as it was read, so its fields cannot move.
-    pub is_element: bool,
-    pub corrections: Corrections,
-}
-
-impl TreeOverrides {
-    /// Whether the object at `address` is lowered as it is without a mapping.
-    fn leaves_alone(&self, address: &str) -> bool {
-        self.places.is_empty()
-            && self.variants.is_empty()
-            && self.depths.is_empty()
-            && self.observed.is_empty()
-            && self.ordered.is_empty()
-            && !self.is_element
-            && !self.states_references
-            && !self
-                .mentioned
-                .iter()
-                .any(|inner| inner.starts_with(address))
-            && self.corrections.is_empty()
-            && !self.named.iter().any(|one| one.starts_with(address))
-    }
-
-    /// Records the settings of one attribute entry.
-    pub fn add(&mut self, address: &str, entry: &AttributeMapping) {
-        let address = || address.to_owned();
-        self.given
-            .extend(entry.from.clone().map(|from| (address(), from)));
-        self.ordered.extend(entry.order.as_ref().map(|_| address()));
-        if entry.from.is_some() || entry.to.is_some() {
-            self.places
-                .insert(address(), (entry.from.clone(), entry.to.clone()));
-        }
-        self.observed
-            .extend((entry.returned == Some(true)).then(address));
-        self.variants
-            .extend(entry.variants.clone().map(|one| (address(), one)));
-        self.depths
-            .extend(entry.max_depth.map(|depth| (address(), depth)));
     }
 }
 

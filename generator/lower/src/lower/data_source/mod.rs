@@ -2,6 +2,7 @@
 //! `infer::catalogues` and `selection::opt_in` choose which are generated.
 
 pub mod by_name;
+mod listed;
 pub mod named_sources;
 mod plural;
 mod search;

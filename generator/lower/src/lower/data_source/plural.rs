@@ -147,7 +147,10 @@ fn elements(
         .rules
         .of(Owner::DataSource, &[&proposal.name, name], &shapes, entry);
     let scope = settings.reshape(&shapes, scope);
-    let scope = settings.correct(&shapes, scope, resource.map(|one| &*one.attributes));
+    let mut scope = settings.correct(&shapes, scope, resource.map(|one| &*one.attributes));
+    if let Some(resource) = resource {
+        super::listed::follow(subject, resource, &mut scope);
+    }
     let AttributeTree {
         mut attributes,
         scope,

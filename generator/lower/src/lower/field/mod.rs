@@ -99,6 +99,24 @@ impl Field {
         }
     }
 
+    pub fn response_path(&self) -> Vec<String> {
+        steps_of(&self.wire)
+    }
+
+    /// Its property path in requests, as a mapping writes it.
+    pub fn request_path(&self) -> Vec<String> {
+        let mut path = steps_of(self.sent_at.as_ref().unwrap_or(&self.wire));
+        path.retain(|step| !wraps_id(step));
+        path
+    }
+
+    /// The request path of the object or list that only wraps its ids, if it is a reference.
+    pub fn reference_path(&self) -> Option<Vec<String>> {
+        let path = steps_of(self.sent_at.as_ref()?);
+        let wrapper = path.iter().position(|step| wraps_id(step))?;
+        Some(projection::before_each(&path[..wrapper]).to_vec())
+    }
+
     /// Its schema in each body that has it.
     pub fn schemas(&self, api: &Api) -> Vec<Rc<Schema>> {
         self.bodies
@@ -112,6 +130,20 @@ impl Field {
         let is_required = self.bodies.update.as_ref().is_some_and(|one| one.required);
         is_required && self.bodies.create.is_none() && self.bodies.read.is_some()
     }
+}
+
+/// The steps of a location, which is a property name or a JSON Pointer.
+pub fn steps_of(location: &str) -> Vec<String> {
+    if location.starts_with('/') {
+        json_pointer::steps(location)
+    } else {
+        vec![location.to_owned()]
+    }
+}
+
+/// Whether the step is `{}` or `{type=people}`, which stand for the object around an id.
+fn wraps_id(step: &str) -> bool {
+    step == "{}" || step.starts_with('{') && step.contains('=')
 }
 
 /// The request property that `attribute` stands for, also where a convention reads it elsewhere.
@@ -151,7 +183,7 @@ impl Fields {
         )
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &Field> {
-        self.0.iter()
+    pub fn into_vec(self) -> Vec<Field> {
+        self.0
     }
 }

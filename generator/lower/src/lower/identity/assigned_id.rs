@@ -32,7 +32,7 @@ pub fn withhold(
     resource: &mut Resource,
 ) {
     let is_mapped = decided::in_entry(subject.user_entry(), &[EntryKey::Id, EntryKey::OnConflict]);
-    if !subject.context.mapping.follows(Rule::ServerValues) || is_mapped {
+    if !subject.context.mapping.follows(Rule::ServerValues) {
         return;
     }
     let create = Create {
@@ -43,8 +43,9 @@ pub fn withhold(
     };
     let mut names = Vec::from_iter(resource.attributes.keys().cloned());
     names.retain(|name| {
-        create.is_assigned(name, resource.import.last() == Some(name))
-            && !settings.named(&resource.attributes).contains(name)
+        (!is_mapped || decided::keeps_inferred_of(subject.entry, name))
+            && create.is_assigned(name, resource.import.last() == Some(name))
+            && !settings.mentions(&resource.attributes, name)
     });
     for name in names {
         make_computed(

@@ -5,12 +5,13 @@ use super::{Identity, mapped_id};
 use crate::infer::{self, json_pointer};
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, Aspect};
 use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::version::Rule;
 use crate::mapping::{Id, ResourceMapping};
-use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence, Resource, Told};
+use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence, Resource, Sent, Told};
 use crate::source::property_path;
 use tfsdk_conventions::placeholder;
 
@@ -152,6 +153,40 @@ fn identify(attribute: &mut Attribute, is_own: bool) {
     attribute
         .reasons
         .push(Fact::Key.because("the mapping addresses the object by it"));
+}
+
+/// Makes a key of each argument by which the read selects one member among others, although [`add`] has passed over it:
+/// it is `extra` and did not exist yet, or the path seemed to address the object alone.
+pub fn add_member_names(crud: &Crud<'_>, resource: &mut Resource) {
+    let operations = &resource.operations;
+    let Some(read) = operations
+        .read
+        .as_ref()
+        .filter(|read| read.among.is_empty())
+    else {
+        return;
+    };
+    let template = operations.create.template().unwrap_or_default();
+    let has_own_path = is_in_path(crud) && read.path != operations.create.path;
+    if has_own_path {
+        return;
+    }
+    for name in placeholder::in_pointer(&read.unwraps) {
+        let is_created_as_member = template.contains(&format!("\"{{{name}}}\":"))
+            || placeholder::in_pointer(&operations.create.wraps).any(|step| step == name);
+        if !resource.import.iter().any(|key| key == name)
+            && let Some(attribute) = address::find_mut(&mut resource.attributes, name)
+            && attribute.presence != Presence::Computed
+        {
+            let is_extra = attribute.sent == Sent::Never && !attribute.is_readable();
+            let is_renamed_in_place =
+                !attribute.replaces && decided::on_attribute(attribute, Aspect::Replacement);
+            if (is_created_as_member || is_extra) && !is_renamed_in_place {
+                identify(attribute, false);
+                resource.import.push(name.to_owned());
+            }
+        }
+    }
 }
 
 /// Replaces a placeholder in an `unwrap` path with `*` (the only member), unless it is a known key. Otherwise a renamed

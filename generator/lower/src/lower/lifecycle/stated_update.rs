@@ -120,7 +120,7 @@ fn make_members_updatable(attribute: &mut Attribute) {
             member.sent = Sent::Always;
             Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut member.reasons);
         }
-        member.replaces &= decided::on_attribute(member, Aspect::Any);
+        member.replaces &= decided::by_mention(member, Aspect::Replacement);
         make_members_updatable(member);
     }
 }

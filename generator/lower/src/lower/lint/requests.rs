@@ -175,7 +175,14 @@ impl Lint<'_> {
                         && matches!(one.sent, Sent::Always | Sent::OnUpdate)
                 })
         };
-        let in_names = placeholder::in_pointer(&call.wraps);
+        // A read may select the object in its response.
+        let envelope = if step == "read" {
+            &call.unwraps[..]
+        } else {
+            ""
+        };
+        let in_names =
+            placeholder::in_pointer(&call.wraps).chain(placeholder::in_pointer(envelope));
         call.inputs()
             .chain(in_names)
             .chain(call.always.iter().map(String::as_str))
@@ -313,6 +320,7 @@ impl Lint<'_> {
             if let Some(property) = is_lost
                 .then(|| created.own.iter().find(|one| is_called(one, name)))
                 .flatten()
+                && entry.from.as_deref() != Some(property)
             {
                 let at = Suggestion::at(entry.position.pointer.segments());
                 let (line, computed) = (at.clone().set("to", property), at.set("computed", true));

@@ -96,7 +96,7 @@ pub fn settle(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
         if let Some(key) = resource.attributes.get_mut(name)
             && id::is_name(property)
             && key.presence == Presence::OptionalComputed
-            && !decided::on_attribute(key, Aspect::Any)
+            && !decided::by_mention(key, Aspect::Unconfigured)
         {
             shared_parameters::require(key);
             let because =

@@ -6,8 +6,9 @@ use super::constraints;
 use super::retype::{self, Around, retype};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
-use crate::lower::attribute::scope::TreeOverrides;
+use crate::lower::attribute::tree_overrides::TreeOverrides;
 use crate::lower::attribute::{address, equality, presence, relocated, unordered};
+use crate::lower::decided;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
@@ -120,6 +121,16 @@ pub fn apply_to_data_source(
     apply(attributes, name, &read, sink);
 }
 
+/// Removes each `from` whose property the elements of a list lack, so that they keep their own attribute of that name.
+pub fn forget_unlisted_sources(attributes: &AttributeMap, entries: &mut Entries) {
+    for (address, entry) in entries {
+        if relocated::unresolved_key(entry, attributes.find(address)) == Some("from") {
+            entry.from = None;
+            entry.written.retain(|(key, _)| &**key != "from");
+        }
+    }
+}
+
 /// A copy of the attribute with `entry` applied.
 pub fn preview(attribute: &Attribute, entry: Option<&AttributeMapping>) -> Attribute {
     let mut attribute = attribute.clone();
@@ -216,7 +227,13 @@ pub fn tree_overrides(type_entry: Option<&ResourceMapping>) -> Rc<TreeOverrides>
     }
     for (address, entry) in &type_entry.attributes {
         overrides.add(address, entry);
+        if decided::keeps_inferred(entry) {
+            continue;
+        }
         overrides.named.push(address.clone());
+        if decided::reading(entry) {
+            overrides.read_as_stated.push(address.clone());
+        }
     }
     overrides.is_element = type_entry.element.is_some();
     Rc::new(overrides)

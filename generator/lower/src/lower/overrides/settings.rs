@@ -1,6 +1,7 @@
 //! Applies the mapping keys that decide an attribute's presence, default, plan, replacement and sensitivity.
 
 use crate::lower::attribute::presence;
+use crate::lower::decided;
 use crate::mapping::AttributeMapping;
 use crate::model::{
     Attribute, Change, Clear, Fact, Kind, Literal, PlanRule, Presence, Reset, Returned, Sent,
@@ -148,6 +149,10 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     }
     if let Some(message) = &entry.deprecated {
         attribute.deprecated.clone_from(message);
+    }
+    if decided::keeps_inferred(entry) {
+        let because = "the mapping changes only what its keys name";
+        attribute.reasons.push(Fact::KeepsInferred.because(because));
     }
     attribute.reasons.extend(entry.reasons.iter().cloned());
 }

@@ -5,7 +5,7 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, Proposal, json_pointer};
 use crate::lower::body::list_response;
 use crate::lower::context::Context;
-use crate::lower::decided::{self, OperationKey};
+use crate::lower::decided::{self, Aspect, OperationKey};
 use crate::lower::operation::{pagination, parameter, request};
 use crate::lower::overrides::renaming;
 use crate::lower::provider::path_defaults;
@@ -235,7 +235,9 @@ fn is_scalar(attribute: &Attribute) -> bool {
         kind,
         Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
     );
-    single && !attribute.sensitive && !attribute.write_only
+    let is_converted =
+        matches!(kind, Kind::Scalar(_)) && decided::on_attribute(attribute, Aspect::Type);
+    (single || is_converted) && !attribute.sensitive && !attribute.write_only
 }
 
 /// Whether it is a non-secret scalar that responses return.

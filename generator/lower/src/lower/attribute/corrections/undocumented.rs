@@ -1,12 +1,12 @@
 //! Applies the mapping's `undocumented` on an attribute: adds the field to the body schemas that omit it.
 
 use crate::infer::json_pointer;
-use crate::lower::attribute::relocated::{self, Path};
+use crate::lower::attribute::relocated;
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{Field, Occurrence};
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, Fact, Presence};
+use crate::model::{Fact, Presence};
 use crate::openapi::{Additional, Api, Property, Schema, Shape};
 use crate::source::Position;
 use std::borrow::Cow;
@@ -15,7 +15,6 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Undocumented {
     position: Position,
-    from: Option<String>,
     to: Option<String>,
     in_create: bool,
     in_update: bool,
@@ -27,7 +26,6 @@ impl From<&AttributeMapping> for Undocumented {
         let is_argument = entry.presence != Some(Presence::Computed);
         Self {
             position: entry.position.child("undocumented"),
-            from: entry.from.clone(),
             to: entry.to.clone(),
             in_create: is_argument,
             in_update: is_argument && entry.replace != Some(true),
@@ -60,33 +58,6 @@ pub fn is_sent_as(scope: &Scope, wire: &str) -> bool {
     })
 }
 
-/// Lowers the undocumented attributes of this object. Also returns its schemas without their properties.
-pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribute)>, Shapes) {
-    let (mut added, mut left) = (Vec::new(), shapes.clone());
-    for (name, stated) in super::members(&scope.overrides.corrections.undocumented, &scope.address)
-    {
-        let (read, sent) = stated.paths(shapes, scope, name);
-        let mut field = Field::at(api, shapes, &read, &sent);
-        stated.complete(api, &mut field, shapes, scope);
-        let Some(mut attribute) =
-            relocated::lower(api, shapes, scope, name, &field, (&read, &sent))
-        else {
-            continue;
-        };
-        let places = [
-            stated.from.as_ref().map(|_| &read),
-            stated.to.as_ref().map(|_| &sent),
-        ];
-        relocated::record(&mut attribute, places);
-        left = left.by_direction(
-            |body| Some(relocated::without(api, body, name, &sent, &read)),
-            |body| Some(relocated::without(api, body, name, &read, &sent)),
-        );
-        added.push((name.to_owned(), attribute));
-    }
-    (added, left)
-}
-
 /// `shapes`, in which a free-form object gets a named property once the mapping adds one. A nested object keeps
 /// allowing additional properties, because it was a JSON value before.
 pub fn with_names<'s>(shapes: &'s Shapes, scope: &Scope) -> Cow<'s, Shapes> {
@@ -114,25 +85,8 @@ pub fn with_names<'s>(shapes: &'s Shapes, scope: &Scope) -> Cow<'s, Shapes> {
 }
 
 impl Undocumented {
-    /// The paths in responses and requests. The default is the attribute's name, in the API's spelling if known.
-    fn paths(&self, shapes: &Shapes, scope: &Scope, name: &str) -> (Path, Path) {
-        let [from, to] = [&self.from, &self.to].map(|text| {
-            let mut readings = relocated::interpretations(text.as_deref(), scope);
-            let is_property =
-                |path: &Path| shapes.all().any(|one| one.property(&path[0]).is_some());
-            let whole = readings.first().filter(|path| is_property(path)).cloned();
-            whole.or_else(|| readings.pop().filter(|path| !path.is_empty()))
-        });
-        let documented = shapes.all().flat_map(|body| body.properties());
-        let stated = from.iter().chain(&to).filter(|path| path.len() == 1);
-        let mut spellings = documented.map(|one| &one.name).chain(stated.flatten());
-        let spelled = spellings.find(|property| relocated::is_called(property, name));
-        let usual = vec![spelled.map_or(name, String::as_str).to_owned()];
-        (from.unwrap_or(usual.clone()), to.unwrap_or(usual))
-    }
-
     /// Adds the field to each body that should have it, with the schema from a body that documents it, or as a string.
-    fn complete(&self, api: &Api, field: &mut Field, shapes: &Shapes, scope: &Scope) {
+    pub fn complete(&self, api: &Api, field: &mut Field, shapes: &Shapes, scope: &Scope) {
         let documented = field.bodies.all().next().map(|one| api.schema(&one.schema));
         let string = Schema {
             position: self.position.clone(),

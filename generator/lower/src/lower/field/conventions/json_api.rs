@@ -87,7 +87,7 @@ fn leave_id_to_server(table: &mut Table<'_>) {
     let Some(at) = table.position("id") else {
         return;
     };
-    let (api, is_named) = (table.api, table.is_named(&table.rows[at]));
+    let (api, is_named) = (table.api, table.stays_argument(&table.rows[at]));
     let row = &mut table.rows[at];
     let create = row.field.bodies.create.as_ref();
     let is_chosen = create.is_some_and(|one| one.required && !api.schema(&one.schema).read_only);

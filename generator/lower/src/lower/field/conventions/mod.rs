@@ -2,7 +2,8 @@
 //! the request and `owner.id` in the response.
 //!
 //! Each submodule handles one API convention: it rewrites the rows (fields) of a [`Table`] and records a reason.
-//! [`apply`] has their order. A property that the mapping names keeps its name and structure.
+//! [`apply`] has their order. A property that the mapping names keeps its name and structure, unless its entry
+//! has `inferred: keep`. `assembly::side_effects` reports where that matters.
 
 mod expanded;
 mod index;
@@ -59,6 +60,12 @@ pub struct Site<'a> {
     pub collections: &'a BTreeSet<String>,
     /// Attributes that have an entry, or contain one that has.
     pub named: Vec<&'a str>,
+    /// The addresses of those entries, from this object on.
+    pub entries: Vec<&'a str>,
+    /// Those of them that decide how the attribute is read.
+    pub read_as_stated: Vec<&'a str>,
+    /// Attributes that the mapping makes arguments, although their entry turns off no convention.
+    pub arguments: Vec<&'a str>,
     /// Attributes whose entry has `from` or `to`.
     pub placed: Vec<&'a str>,
     /// Properties that `from` names.
@@ -142,6 +149,17 @@ impl Table<'_> {
     /// Whether the mapping has an entry for the row.
     fn is_named(&self, row: &Row) -> bool {
         self.site.named.contains(&row.name.as_str())
+    }
+
+    /// Whether the mapping prevents that the row is taken out of requests.
+    fn stays_argument(&self, row: &Row) -> bool {
+        self.is_named(row) || self.site.arguments.contains(&row.name.as_str())
+    }
+
+    /// Whether the mapping decides how the row or one of its members is read.
+    fn is_read_as_stated(&self, row: &Row) -> bool {
+        let mut addresses = self.site.read_as_stated.iter();
+        addresses.any(|address| address.split('.').next() == Some(&row.name))
     }
 
     fn is_mentioned(&self, row: &Row) -> bool {

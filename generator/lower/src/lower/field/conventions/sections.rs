@@ -32,6 +32,16 @@ impl Member {
         self.steps.len() == 1
     }
 
+    /// Whether the mapping treats it as a value of its own, or decides how its whole section is read.
+    fn is_kept_apart(&self, table: &Table<'_>) -> bool {
+        let owner = table.rows[self.owner].name.as_str();
+        let is_own = |address: &&str| {
+            let mut names = address.split('.');
+            names.next() == Some(owner) && names.any(|name| name == self.row.name)
+        };
+        table.site.read_as_stated.contains(&owner) || table.site.entries.iter().any(is_own)
+    }
+
     /// Whether it has the name and the type of `row`: `settings.theme` for `theme`.
     fn repeats(&self, api: &Api, row: &Row) -> bool {
         spelling::is_respelled(row, &self.row) && spelling::fits(api, row, &self.row)
@@ -140,9 +150,10 @@ pub fn read_from_sections(table: &mut Table<'_>) {
         return;
     }
     let mut members = Vec::new();
-    for at in table.select(|row| table.is_spare(row)) {
+    for at in table.select(Row::is_response_only) {
         collect(api, (at, &table.rows[at]), &[], &mut members);
     }
+    members.retain(|member| !member.is_kept_apart(table));
     let sources = sources(table, &unread, &members);
     move_out_of_sections(table, &sources);
     let proven = BTreeSet::from_iter(sources.iter().map(|(_, member)| &member.section));
@@ -225,7 +236,9 @@ fn move_out_of_sections(table: &mut Table<'_>, sources: &[(usize, &Member)]) {
         moved.entry(member.owner).or_default().push(&member.steps);
     }
     for (owner, paths) in moved {
-        remove(api, &mut table.rows[owner], &paths);
+        if !table.is_named(&table.rows[owner]) {
+            remove(api, &mut table.rows[owner], &paths);
+        }
     }
 }
 

@@ -21,7 +21,9 @@ pub(super) fn withhold(table: &mut Table<'_>) {
     let is_shared = (shapes.request().zip(shapes.read.as_ref()))
         .is_some_and(|(request, response)| request.position == response.position);
     let is_audited = is_shared && table.site.is_root;
-    for at in table.select(|row| row.sent.is_some() && row.read.is_some() && !table.is_named(row)) {
+    for at in
+        table.select(|row| row.sent.is_some() && row.read.is_some() && !table.stays_argument(row))
+    {
         let row = &mut table.rows[at];
         let name = row.name.as_str();
         let (fact, because) = match name {
@@ -112,7 +114,7 @@ fn make_kind_constant(table: &mut Table<'_>) {
         ("kind", text("kind")),
     ] {
         let found = table.position(name).filter(|_| !value.is_empty());
-        let Some(at) = found.filter(|at| !table.is_named(&table.rows[*at])) else {
+        let Some(at) = found.filter(|at| !table.stays_argument(&table.rows[*at])) else {
             continue;
         };
         table.rows[at].change_requests(api, |one| {

@@ -32,7 +32,9 @@ const AUDIT_VALUES_OF_RECORD: usize = 3;
 pub fn withhold(table: &mut Table<'_>) {
     let object = Object::new(table, &table.rows, table.site.is_root);
     let is_mirrored = table.shapes.is_mirrored();
-    let shared = table.select(|row| is_shared(row, is_mirrored) && !table.is_mentioned(row));
+    let shared = table.select(|row| {
+        is_shared(row, is_mirrored) && !table.is_mentioned(row) && !table.stays_argument(row)
+    });
     let found = shared.into_iter().filter_map(|at| {
         let row = &table.rows[at];
         Some((at, object.evidence(row).or_else(|| object.of_members(row))?))

@@ -7,7 +7,7 @@ use crate::openapi::{Api, Shape};
 
 pub fn assume(table: &mut Table<'_>) {
     let api = table.api;
-    for at in table.select(|row| hides_members(api, row) && !table.is_named(row)) {
+    for at in table.select(|row| hides_members(api, row) && !table.is_read_as_stated(row)) {
         let row = &mut table.rows[at];
         let (Some(sent), Some(read)) = (&row.sent, &mut row.field.bodies.read) else {
             continue;

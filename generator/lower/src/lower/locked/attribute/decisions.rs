@@ -197,7 +197,14 @@ impl Pair<'_> {
 
     pub fn is_newly_read(&self, merged: &Attribute) -> bool {
         let was_unread = self.is_newly_read || self.locked.returned == Returned::Never;
-        was_unread && merged.returned == Returned::Always && !self.stated.place
+        // `to` alone does not ask for the read.
+        let is_only_sent_elsewhere = [self.locked, self.inferred].iter().all(|attribute| {
+            attribute.has_mapped("to")
+                && !attribute.has_mapped("from")
+                && !attribute.has_mapped("read")
+        });
+        let is_stated = self.stated.place && (self.stated.presence || !is_only_sent_elsewhere);
+        was_unread && merged.returned == Returned::Always && !is_stated
     }
 
     /// Keeps the attribute in each body that had it and still has its property.

@@ -64,7 +64,9 @@ impl Stated {
         let is_corrected = [locked, inferred]
             .iter()
             .any(|one| one.is(Fact::MappedSchema) || one.is(Fact::MappedReference));
-        if then == now && !is_corrected {
+        let has_other_conventions =
+            locked.is(Fact::KeepsInferred) != inferred.is(Fact::KeepsInferred);
+        if then == now && !is_corrected && !has_other_conventions {
             stated
         } else {
             Self::ALL
@@ -74,7 +76,7 @@ impl Stated {
     fn of_key(key: &str) -> Self {
         let mut stated = Self::default();
         match key {
-            "description" | "deprecated" | "example" | "ignore" | "block" => {}
+            "description" | "deprecated" | "example" | "ignore" | "block" | "inferred" => {}
             "rename" => stated.name = true,
             "from" | "to" => (stated.place, stated.kind) = (true, true),
             "read" => (stated.place, stated.presence) = (true, true),

@@ -45,7 +45,7 @@ impl Settings<'_> {
         }
         let plain = AttributeTree::lower(self.api, shapes, scope.clone(), "", &mut Sink::default());
         let (plain, known) = (&plain.attributes, address::all(&plain.attributes));
-        let corrections = &mut Rc::make_mut(&mut scope.overrides).corrections;
+        let overrides = Rc::make_mut(&mut scope.overrides);
         for rule in rules {
             let matched = known.iter().filter(|one| rule.matches_attribute(one));
             let matched = matched
@@ -55,6 +55,10 @@ impl Settings<'_> {
                 let keys = rule.settings.written.iter().map(|(key, _)| &**key);
                 let combined = combine(self.entry_at(address), &[(rule, keys.collect())]);
                 let entry = combined.as_ref().unwrap_or(&rule.settings);
+                if entry.is_undocumented() {
+                    overrides.add_places(address, entry);
+                }
+                let corrections = &mut overrides.corrections;
                 self.add(corrections, plain, (address, entry), resource);
                 // Other rules pass over such objects, and their released schemas depend on that.
                 if let Some(reference) = corrections.references.get_mut(address) {
@@ -63,7 +67,12 @@ impl Settings<'_> {
             }
         }
         for (address, entry) in entries {
-            self.add(corrections, plain, (address, entry), resource);
+            self.add(
+                &mut overrides.corrections,
+                plain,
+                (address, entry),
+                resource,
+            );
         }
         scope
     }

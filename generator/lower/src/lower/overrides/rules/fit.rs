@@ -2,13 +2,13 @@
 //! error in an attribute's own entry is skipped here.
 
 use super::Owner;
-use crate::lower::attribute::relocated;
+use crate::lower::attribute::{address, relocated};
 use crate::lower::overrides::constraints::{self};
 use crate::lower::overrides::example;
 use crate::lower::overrides::expression;
 use crate::lower::overrides::retype::{self, Around};
 use crate::lower::overrides::wire_form;
-use crate::mapping::{AttributeMapping, Container, Order, Typed};
+use crate::mapping::{AttributeMapping, Container, Order, Rule, Typed};
 use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent};
 
 /// The context of the attribute.
@@ -22,15 +22,28 @@ pub struct Target {
     pub is_followed: bool,
 }
 
+/// Whether the rule names one attribute of one type, as an entry does. It then has no others to skip.
+pub fn is_exact(rule: &Rule) -> bool {
+    !rule.selector.contains(['*', '{']) && rule.conditions.is_empty()
+}
+
+/// Whether its `type` converts one scalar into another.
+pub fn converts_like_entry(rule: &Rule) -> bool {
+    is_exact(rule) && matches!(rule.settings.of, Some(Typed::Text | Typed::Single(_)))
+}
+
 /// The keys of `rule` that fit. `outcome` is the attribute with its final type and presence; without
 /// it, only keys that do not depend on them are returned.
 pub fn keys<'r>(
-    rule: &'r AttributeMapping,
+    rule: &'r Rule,
     target: Target,
     attribute: &Attribute,
     outcome: Option<&Attribute>,
 ) -> Vec<&'r str> {
     let owner = target.owner;
+    let is_like_entry = owner == Owner::Resource && is_exact(rule);
+    let converts = converts_like_entry(rule) && owner != Owner::Call;
+    let rule = &rule.settings;
     let is_tracked = target.is_followed && target.around == Around::Object;
     let is_input = owner != Owner::DataSource && attribute.presence != Presence::Computed;
     let is_path = attribute.presence == Presence::Required && attribute.sent == Sent::Never;
@@ -38,7 +51,12 @@ pub fn keys<'r>(
     let fits = |key: &&str| match *key {
         "ignore" => true,
         _ if attribute.presence == Presence::Constant => false,
-        "sensitive" | "description" | "deprecated" => true,
+        "sensitive" | "description" | "deprecated" | "inferred" => true,
+        "required" | "optional" | "computed" | "replace"
+            if is_like_entry && (is_input || rule.presence.is_some()) =>
+        {
+            true
+        }
         "from" | "to" if has_form && !wire_form::fits(attribute) => false,
         "to" if has_form && !is_input => false,
         "from" | "to" | "type" if rule.has_expression() && owner == Owner::Call => false,
@@ -61,6 +79,7 @@ pub fn keys<'r>(
         "own" => is_tracked && is_input && outcome.is_some_and(has_distinct_elements),
         "undocumented" => attribute.is(Fact::MappedSchema),
         "type" if rule.reference_key().is_some() => attribute.is(Fact::MappedReference),
+        "type" if converts && address::is_scalar(&attribute.kind) => true,
         "type" if rule.of.is_none() => attribute.is(Fact::MappedSchema),
         "type" if target.is_strict && is_set_of_list(rule, attribute) => true,
         "type" if has_form && wire_form::convert(&mut attribute.clone(), rule) => true,

@@ -2,15 +2,24 @@
 
 use super::Settings;
 use crate::lower::attribute::scope::Scope;
+use crate::lower::decided;
 use crate::mapping::AttributeMapping;
 use crate::mapping::Order;
 use crate::mapping::version::Rule;
+use crate::model::AttributeMap;
 use crate::source::Tree;
 use std::rc::Rc;
 
 impl Settings<'_> {
     /// Records them in `scope`. A final dot means that the mapping depends on the attribute's members.
     pub fn add_mentions(&self, scope: &mut Scope) {
+        for rule in self.rules.iter().map(|tracked| tracked.rule) {
+            let states_role = rule.settings.presence.is_some() || rule.settings.server_default;
+            if super::fit::is_exact(rule) && states_role && decided::is_argument(&rule.settings) {
+                let arguments = &mut Rc::make_mut(&mut scope.overrides).arguments;
+                arguments.extend(rule.literal_addresses().cloned());
+            }
+        }
         if !scope.follows(Rule::KeyReferences) {
             return;
         }
@@ -25,10 +34,22 @@ impl Settings<'_> {
                 && rule.literal_addresses().next().is_none();
         }
         for (address, entry) in settings {
-            let dot = if needs_members(entry) { "." } else { "" };
-            overrides.mentioned.push(format!("{address}{dot}"));
+            if needs_members(entry) {
+                overrides.mentioned.push(format!("{address}."));
+            } else if !decided::keeps_inferred(entry) {
+                overrides.mentioned.push(address.clone());
+            } else if decided::is_argument(entry) {
+                overrides.arguments.insert(address.clone());
+            }
         }
         overrides.mentioned.extend(self.placeholders());
+    }
+
+    /// Whether an entry or a rule keeps inference from changing the role of the attribute `name`.
+    pub fn mentions(&self, attributes: &AttributeMap, name: &str) -> bool {
+        self.entries(attributes)
+            .get(name)
+            .is_some_and(decided::counts_as_mention)
     }
 
     /// The addresses in braces anywhere in the type's entry, as in paths, queries and body templates.

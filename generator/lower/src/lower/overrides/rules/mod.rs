@@ -243,10 +243,13 @@ impl Settings<'_> {
     /// Applies the matching rules, the entries and the relations. Returns reasons for removed attributes and skipped
     /// keys.
     pub fn apply(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Vec<Reason> {
-        let entries = self.entries(attributes);
+        let mut entries = self.entries(attributes);
         if self.owner == Owner::DataSource {
             // Errors in a resource's entry are reported for the resource.
             let has_own_entry = self.entry.is_some_and(|entry| entry.is_data_source);
+            if !has_own_entry {
+                entry::forget_unlisted_sources(attributes, &mut entries);
+            }
             let mut discarded = Sink::default();
             entry::apply_to_data_source(
                 attributes,
@@ -424,7 +427,7 @@ impl Settings<'_> {
         };
         let layers = |outcome: Option<&Attribute>| -> Vec<(&Rule, Vec<&str>)> {
             let all = matching.iter().map(|one| {
-                let mut keys = fit::keys(&one.rule.settings, target, attribute, outcome);
+                let mut keys = fit::keys(one.rule, target, attribute, outcome);
                 one.record(&keys);
                 one.passes(Reach::Effect, !keys.is_empty());
                 keys.retain(|key| match *key {
@@ -457,6 +460,11 @@ impl Settings<'_> {
             if let Some(entry) = &mut combined {
                 fit::relax_set(entry, attribute);
             }
+        }
+        if let Some(entry) = &mut combined {
+            entry.typed_by_rule &= !matching
+                .iter()
+                .any(|tracked| fit::converts_like_entry(tracked.rule));
         }
         let states_ignore = |rule: &&Rule| {
             rule.settings

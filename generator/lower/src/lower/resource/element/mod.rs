@@ -49,6 +49,7 @@ pub fn lower(
     let settings = context
         .rules
         .of(Owner::Resource, &[name], &parent.shapes, Some(entry));
+    let scope = settings.reshape(&parent.shapes, scope);
     let scope = settings.correct(&parent.shapes, scope, None);
     let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
     tree.prune_resource(name, Some(entry), sink)?;

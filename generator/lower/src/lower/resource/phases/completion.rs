@@ -16,5 +16,6 @@ pub fn apply(subject: Subject<'_>, binder: &Binder<'_>, resource: &mut Resource,
     binder.bodies.envelopes.send_options(subject, resource);
     repeated_object::settle(subject, binder.crud, resource);
     required_inputs::send(subject, binder.crud, resource);
+    stated_keys::add_member_names(binder.crud, resource);
     stated_keys::settle_envelopes(resource);
 }

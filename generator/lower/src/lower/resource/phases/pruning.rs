@@ -96,8 +96,9 @@ fn needed(settings: &Settings<'_>, resource: &Resource) -> BTreeSet<String> {
 /// Keeps the prior value of what records the creation. The creator's name may change, so only times and ids count.
 fn keep_facts_of_creation(noun: &str, attributes: &mut AttributeMap) {
     for (name, attribute) in attributes.iter_mut() {
-        let is_open =
-            is_unknown(attribute) && address::is_scalar(&attribute.kind) && !is_decided(attribute);
+        let is_open = is_unknown(attribute)
+            && address::is_scalar(&attribute.kind)
+            && !decided::by_mention(attribute, Aspect::Stability);
         let may_change = name
             .split('_')
             .any(|word| is_listed(word, server_values::CHANGEABLE_AUDIT_WORDS));

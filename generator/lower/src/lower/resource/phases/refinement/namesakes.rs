@@ -17,7 +17,7 @@ pub fn separate(subject: Subject<'_>, shapes: &Shapes, resource: &mut Resource) 
     }
     let read = Body::of(shapes.read.clone());
     for (name, attribute) in resource.attributes.iter_mut() {
-        if decided::has_attribute_entry(subject.entry, name)
+        if decided::reading_of(subject.entry, name)
             || !is_compared(attribute)
             || !is_other_constant(attribute, &read.at(api, &attribute.wire))
         {
