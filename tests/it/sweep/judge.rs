@@ -47,6 +47,8 @@ pub enum Kind {
     MaskStored,
     /// A warning names the value, but the provider could have kept it.
     NeedlessOverwrite,
+    /// The provider has departed from its planned request, although the server gave no cause.
+    NeedlessAdaptation,
     NotAwaited,
     PlanNotEmpty,
 }

@@ -14,6 +14,7 @@ mod team;
 mod terraform;
 mod widget;
 
+use relay::RELAYS;
 use subject::Subject;
 use terraform::Engine;
 
@@ -80,22 +81,24 @@ fn the_facts_of_an_earlier_mapping_mislead_no_plan() {
 }
 
 /// Between them, these seeds have each kind of step that the simulated core takes for Terraform.
-const SAMPLES: [(Episode, u64); 7] = [
-    (Episode::Ignored, 63),
-    (Episode::Replaced, 8),
-    (Episode::Contested, 9),
-    (Episode::Doubtful, 80),
-    (Episode::Parallel, 25),
-    (Episode::Remapped, 5),
-    (Episode::Omitted, 6),
+const SAMPLES: [(&Subject, Episode, u64); 9] = [
+    (&WIDGETS_AND_TEAMS, Episode::Ignored, 63),
+    (&WIDGETS_AND_TEAMS, Episode::Replaced, 8),
+    (&WIDGETS_AND_TEAMS, Episode::Contested, 9),
+    (&WIDGETS_AND_TEAMS, Episode::Doubtful, 80),
+    (&WIDGETS_AND_TEAMS, Episode::Parallel, 25),
+    (&WIDGETS_AND_TEAMS, Episode::Remapped, 5),
+    (&WIDGETS_AND_TEAMS, Episode::Omitted, 6),
+    (&RELAYS, Episode::Contested, 7130),
+    (&RELAYS, Episode::Replaced, 9),
 ];
 
 #[test]
 #[ignore = "needs Terraform"]
 fn terraform_takes_the_same_steps() {
-    for (episode, seed) in SAMPLES {
+    for (subject, episode, seed) in SAMPLES {
         let [simulated, real] = [Engine::Simulated, Engine::Real]
-            .map(|engine| WIDGETS_AND_TEAMS.check(seed, episode, engine, true));
+            .map(|engine| subject.check(seed, episode, engine, true));
         assert_eq!(real.line(), None);
         assert_eq!(real.has_warned, simulated.has_warned, "{}", real.summary);
         let [real, simulated] = [real, simulated].map(|row| {

@@ -159,7 +159,7 @@ impl Real {
         Ok(Outcome {
             has_changes: output.status.code() == Some(2),
             messages,
-            changes: Vec::new(),
+            ..Outcome::default()
         })
     }
 

@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tfplugin6::proto::provider_server::Provider;
 use tfsdk_rest::Client;
-use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
+use tfsdk_rest::observe::{Adaptation, HttpRequest, HttpResponse, Observer};
 use tfsdk_testing::Message;
 use tokio::sync::Notify;
 
@@ -39,6 +39,8 @@ pub struct Signals {
     pub log: Arc<Mutex<Vec<String>>>,
     /// By this, a server presses Ctrl-C.
     pub interrupt: Arc<Notify>,
+    /// Those that the provider has reported since the last run.
+    adaptations: Arc<Mutex<Vec<Adaptation>>>,
 }
 
 /// The result of a plan, of an apply, or of both.
@@ -48,6 +50,7 @@ pub struct Outcome {
     pub messages: Vec<Message>,
     /// What the plan showed for each resource that it changes.
     pub changes: Vec<Change>,
+    pub adaptations: Vec<Adaptation>,
 }
 
 /// The attributes of a resource, or null where it does not exist. Unknown values are [`UNKNOWN`].
@@ -157,9 +160,9 @@ impl Terraform {
             Runner::Simulated(core) => core.apply(&setup).await,
             Runner::Real(real) => real.apply(&setup).await,
         };
-        planned
-            .messages
-            .extend(self.record("apply", outcome)?.messages);
+        let applied = self.record("apply", outcome)?;
+        planned.messages.extend(applied.messages);
+        planned.adaptations = applied.adaptations;
         Ok(planned)
     }
 
@@ -202,7 +205,12 @@ impl Terraform {
                 self.effects.push(line);
             }
         }
-        let outcome = outcome?;
+        let mut outcome = outcome?;
+        outcome.adaptations =
+            std::mem::take(&mut *self.setup().signals.adaptations.lock().unwrap());
+        for adaptation in &outcome.adaptations {
+            self.remark(adaptation.name());
+        }
         let (text, stored) = (outcome.text(), self.stored());
         let result = format!(
             "{command}: succeeds {}, changes {}",
@@ -228,16 +236,19 @@ impl Setup {
     /// A provider process.
     pub fn service(&self) -> impl Provider + Clone + use<> {
         let provider = self.generated.provider();
-        tfsdk::serve::service(provider.observed_by(Arc::new(Impatient)))
+        let adaptations = self.signals.adaptations.clone();
+        tfsdk::serve::service(provider.observed_by(Arc::new(Witness { adaptations })))
     }
 }
 
-/// Shortens the pauses for a lagging read, since the servers count requests and not seconds.
+/// Records adaptations, and shortens the pauses for a lagging read, since the servers count requests and not seconds.
 #[derive(Debug)]
-struct Impatient;
+struct Witness {
+    adaptations: Arc<Mutex<Vec<Adaptation>>>,
+}
 
 #[async_trait::async_trait]
-impl Observer for Impatient {
+impl Observer for Witness {
     fn configured(&self, _: &Arc<Client>) {}
 
     async fn before(&self, _: &HttpRequest) -> Result<(), String> {
@@ -245,6 +256,10 @@ impl Observer for Impatient {
     }
 
     fn after(&self, _: &HttpRequest, _: Result<&HttpResponse, &str>) {}
+
+    fn adapted(&self, _: &str, adaptation: Adaptation) {
+        self.adaptations.lock().unwrap().push(adaptation);
+    }
 
     fn lag_pause(&self, _: Duration) -> Duration {
         Duration::from_millis(1)

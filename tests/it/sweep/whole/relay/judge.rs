@@ -81,7 +81,8 @@ impl Judge<'_> {
         let (planned, after) = (self.planned.get(path), self.after.get(path));
         let is_unchanged = after == self.before.get(path);
         let is_stored = if planned == UNKNOWN {
-            is_unchanged || self.step.removes(path) && *after == shape.default_duration()
+            let is_cleared = after.is_null() || *after == shape.default_duration();
+            is_unchanged || is_cleared && !self.configured.has(path)
         } else if self.configured.has(path) {
             *after == shape.encoded(path, planned)
         } else {

@@ -1,5 +1,6 @@
 //! Takes the steps of a script, has each judged, and requires that the configuration is reached in the end.
 
+use super::adaptations;
 use super::judge::Judge;
 use super::paths::{MAIN, Values, argument, label, last_name, set};
 use super::server::{Server, Trouble};
@@ -27,12 +28,6 @@ pub struct Step {
     pub imports: bool,
     pub replaces: bool,
     pub trouble: Option<Trouble>,
-}
-
-impl Step {
-    pub fn removes(&self, path: &str) -> bool {
-        self.edits.contains(&(path.to_owned(), Json::Null))
-    }
 }
 
 #[derive(Debug, Default)]
@@ -178,6 +173,7 @@ impl<'a> Run<'a> {
             outcome = outcome.succeeded()?;
         }
         self.judge(step, before, &outcome)?;
+        adaptations::require_causes(self.script, step, &outcome.adaptations)?;
         Ok(outcome)
     }
 
