@@ -52,6 +52,7 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .expressions(slice(expressions))
         .read_only(slice(read_only))
         .polls(slice(polls))
+        .switches(slice(model.resources.iter().filter_map(switches)))
         .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
         .keeping_omitted(slice(model.resources_with(Fact::KeepsOmitted).map(text)))
         .default_values(slice(defaults))
@@ -80,6 +81,25 @@ fn with_hook_points(points: Option<model::HookPoints>) -> declared::Extensions {
         Some(model::HookPoints::All) => extensions.hook_points(declared::HookPoints::All),
         _ => extensions,
     }
+}
+
+fn switches(
+    (name, resource): (&String, &Resource),
+) -> Option<(&'static str, &'static [declared::Switch])> {
+    let pair = |(address, value): (&String, &model::Switched)| {
+        let value = match value {
+            model::Switched::To(constant) => declared::Switched::To(text(constant)),
+            model::Switched::Null => declared::Switched::Null,
+            model::Switched::Configured => declared::Switched::Configured,
+        };
+        (text(address), value)
+    };
+    let all = resource.switches();
+    let converted = all.iter().map(|switch| {
+        let sets = slice(switch.sets.iter().map(pair));
+        declared::switch(switch.then, sets, slice(switch.requirements().map(pair)))
+    });
+    (!all.is_empty()).then(|| (text(name), slice(converted)))
 }
 
 /// The codec of one resource, with its expressions.

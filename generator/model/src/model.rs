@@ -41,6 +41,7 @@ mod server;
 mod setting;
 mod share;
 mod state;
+mod switch;
 #[cfg(test)]
 mod tests;
 mod unused_updates;
@@ -89,6 +90,8 @@ pub use server::{Endpoint, Server, Variable};
 pub use setting::Setting;
 pub use share::Known;
 pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
+#[doc(hidden)]
+pub use switch::{Switch, Switched};
 pub use update::{Body, Clear, Mask, Then, When, mentioned, set_of_element};
 pub use validator::{Form, Validator};
 pub use waiting::{Consistency, LifeStep, Poll, Sign, Wait, Waiting};

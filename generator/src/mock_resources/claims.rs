@@ -102,7 +102,13 @@ fn of_entry(resource: &Resource, entry: &ResourceMapping) -> Vec<Claim> {
     }
     let parts = &entry.parts;
     if !(entry.then.is_empty() && parts.reads.is_empty() && parts.members.is_empty()) {
-        claims.extend(resource.operations.then.iter().flat_map(further));
+        claims.extend(
+            resource
+                .operations
+                .then
+                .iter()
+                .flat_map(|then| further(resource, then)),
+        );
     }
     claims
 }
@@ -347,12 +353,19 @@ fn of_task(resource: &Resource, wait: &Wait, url: Location, done: State) -> Vec<
     announcement.into_iter().chain(task).collect()
 }
 
-fn further(then: &Then) -> Vec<Claim> {
+fn further(resource: &Resource, then: &Then) -> Vec<Claim> {
     let call = then.call.call();
     let about = |key: &str, effect: &str, address: &str| Claim {
         attribute: Some(address.to_owned()),
         ..claim(key, format!("`{call}` {effect} `{address}`"))
     };
+    if let Some(switch) = resource.switch_of(then) {
+        return switch
+            .sets
+            .keys()
+            .map(|address| about("then", "switches", address))
+            .collect();
+    }
     let layout = Layout::of(&then.call, "");
     if let Some(element) = layout.inputs.iter().find_map(elements::parse) {
         return vec![about("members", element.effect(), element.list)];

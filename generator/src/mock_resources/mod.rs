@@ -59,11 +59,27 @@ fn describe(resource: &Resource, keeps_deleted: bool) -> description::Resource {
         values: marker.values.clone(),
     });
     let mut unset = places::unset(&resource.attributes, "");
+    let steps = steps::of(resource);
+    // A new object has one of the values that requests switch between, and lacks those that they clear.
+    let switched = Vec::from_iter(
+        resource
+            .switches()
+            .into_iter()
+            .flat_map(|switch| switch.sets),
+    );
+    for (address, _) in switched
+        .iter()
+        .filter(|(_, effect)| effect.constant().is_some())
+    {
+        let place = places::at(&resource.attributes, address, places::read);
+        unset.retain(|at| !format!("{place}/").starts_with(&format!("{at}/")));
+    }
+    unset.extend(steps.iter().flat_map(|step| step.clears.clone()));
     let any_value = soft_delete.iter().filter(|marker| marker.values.is_empty());
     unset.extend(any_value.map(|marker| marker.at.clone()));
     description::Resource {
         claims: Vec::new(),
-        steps: steps::of(resource),
+        steps,
         identity: resource.import.iter().map(slot).collect(),
         generated: assigned_keys(resource).into_iter().map(slot).collect(),
         mirrors: mirrors(resource),

@@ -128,6 +128,20 @@ fn table(form: Option<&str>) -> Vec<(Value, Value)> {
     serde_json::from_str(form.unwrap_or_default()).unwrap_or_default()
 }
 
+/// How responses spell the scalar that Terraform has as `text`; `None` if they omit it.
+pub fn as_read(attribute: &Attribute, text: &str) -> Option<String> {
+    let value = match attribute.kind {
+        Kind::Boolean | Kind::Integer | Kind::Number => serde_json::from_str(text).ok()?,
+        _ => json!(text),
+    };
+    let [read, _] = attribute.wire_forms();
+    match spelled(&value, read) {
+        Value::Null => None,
+        Value::String(text) => Some(text),
+        other => Some(other.to_string()),
+    }
+}
+
 /// How requests and responses spell each value that the model lists.
 fn spellings(attribute: &Attribute) -> Vec<(Value, Value)> {
     if !is_respelled(attribute) {

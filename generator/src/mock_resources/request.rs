@@ -5,7 +5,7 @@ use crate::model::{Argument, Body, Operation, Whole};
 use crate::source::Pointer;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use tfsdk_conventions::placeholder;
+use tfsdk_conventions::placeholder::{self, Side};
 
 /// An attribute in a parameter or in a template.
 pub struct Input {
@@ -22,7 +22,7 @@ impl Input {
 
 #[derive(Default)]
 pub struct Layout {
-    /// Those of the path come first, and those of the body last.
+    /// Old values come first, then those of the path, and those of the body last.
     pub inputs: Vec<Input>,
     /// By pointer.
     pub constants: BTreeMap<String, Value>,
@@ -65,10 +65,15 @@ impl Layout {
     }
 
     fn add(&mut self, at: &Pointer, address: &str) {
-        self.inputs.push(Input {
+        let input = Input {
             at: at.to_string(),
-            address: address.to_owned(),
-        });
+            address: Side::strip(address).to_owned(),
+        };
+        // The first place of a key addresses the object.
+        match Side::Old.of(address) {
+            Some(_) => self.inputs.insert(0, input),
+            None => self.inputs.push(input),
+        }
     }
 
     fn add_argument(&mut self, at: &Pointer, argument: &Argument) {

@@ -4,7 +4,7 @@ use super::request::{Input, Layout};
 use super::{elements, places};
 use crate::model::{
     Attribute, AttributeMap, Body, Clear, Fact, Gone, LifeStep, Method, OnDestroy, Operation,
-    Presence, Resource, Sent, Sign, Then, Told, Wait, When,
+    Presence, Resource, Sent, Sign, Switch, Switched, Then, Told, Wait, When,
 };
 use crate::source::property_path;
 use openapi_mock::description::{Entries, Key, Location, Move, Role, State, Step, Task};
@@ -132,6 +132,9 @@ fn further(resource: &Resource, then: &Then) -> Step {
             ..addressed(resource, operation, &Layout::of(operation, ""), role)
         };
     }
+    if let Some(switch) = resource.switch_of(then) {
+        return switching(resource, operation, &switch);
+    }
     let waits = &resource.waiting.waits;
     let creates_differ = waits.iter().any(|wait| wait.after == [LifeStep::Create]);
     let (role, after) = match then.when {
@@ -141,6 +144,31 @@ fn further(resource: &Resource, then: &Then) -> Step {
         When::Update | When::Either => (Role::Update, Some(LifeStep::Update)),
     };
     write(resource, operation, role, after)
+}
+
+/// An update that leaves the object with the values that `switch` sets.
+fn switching(resource: &Resource, operation: &Operation, switch: &Switch) -> Step {
+    let mut step = write(resource, operation, Role::Update, Some(LifeStep::Update));
+    for (address, effect) in &switch.sets {
+        let at = places::at(&resource.attributes, address, places::read);
+        let attribute = resource.attributes.find(address);
+        let Some(attribute) = attribute.filter(|attribute| attribute.is_readable()) else {
+            continue;
+        };
+        let value = match effect {
+            Switched::Configured => continue,
+            Switched::Null => None,
+            Switched::To(text) => places::as_read(attribute, text),
+        };
+        match value {
+            Some(value) => step.states.push(State {
+                at,
+                values: vec![value],
+            }),
+            None => step.clears.push(at),
+        }
+    }
+    step
 }
 
 /// `after` selects the waits that follow it.
@@ -153,6 +181,10 @@ fn write(resource: &Resource, operation: &Operation, role: Role, after: Option<L
     if matches!(role, Role::Delete | Role::Accompany) {
         return step;
     }
+    step.clears = waits
+        .clone()
+        .filter_map(|wait| absence(resource, wait))
+        .collect();
     step.states = waits.filter_map(|wait| state(resource, wait)).collect();
     step.id = operation.told.as_ref().map(|told| match told {
         Told::Header(name) => Location::Header(name.clone()),
@@ -254,12 +286,21 @@ fn pointers(attribute: &Attribute) -> Vec<String> {
     all
 }
 
+/// The pointer to the value whose absence ends a wait.
+fn absence(resource: &Resource, wait: &Wait) -> Option<String> {
+    let Sign::Attribute(address) = &wait.sign else {
+        return None;
+    };
+    let awaits_absence = wait.done.iter().any(String::is_empty);
+    awaits_absence.then(|| places::at(&resource.attributes, address, places::read))
+}
+
 /// The state of the object that ends a wait.
 pub fn state(resource: &Resource, wait: &Wait) -> Option<State> {
     let Sign::Attribute(address) = &wait.sign else {
         return None;
     };
-    (!wait.done.is_empty()).then(|| State {
+    (!wait.done.is_empty() && absence(resource, wait).is_none()).then(|| State {
         at: places::at(&resource.attributes, address, places::read),
         values: wait.done.clone(),
     })

@@ -135,6 +135,9 @@ pub struct Step {
     /// The states that the object reaches.
     #[serde(skip_serializing_if = "is_default")]
     pub states: Vec<State>,
+    /// The pointers that have no value afterwards, whatever the request has.
+    #[serde(skip_serializing_if = "is_default")]
+    pub clears: Vec<String>,
     /// The pointer to the part of the object that the step is about.
     #[serde(skip_serializing_if = "is_default")]
     pub part: String,

@@ -40,6 +40,44 @@ pub fn has_others(template: &str) -> bool {
     template.contains("\"{*}\"")
 }
 
+/// One side of an attribute's change, as in `{name.old-value}`. Its step has a hyphen, which no attribute's name has.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Side {
+    Old,
+    New,
+}
+
+impl Side {
+    const fn suffix(self) -> &'static str {
+        match self {
+            Self::Old => ".old-value",
+            Self::New => ".new-value",
+        }
+    }
+
+    /// The address of this side of `attribute`.
+    pub fn address(self, attribute: &str) -> String {
+        format!("{attribute}{}", self.suffix())
+    }
+
+    /// The attribute, if `address` is this side of one.
+    pub fn of(self, address: &str) -> Option<&str> {
+        address.strip_suffix(self.suffix())
+    }
+
+    /// The attribute and the side of such an address.
+    pub fn parse(address: &str) -> Option<(&str, Self)> {
+        let mut sides = [Self::Old, Self::New].into_iter();
+        sides.find_map(|side| Some((side.of(address)?, side)))
+    }
+
+    /// `address` without its side, if it has one.
+    pub fn strip(address: &str) -> &str {
+        Self::parse(address).map_or(address, |(attribute, _)| attribute)
+    }
+}
+
 /// What a request does to one object of a list. Its step in an address has a hyphen, which no attribute's name has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]

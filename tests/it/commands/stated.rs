@@ -67,6 +67,36 @@ fn a_right_correction_passes_on_the_mappings_word() {
 }
 
 #[test]
+fn the_mock_and_the_sheet_follow_switched_values() {
+    for (exercise, name, effect) in [
+        (
+            "status-is-set-by-two-operations",
+            "pump",
+            "sets status to INACTIVE",
+        ),
+        (
+            "disk-is-attached-and-moved",
+            "disk",
+            "requires that host_id is null",
+        ),
+    ] {
+        let folder = tests::build::root().join("tests/exercises").join(exercise);
+        let read = |file| std::fs::read_to_string(folder.join(file)).unwrap();
+        let project = Project::new(&read("openapi.yaml"));
+        project.write("mapping.yaml", &read("mapping.yaml"));
+        let report = project.json("test --timeout 20")["resources"][format!("acme_{name}")].take();
+        assert_eq!(report["steps"]["destroy"], "passed", "{report}");
+        assert!(keys(&report, true).contains(&"then"), "{report}");
+        assert!(keys(&report, false).is_empty(), "{report}");
+        assert_has(
+            &project.text(&format!("review {name}")),
+            &[effect, "switched by POST"],
+        );
+        assert_has(&project.text(&format!("explain {name}")), &[effect]);
+    }
+}
+
+#[test]
 fn only_a_pass_that_rests_on_the_mapping_says_so() {
     assert_has(
         &mill(FROM).text("test"),

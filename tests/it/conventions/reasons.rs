@@ -71,7 +71,7 @@ const PRINTERS: [&str; 15] = [
 const OTHER_NAMES: [&str; 3] = ["PAGINATION.names()", "block.names()", "relation.names()"];
 
 const FACTS_WITH_DATA: &str = "EntryDigests Expression MappedByRule MappedEntry MappedReference MaxProperties Noun Paired \
-    PageText PathPattern ReadAs RefersTo RequestExample SentAs SplitVariant";
+    PageText PathPattern ReadAs RefersTo RequestExample SentAs SplitVariant Switch";
 
 fn handles_data(name: &str, text: &str) -> bool {
     let code = OTHER_NAMES

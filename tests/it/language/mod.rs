@@ -1,5 +1,6 @@
 //! The mapping language is regular: one grammar for paths and one for requests, wire forms, and no line without effect.
 
+mod binding;
 mod children;
 mod constants;
 mod containers;
@@ -17,6 +18,7 @@ mod repeated_writes;
 mod requests;
 mod schemas;
 mod secrets;
+mod switches;
 mod wire_forms;
 
 use crate::convergence::api::{Api, Response, api};

@@ -28,6 +28,7 @@ mod scopes;
 mod search;
 pub(crate) mod shop;
 mod stale;
+mod switches;
 mod trials;
 mod updates;
 mod values;

@@ -83,7 +83,7 @@ fn note(section: &str, json: &Json, found: &mut BTreeSet<String>) {
         return all.iter().for_each(|one| note(section, one, found));
     }
     for (key, value) in json.as_object().into_iter().flatten() {
-        let is_shared = section == "then" && key != "when";
+        let is_shared = section == "then" && !matches!(key.as_str(), "when" | "sets" | "requires");
         found.insert(format!(
             "{}.{key}",
             if is_shared { "call" } else { section }
@@ -122,6 +122,8 @@ fn every_key_is_drawn_or_has_a_reason() {
         let mapping = mapping(&scenario(seed).0);
         note("resource", &mapping["resources"]["widget"], &mut drawn);
         note("resource", &super::objects::entry(seed), &mut drawn);
+        let switched = super::whole::pump::shape::Shape::new(&mut Dice(seed)).entry();
+        note("then", &switched["then"], &mut drawn);
         let converted = expressions::Draw::new(&mut Dice(seed)).resource();
         note("resource", &converted, &mut drawn);
     }

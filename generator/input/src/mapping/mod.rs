@@ -27,6 +27,8 @@ pub use operation::envelope::EnvelopeMapping;
 pub use operation::etag::Etag;
 pub use operation::pagination::{PagingMapping, Place};
 pub use operation::parts::{FurtherRead, MembersMapping, PartsMapping};
+#[doc(hidden)]
+pub use operation::switch::SwitchMapping;
 pub use operation::then::ThenMapping;
 pub use operation::wait::WaitingMapping;
 #[doc(hidden)]

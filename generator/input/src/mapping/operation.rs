@@ -5,6 +5,7 @@ pub(super) mod envelope;
 pub(super) mod etag;
 pub(super) mod pagination;
 pub(super) mod parts;
+pub(super) mod switch;
 pub(super) mod then;
 pub(super) mod wait;
 

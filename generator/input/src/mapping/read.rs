@@ -148,7 +148,7 @@ impl Reader<'_> {
                 "etag" => resource.etag = self.etag(value, &place),
                 "on_destroy" => resource.on_destroy = self.on_destroy(value, &place),
                 "element" => resource.element = self.element(value, &place),
-                "then" => resource.then = self.then(value, &place),
+                "then" => resource.then = self.then(value, &place, &mut resource.parts),
                 "protect" => resource.protect = self.flag(value, &place),
                 "gone" => resource.gone = self.gone(value, &place),
                 "soft_delete" => resource.soft_delete = self.soft_delete(value, &place),

@@ -103,6 +103,7 @@ impl Experiment<'_> {
             .then
             .iter()
             .any(is_sent_by_follow_up)
+            || self.test_plan.resource.is_switched(path)
         {
             return Some(());
         }

@@ -10,7 +10,7 @@ use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::leaves_keys;
 use crate::table::trace::select;
-use gen_model::model::{Equality, Fact, Kind, Presence};
+use gen_model::model::{Equality, Fact, Kind, Presence, Switched};
 use serde_json::Value as Json;
 
 pub(super) const KEEPS_NAME: &str = "an object keeps its name";
@@ -32,6 +32,7 @@ impl Lifecycle<'_> {
             () if attribute.presence == Presence::OptionalComputed && self.has_members(path) => {
                 Cell::not_applicable("an omitted collection of `members` is only read")
             }
+            () if self.stays_switched(path) => Cell::not_applicable("no request `sets` it to null"),
             () if attribute.sensitive && !self.test_plan.is_reference(path) => {
                 Cell::not_applicable("a secret is not removed")
             }
@@ -50,6 +51,11 @@ impl Lifecycle<'_> {
             }
             () => return self.ruled_out(Step::Remove),
         })
+    }
+
+    fn stays_switched(&self, path: &str) -> bool {
+        let switches = self.test_plan.resource.switches_at(path);
+        !switches.is_empty() && switches.iter().all(|(_, effect)| *effect != Switched::Null)
     }
 
     fn has_members(&self, path: &str) -> bool {

@@ -72,7 +72,7 @@ impl<'a> Planner<'a> {
             name: None,
             untried: BTreeMap::new(),
             unused_references: BTreeMap::new(),
-            resource: with_identity(resource),
+            resource: with_identity(resource).limited_to_switched_values(),
             references: references::of(self.model, type_name, resource),
             overrides: values::for_resource(&self.overrides["resources"][type_name], resource),
             rules: BTreeMap::new(),

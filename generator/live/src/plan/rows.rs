@@ -16,6 +16,7 @@ impl TestPlan {
                 || create
                     .arguments()
                     .any(|one| one.attribute().is_some_and(|name| name == root))
+                || resource.is_switched(root)
                 || then
                     .iter()
                     .any(|one| one.carried().contains(&root) || one.edited() == Some(root))

@@ -308,6 +308,10 @@ impl Server {
             request.headers.push(header);
             deleted = self.send(&request).await?;
         }
+        if !deleted.is_success() && !matches!(deleted.status, 404 | 410) {
+            let again = Box::pin(self.delete_after_switches(&object, found, &request)).await;
+            deleted = again.unwrap_or(deleted);
+        }
         // A read may go on showing what an earlier delete has removed.
         if matches!(deleted.status, 404 | 410)
             && (object.history.deletion.is_some()

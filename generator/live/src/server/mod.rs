@@ -33,6 +33,7 @@ mod reuse;
 mod route;
 mod scope;
 mod secrets;
+mod switches;
 mod vacancy;
 
 pub use exchange::{Exchange, decoded};

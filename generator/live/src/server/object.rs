@@ -10,9 +10,10 @@ use super::keys::is_id;
 use super::restore::Original;
 use super::route::{Parameters, Route};
 use super::scope::Scope;
+use super::switches;
 use crate::body::{self, members};
 use crate::marks::{has_mark, is_mark, is_marked};
-use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete, Told};
+use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete, Told, When};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use tfsdk_rest::observe::matches_gone;
@@ -59,6 +60,15 @@ pub struct Object {
     pub delete: Option<Route>,
     /// Every operation that changes it.
     pub writes: Vec<Route>,
+    /// The operations that switch a value so that it can be deleted.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) before_delete: Vec<Route>,
+    /// All operations that switch a value. They delete nothing, whatever their method.
+    #[serde(skip)]
+    pub(super) switches: Vec<Route>,
+    /// The parameters of its writes that are values, and no part of its id.
+    #[serde(skip)]
+    pub(super) values: Vec<String>,
     /// The operations for single objects of its lists. No cleanup needs them.
     #[serde(skip)]
     pub(super) element_writes: Vec<ElementWrite>,
@@ -174,6 +184,9 @@ impl Object {
             listed_keys,
             delete: operations.delete.as_ref().filter(|_| deletes).map(route),
             writes: writes.map(route).collect(),
+            before_delete: switches::routes(resource, When::is_of_deletion),
+            switches: switches::routes(resource, |_| true),
+            values: switches::value_parameters(resource),
             element_writes: ElementWrite::all_of(resource),
             soft_delete: resource.soft_delete.clone(),
             is_searched: false,

@@ -76,7 +76,9 @@ impl Server {
             all.push(Target {
                 index,
                 depth,
-                is_deleted: depth == whole && request.method == Method::Delete
+                is_deleted: depth == whole
+                    && request.method == Method::Delete
+                    && !object.is_switched_by(request)
                     || deletes.any(|delete| delete.matches(request).is_some()),
                 is_known: object.ids.contains(&id),
                 id,
@@ -298,7 +300,8 @@ impl Object {
     fn written_by(&self, request: &HttpRequest) -> Option<Parameters> {
         self.writes.iter().find_map(|route| {
             let mut id = self.id().clone();
-            id.extend(route.matches(request)?);
+            let parameters = route.matches(request)?.into_iter();
+            id.extend(parameters.filter(|(name, _)| !self.values.contains(name)));
             let is_specific = !self.own_attributes(route).is_empty()
                 || id == *self.id() && (self.is_created_in_place() || self.is_named_in(request));
             is_specific.then_some(id)

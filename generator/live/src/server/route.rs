@@ -13,6 +13,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::placeholder::Side;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
 
@@ -104,6 +105,7 @@ impl Route {
     /// An operation on one object of `resource`, with its keys wherever the model has them.
     pub fn to_object(operation: &Operation, resource: &Resource) -> Self {
         let identity = keys::identity(resource);
+        let operation = &with_old_keys(operation);
         let mut route = Self::with_keys(operation, resource, &identity, &identity);
         if is_opaque(&operation.unwraps) {
             route.envelope.clone_from(&operation.unwraps);
@@ -396,6 +398,23 @@ impl Route {
             body => body.to_string().into(),
         }
     }
+}
+
+/// `operation` with the plain name of a key where a rename has its old value, since that addresses the object.
+fn with_old_keys(operation: &Operation) -> Operation {
+    let renamed = Vec::from_iter(
+        operation
+            .placeholders()
+            .filter_map(|address| Side::Old.of(address)),
+    );
+    let is_in_path = |address: &str| operation.path_parameters.values().any(|own| own == address);
+    let mut plain = operation.clone();
+    plain.rename_attributes(&|address| match Side::Old.of(address) {
+        Some(key) => key.to_owned(),
+        None if renamed.contains(&address) && !is_in_path(address) => Side::New.address(address),
+        None => address.to_owned(),
+    });
+    plain
 }
 
 fn parents(resource: &Resource) -> Vec<String> {

@@ -41,6 +41,7 @@ use crate::model::{AttributeMap, DataSource, Kind, Lookup, Presence, Provider, R
 use crate::naming;
 use crate::source::Tree;
 use findings::Findings;
+use tfsdk_conventions::placeholder::Side;
 
 /// Checks the whole model.
 pub fn check(provider: &Provider, origins: Origins, sink: &mut Sink) {
@@ -131,18 +132,24 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
         }
         // These attributes are updated by a further request, not by the update.
         if then.when.is_after_update() {
-            for carried in then.carried().into_iter().chain(then.edited()) {
+            for carried in then
+                .carried()
+                .into_iter()
+                .chain(then.edited())
+                .chain(set_by_parameters(resource, &then.call))
+            {
                 excuse_replacement(name, carried, findings);
             }
         }
     }
+    check_switches(name, resource, findings);
     let updated = resource
         .operations
         .update
         .iter()
         .flat_map(Operation::arguments);
     for carried in updated.filter_map(Argument::attribute) {
-        excuse_replacement(name, carried, findings);
+        excuse_replacement(name, Side::strip(carried), findings);
     }
     check_reserved_names(name, &resource.attributes, findings);
     attribute::check(
@@ -196,6 +203,44 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
             "on_destroy",
             "deleting it on destroy needs a delete operation",
         );
+    }
+}
+
+/// The attributes in the parameters of `call`, except the keys that only address the object.
+fn set_by_parameters<'a>(
+    resource: &'a Resource,
+    call: &'a Operation,
+) -> impl Iterator<Item = &'a str> {
+    let values = call
+        .parameters()
+        .filter(|address| resource.import.iter().all(|key| key != address));
+    values.map(|address| Side::New.of(address).unwrap_or(address))
+}
+
+fn check_switches(name: &str, resource: &Resource, findings: &mut Findings) {
+    for switch in resource.switches() {
+        let Some(then) = resource.operations.then.get(switch.then) else {
+            findings.add(
+                name,
+                "then",
+                "`sets` belongs to a request that does not exist",
+            );
+            continue;
+        };
+        for address in switch.addresses() {
+            if resource.attributes.find_single(address).is_none() {
+                let what = format!(
+                    "`{}` sets or requires this attribute, but it is ignored or missing",
+                    then.call.call()
+                );
+                findings.add(&format!("{name}.{address}"), "ignore", &what);
+            }
+        }
+        if then.when.is_after_update() {
+            for address in switch.sets.keys() {
+                excuse_replacement(name, address, findings);
+            }
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::findings::{Findings, type_words};
 use super::placeholder_path::{Unresolved, selected};
-use crate::model::{Argument, AttributeMap, Body, Kind, Operation, mentioned, set_of_element};
+use crate::model::{Argument, AttributeMap, Body, Kind, Operation, set_of_element};
 use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 /// Adds to `findings` each reference of `operation` that does not resolve in `attributes`. `owner` is the type's name,
@@ -64,7 +64,8 @@ pub(super) fn check(
             {
                 require_attribute((owner, key), &call, name, attributes, findings);
             }
-            for name in mentioned(text) {
+            for name in placeholder::in_template(text).filter(|name| set_of_element(name).is_none())
+            {
                 if let Err(why) = selected(name, attributes) {
                     let what = format!("the body of `{call}` refers to `{{{name}}}`, {why}");
                     findings.add_with_fix(owner, key, &what, why.fix().as_deref());

@@ -3,6 +3,7 @@
 use super::findings::type_words;
 use crate::model::{AttributeMap, Kind};
 use std::fmt;
+use tfsdk_conventions::placeholder::Side;
 
 /// Why a path selects nothing.
 pub(crate) enum Unresolved {
@@ -59,6 +60,9 @@ fn inside(kind: &Kind, path: &str) -> Result<Kind, Unresolved> {
         _ if path.is_empty() => return Ok(kind.clone()),
         // The members of a JSON or dynamic value are unknown until run time.
         Kind::Json | Kind::Dynamic if !path.contains('*') => return Ok(Kind::String),
+        _ if super::is_scalar(kind) && Side::strip(&format!(".{path}")).is_empty() => {
+            return Ok(kind.clone());
+        }
         Kind::List(element) | Kind::Set(element) if step == "*" => {
             return Ok(Kind::List(Box::new(inside(element, rest)?)));
         }

@@ -194,6 +194,8 @@ facts! {
     CreateOption = "mapping.create_option",
     /// Its entry or a rule has `inferred: keep`.
     KeepsInferred = "mapping.inferred",
+    /// The explanation is the effect of a follow-up request, as JSON.
+    Switch = "mapping.sets",
 }
 
 impl Fact {

@@ -1,7 +1,7 @@
 //! Lists and renames the attributes that an operation refers to in its path, parameters and body template.
 
 use super::{Argument, Body, Method, Operation, Told, Whole};
-use tfsdk_conventions::placeholder::{self, ElementEdit};
+use tfsdk_conventions::placeholder::{self, ElementEdit, Side};
 
 impl Operation {
     pub fn template(&self) -> Option<&str> {
@@ -13,17 +13,32 @@ impl Operation {
 
     /// The attributes used in the path, query, headers, cookies and an explicit body.
     pub fn inputs(&self) -> impl Iterator<Item = &str> {
+        self.placeholders().map(Side::strip)
+    }
+
+    /// The addresses in the path, query, headers and cookies.
+    #[doc(hidden)]
+    pub fn parameters(&self) -> impl Iterator<Item = &str> {
+        let arguments = self.arguments().filter_map(Argument::attribute);
+        self.path_parameters
+            .values()
+            .chain(arguments)
+            .map(String::as_str)
+    }
+
+    /// Like [`Self::inputs`], with the step for an old or a new value.
+    #[doc(hidden)]
+    pub fn placeholders(&self) -> impl Iterator<Item = &str> {
         let listed = match &self.body {
             Body::Only(names) => &names[..],
             _ => &[],
         };
-        let arguments = self.arguments().filter_map(Argument::attribute);
-        let named = self.path_parameters.values().chain(arguments).chain(listed);
+        let named = self.parameters().chain(listed.iter().map(String::as_str));
         let in_body = self
             .template()
             .into_iter()
             .flat_map(placeholder::in_template);
-        named.map(String::as_str).chain(in_body)
+        named.chain(in_body)
     }
 
     /// Whether its body has all the attributes that may be sent, or all those that change.

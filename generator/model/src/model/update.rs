@@ -2,7 +2,7 @@
 
 use super::{Argument, Method, Operation};
 use serde::{Deserialize, Serialize};
-use tfsdk_conventions::placeholder::ElementEdit;
+use tfsdk_conventions::placeholder::{ElementEdit, Side};
 
 /// What a request body holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -140,10 +140,11 @@ pub fn set_of_element(placeholder: &str) -> Option<&str> {
         .then_some(name)
 }
 
-/// The dotted attribute paths in the placeholders of a body template.
+/// The dotted attribute paths in the placeholders of a body template, except those for an old value.
 pub fn mentioned(text: &str) -> Vec<&str> {
     let addresses = tfsdk_conventions::placeholder::in_template(text);
     addresses
-        .filter(|one| set_of_element(one).is_none())
+        .filter(|address| set_of_element(address).is_none() && Side::Old.of(address).is_none())
+        .map(Side::strip)
         .collect()
 }

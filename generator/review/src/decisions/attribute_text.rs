@@ -161,11 +161,24 @@ fn sending(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option
                 .strip_prefix(address)
                 .is_some_and(|rest| rest.starts_with('.'))
     };
+    let switches = managed.resource.switches_at(address).into_iter();
+    let mut calls = Vec::from_iter(
+        switches.map(|(then, _)| spelling::call(then.call.method.as_str(), &then.call.path)),
+    );
+    calls.dedup();
+    if !calls.is_empty() {
+        return Some(format!("switched by {}", calls.join(" and ")));
+    }
     let mut follow_ups = managed.resource.operations.then.iter();
     if let Some(then) = follow_ups
         .find(|then| then.edited() == Some(address) || then.carried().into_iter().any(names))
     {
         let call = spelling::call(then.call.method.as_str(), &then.call.path);
+        if managed.resource.switch_of(then).is_some() {
+            return Some(format!(
+                "sent with {call}, which a change of it does not cause"
+            ));
+        }
         return Some(format!("sent by {call}"));
     }
     let is_parameter = managed.requests().any(|call| call.inputs().any(names));

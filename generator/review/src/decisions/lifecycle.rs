@@ -218,12 +218,12 @@ fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
         .then
         .iter()
         .position(|other| other == then);
-    let mut decided = request::row(
-        Label::Then,
-        &subject,
-        &then.call,
-        json!([then.when, position]),
-    );
+    let switch = resource.switch_of(then);
+    let decision = match &switch {
+        Some(switch) => json!([then.when, position, switch]),
+        None => json!([then.when, position]),
+    };
+    let mut decided = request::row(Label::Then, &subject, &then.call, decision);
     let occasion = match (then.supplied(), then.edited(), then.when) {
         ([_, ..], _, _) => format!("after each read, for {}", words(then.supplied())),
         (_, Some(set), _) => match then.edited_object().map(|(_, edit)| edit) {
@@ -242,6 +242,13 @@ fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
         (_, _, When::Delete) => "after the delete".to_owned(),
     };
     decided.row.details.insert(0, occasion);
+    if let Some(switch) = switch {
+        let effect = format!(
+            "{}; not sent while the object has what it sets",
+            harmless(&switch.to_string())
+        );
+        decided.row.details.insert(1, effect);
+    }
     decided
 }
 
@@ -260,7 +267,15 @@ fn wait(wait: &Wait) -> Decided<'_> {
     }
     for (outcome, states) in [("done", &wait.done), ("failed", &wait.fail)] {
         if !states.is_empty() {
-            details.push(format!("{outcome}: {}", words(states)));
+            let named = |state: &String| {
+                if state.is_empty() {
+                    "null".to_owned()
+                } else {
+                    state.clone()
+                }
+            };
+            let states = Vec::from_iter(states.iter().map(named));
+            details.push(format!("{outcome}: {}", words(&states)));
         }
     }
     let mut decision = wait.clone();

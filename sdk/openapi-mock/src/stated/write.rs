@@ -234,6 +234,9 @@ impl Exchange<'_> {
         {
             leave_state(&mut entry.value, marker, object);
         }
+        for at in &self.step.clears {
+            pointer::remove(&mut entry.value, at);
+        }
         for state in &self.step.states {
             enter_state(&mut entry.value, state, object);
         }

@@ -61,6 +61,13 @@ impl RestDataSourceType {
     }
 }
 
+fn excluded_failure(call: &str) -> Failure {
+    Failure::new(format!(
+        "{call} returned an object that is deleted or of another type. Check the data source's arguments."
+    ))
+    .missing(true)
+}
+
 impl DataSourceType<Client> for RestDataSourceType {
     fn type_name(&self) -> &str {
         self.declaration.type_name
@@ -270,21 +277,24 @@ impl RestDataSource {
             Some(object)
                 if is_excluded(declaration.attributes, declaration.soft_delete, object) =>
             {
-                Err(Failure::new(format!(
-                    "{} returned an object that is deleted or of another type. Check the data \
-                     source's arguments.",
-                    accepted.call
-                ))
-                .missing(true))
+                Err(excluded_failure(&accepted.call))
             }
             Some(object) if crate::value::projection::is_object(declaration.attributes, object) => {
                 let base = pointer::of(read.unwraps);
+                let reader = self
+                    .resource
+                    .and_then(|resource| further_reads::reader(resource, exchange));
+                let exchange = reader.as_deref().unwrap_or(exchange);
                 let mut decoded = exchange.decoded(declaration.attributes, object, &base)?;
                 if is_error_body(declaration.attributes, &decoded, &accepted.response.body) {
                     return Err(exchange.error_in_success(&accepted, "the object"));
                 }
                 if let Some(resource) = self.resource {
-                    further_reads::complete(resource, exchange, arguments, &mut decoded).await?;
+                    let completed =
+                        further_reads::complete(resource, exchange, arguments, &mut decoded);
+                    if completed.await? == further_reads::Outcome::Deleted {
+                        return Err(excluded_failure(&accepted.call));
+                    }
                 }
                 check_types(exchange, &decoded)?;
                 Ok(computed_object(declaration.attributes, &decoded.value))

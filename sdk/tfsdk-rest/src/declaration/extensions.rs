@@ -1,6 +1,6 @@
 //! Additions to a provider's declaration.
 
-use super::{HookPoints, Layout, Operation, Source};
+use super::{HookPoints, Layout, Operation, Source, Switch};
 use crate::hooks::BeforeRequest;
 
 /// Optional features of a provider, which [`serve_extended`](crate::serve_extended) adds to its declaration.
@@ -20,6 +20,7 @@ pub struct Extensions {
     max_properties: &'static [(&'static str, usize)],
     read_only: &'static [(&'static str, &'static [&'static str])],
     polls: &'static [(&'static str, &'static [Operation])],
+    switches: &'static [(&'static str, &'static [Switch])],
     expressions: &'static [(&'static str, &'static [(&'static str, &'static str)])],
     pub(crate) before_request: Option<BeforeRequest>,
     pub(crate) arguments: &'static [HookArgument],
@@ -46,6 +47,7 @@ impl Extensions {
             max_properties: &[],
             read_only: &[],
             polls: &[],
+            switches: &[],
             expressions: &[],
             before_request: None,
             arguments: &[],
@@ -173,6 +175,15 @@ impl Extensions {
         self
     }
 
+    /// Declares, by resource type, the effects of the additional requests that switch a value.
+    pub const fn switches(
+        mut self,
+        switches: &'static [(&'static str, &'static [Switch])],
+    ) -> Self {
+        self.switches = switches;
+        self
+    }
+
     /// Declares jq expressions by resource type or `data.TYPE`. Needs the Cargo feature `jq`.
     ///
     /// The key of each ends in `from` for responses or `to` for requests. Alone, that is the object. After
@@ -250,6 +261,10 @@ impl Extensions {
 
     pub(crate) fn polls_of(&self, address: &str) -> &'static [Operation] {
         entry(self.polls, address).unwrap_or_default()
+    }
+
+    pub(crate) fn switches_of(&self, type_name: &str) -> &'static [Switch] {
+        entry(self.switches, type_name).unwrap_or_default()
     }
 
     pub(crate) fn expressions_of(&self, address: &str) -> &'static [(&'static str, &'static str)] {

@@ -35,6 +35,7 @@ mod provider;
 mod resource;
 mod search;
 mod server;
+mod switch;
 mod then;
 mod update;
 mod validator;
@@ -83,6 +84,7 @@ pub use provider::{Endpoint, Provider};
 pub use resource::Resource;
 pub use search::{Search, search};
 pub use server::{Server, Variable, server, variable};
+pub use switch::{Switch, Switched, switch};
 pub use then::{Then, When, after_create, after_delete, after_either, after_update, before_delete};
 pub use update::{Clear, Mask};
 pub use validator::{

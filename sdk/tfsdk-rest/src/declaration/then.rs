@@ -76,3 +76,13 @@ pub const fn after_delete(operation: Operation) -> Then {
         operation,
     }
 }
+
+impl When {
+    /// Whether a request with this `When` accompanies `step`.
+    pub(crate) fn covers(self, step: Self) -> bool {
+        match self {
+            Self::Either => matches!(step, Self::Create | Self::Update),
+            own => own == step,
+        }
+    }
+}

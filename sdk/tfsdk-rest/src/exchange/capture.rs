@@ -96,6 +96,11 @@ impl Exchange<'_> {
         }
     }
 
+    /// The last decoded object before its hooks and expressions.
+    pub(super) fn captured_original(&self) -> Option<Json> {
+        self.capture.as_ref()?.lock().captured.original.clone()
+    }
+
     /// Adds the attributes `names` of a further read.
     pub(super) fn capture_part(&self, part: &Json, names: &[&str]) {
         let Some(capture) = &self.capture else {

@@ -3,9 +3,10 @@
 
 use super::elements::{Elements, Found};
 use super::{Exchange, Reply};
-use crate::declaration::{Operation, Resource};
+use crate::declaration::{Operation, Resource, SoftDelete};
 use crate::failure::Failure;
-use crate::value::{Misfit, pointer, put};
+use crate::hooks::Transforms;
+use crate::value::{Misfit, declared, member, pointer, put};
 use crate::wire::request::is_further_read;
 use crate::wire::response::{self, Decoded};
 use tfsdk::value::json::Json;
@@ -24,33 +25,161 @@ pub(crate) fn of(resource: &Resource) -> impl Iterator<Item = &'static Operation
     operations.filter(|operation| !supplied(operation).is_empty())
 }
 
+/// What the further reads show about the object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[must_use]
+pub(crate) enum Outcome {
+    Exists,
+    /// One of them has the mark of `soft_delete`.
+    Deleted,
+}
+
+/// Whether the further reads decide more than their own attributes: the object's existence, or an expression's result.
+pub(crate) fn affect_others(resource: &Resource, exchange: &Exchange<'_>) -> bool {
+    of(resource).any(|read| mark_in(resource, read).is_some() || has_expression(exchange))
+}
+
+fn has_expression(exchange: &Exchange<'_>) -> bool {
+    exchange
+        .transforms
+        .is_some_and(Transforms::takes_further_reads)
+}
+
+/// The exchange for the main read and for [`complete`], if that needs the main read's JSON and `exchange` keeps none.
+pub(crate) fn reader<'a>(
+    resource: &Resource,
+    exchange: &Exchange<'a>,
+) -> Option<Box<Exchange<'a>>> {
+    let needs_json = of(resource).next().is_some() && has_expression(exchange);
+    (needs_json && exchange.capture.is_none()).then(|| exchange.capturing(Vec::new(), false))
+}
+
+/// The mark of a deleted object, if it is in an attribute that `read` returns.
+fn mark_in(resource: &Resource, read: &Operation) -> Option<&'static SoftDelete> {
+    let mark = resource.binding.soft_delete?;
+    let place = format!("{}/", pointer::of(mark.field));
+    let mut attributes = supplied(read)
+        .iter()
+        .filter_map(|name| declared(resource.attributes, name));
+    let is_inside =
+        attributes.any(|attribute| place.starts_with(&(pointer::of_attribute(attribute) + "/")));
+    is_inside.then_some(mark)
+}
+
 /// Sends each further read, and merges its attributes into `object`, which the main read returned for `known`.
 pub(crate) async fn complete(
     resource: &'static Resource,
     exchange: &Exchange<'_>,
     known: &Value,
     object: &mut Decoded,
-) -> Result<(), Failure> {
+) -> Result<Outcome, Failure> {
+    let mut parts = Vec::new();
     for read in of(resource) {
-        let arguments = arguments(resource, known, &object.value);
-        let arguments = exchange.without_unset_scopes(&arguments).into_owned();
-        let plain = Exchange::new(
-            exchange.client,
-            exchange.context,
-            resource.attributes,
-            resource.binding.path_parameters,
-            &[&arguments],
-        )
-        .with_hooks_of_parts(resource, exchange);
-        let mut json = fetch(&plain, read, &arguments).await?;
-        if let Some(transforms) = plain.transforms {
+        let (mut json, transforms) = send(resource, exchange, read, [known, &object.value]).await?;
+        if mark_in(resource, read).is_some_and(|mark| response::is_deleted(mark, &json)) {
+            return Ok(Outcome::Deleted);
+        }
+        if has_expression(exchange) {
+            parts.push(json.clone());
+        }
+        if let Some(transforms) = transforms {
             transforms.decode(&mut json, &|name| supplied(read).contains(&name))?;
         }
         exchange.capture_part(&json, supplied(read));
         let part = response::decode(resource.attributes, &json, "");
         merge(object, part, supplied(read));
     }
+    if !parts.is_empty() {
+        transform_whole(resource, exchange, &parts, object)?;
+    }
+    Ok(Outcome::Exists)
+}
+
+/// Runs the object's expression again, with the properties that only the `parts` have, and takes the attributes for which
+/// that gives another result. An attribute of a further read stays if the result lacks it.
+fn transform_whole(
+    resource: &Resource,
+    exchange: &Exchange<'_>,
+    parts: &[Json],
+    object: &mut Decoded,
+) -> Result<(), Failure> {
+    let Some((transforms, main)) = exchange.transforms.zip(exchange.captured_original()) else {
+        return Ok(());
+    };
+    let mut whole = main.clone();
+    for (name, value) in parts.iter().filter_map(Json::as_object).flatten() {
+        if whole.get(name).is_none_or(Json::is_null) {
+            whole.insert(&format!("/{}", pointer::escape(name)), value.clone());
+        }
+    }
+    let alone = response::decode(resource.attributes, &transforms.object(main)?, "");
+    let together = response::decode(resource.attributes, &transforms.object(whole)?, "");
+    let mut names = Vec::from_iter(resource.attributes.iter().map(|attribute| attribute.name));
+    names.retain(|name| {
+        let value = member(&together.value, name);
+        !value.is_null() && value != member(&alone.value, name)
+    });
+    merge(object, together, &names);
     Ok(())
+}
+
+/// Adds to `current`, the value of `$current`, the properties of further reads that an expression names. It gets no
+/// others, because an expression may send all of it back.
+pub(crate) async fn complete_current(
+    resource: &'static Resource,
+    exchange: &Exchange<'_>,
+    objects: [&Value; 2],
+    current: &mut Json,
+) -> Result<(), Failure> {
+    let is_named = |property: &&str| {
+        exchange
+            .transforms
+            .is_some_and(|all| all.may_take_from_current(property))
+    };
+    for read in of(resource) {
+        let attributes = supplied(read)
+            .iter()
+            .filter_map(|name| declared(resource.attributes, name));
+        let places = Vec::from_iter(attributes.map(pointer::of_attribute));
+        let properties = places.iter().filter_map(|place| place.split('/').nth(1));
+        let named = Vec::from_iter(
+            properties
+                .filter(is_named)
+                .map(|property| format!("/{property}")),
+        );
+        if named.is_empty() {
+            continue;
+        }
+        let (part, _) = send(resource, exchange, read, objects).await?;
+        exchange.mask_secrets_of(&response::decode(resource.attributes, &part, "").value);
+        for place in named {
+            if let Some(value) = part.pointer(&place) {
+                current.insert(&place, value.clone());
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Sends one further read. Returns its part of the object, and the conversions for that.
+async fn send<'a>(
+    resource: &'static Resource,
+    exchange: &Exchange<'a>,
+    read: &'static Operation,
+    [known, returned]: [&Value; 2],
+) -> Result<(Json, Option<Transforms<'a>>), Failure> {
+    let arguments = arguments(resource, known, returned);
+    let arguments = exchange.without_unset_scopes(&arguments).into_owned();
+    let plain = Exchange::new(
+        exchange.client,
+        exchange.context,
+        resource.attributes,
+        resource.binding.path_parameters,
+        &[&arguments],
+    )
+    .with_hooks_of_parts(resource, exchange);
+    let json = fetch(&plain, read, &arguments).await?;
+    Ok((json, plain.transforms))
 }
 
 /// A further read may need an attribute that only the main response has. A scope is that of the main read.

@@ -203,6 +203,20 @@ impl<'a> Transforms<'a> {
         self.at(direction.key())
     }
 
+    /// Whether an expression takes the object with its further reads. An `after_read` hook before it gets only the main read.
+    pub(crate) fn takes_further_reads(self) -> bool {
+        self.of_object(Direction::From).is_some() && self.hooks.after_read.is_none()
+    }
+
+    /// Whether an expression with `$current` has `property` as a step of a path.
+    pub(crate) fn may_take_from_current(self, property: &str) -> bool {
+        let steps = [format!(".{property}"), format!("\"{property}\"")];
+        self.expressions.iter().any(|(_, source)| {
+            source.contains(super::expression::CURRENT)
+                && steps.iter().any(|step| source.contains(step))
+        })
+    }
+
     pub(super) fn of_operation(self, role: Role, direction: Direction) -> Option<Expression> {
         let operation = match role {
             Role::Create => "create",

@@ -1,7 +1,7 @@
 //! Reads the object for an expression that names `$current`, before each attempt of a write.
 
 use super::{RestResource, write::Write};
-use crate::exchange::Reply;
+use crate::exchange::{Reply, further_reads};
 use crate::failure::Failure;
 use crate::wire::request::Phase;
 use tfsdk::value::json::Json;
@@ -32,11 +32,19 @@ impl RestResource {
         if !self.missing_identity(write.arguments).is_empty() {
             return Ok(None);
         }
-        let found = self.read_caught_up(write).await?;
-        Ok(found.map(|(value, captured)| {
-            exchange.mask_secrets_of(&value);
-            captured.original.unwrap_or(captured.json)
-        }))
+        let Some((value, captured)) = self.read_caught_up(write).await? else {
+            return Ok(None);
+        };
+        exchange.mask_secrets_of(&value);
+        let mut current = captured.original.unwrap_or(captured.json);
+        further_reads::complete_current(
+            self.declaration,
+            exchange,
+            [write.arguments, &value],
+            &mut current,
+        )
+        .await?;
+        Ok(Some(current))
     }
 }
 

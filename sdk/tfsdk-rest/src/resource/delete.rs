@@ -88,7 +88,8 @@ impl RestResource {
                     return Ok(());
                 };
                 self.renew_tag(&exchange, &known, content).await?;
-                self.before_delete(&exchange, &known, content).await?;
+                let prepared = Box::pin(self.before_delete(&exchange, &known, content)).await?;
+                let content = Content::unchanged(&prepared);
                 let decision = &self.decision(content);
                 let send = || self.send_write(Write::new(&exchange, delete, &known, decision));
                 let explain = |failure| {

@@ -67,7 +67,10 @@ pub fn of_extended_resource(
     declaration: &'static Resource,
     extensions: &Extensions,
 ) -> Vec<SampleRequest> {
-    let resource = RestResource::new(declaration, None);
+    let resource = RestResource {
+        switches: extensions.switches_of(declaration.type_name),
+        ..RestResource::new(declaration, None)
+    };
     let mut run = Run {
         state: sample::object(declaration.attributes, Version::First, &|_| false),
         resource: &resource,
@@ -213,7 +216,12 @@ impl Run<'_> {
     }
 
     fn then(&mut self, when: When, arguments: &Value, content: Content<'_>) {
-        for then in self.resource.follow_ups(when) {
+        for then in self.resource.requests_around(when) {
+            let switched = self.resource.sample_of_switch(then, arguments);
+            let (arguments, content) = match &switched {
+                Some(values) => (values, Content::update(values, values, content.prior)),
+                None => (arguments, content),
+            };
             self.push(Purpose::Then(when), Some(then), arguments, Some(content));
         }
     }

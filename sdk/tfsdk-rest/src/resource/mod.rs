@@ -16,6 +16,7 @@
 //! | A write preserves unconfigured and unreadable values | `update::keeping`, `update::aliases` |
 //! | Only a proven change replaces an object | `plan`, `replacement`, `headers` |
 //! | A shared list never reports a change or an absence | `from_list` |
+//! | A request that switches a value is sent only while the server has another | `switches` |
 //! | A list is complete, or an error | `exchange::elements` |
 //! | A removed argument is cleared by no value that the plan did not show | `convergence::removal` |
 //! | A value derived from a changed argument is not sent back | `convergence::followers` |
@@ -62,6 +63,7 @@ mod shared_object;
 mod siblings;
 mod similarities;
 mod stopped;
+mod switches;
 mod system_keys;
 mod then;
 mod update;
@@ -110,6 +112,7 @@ pub struct RestResourceType {
     max_properties: Option<usize>,
     read_only: &'static [&'static str],
     polls: &'static [declaration::Operation],
+    switches: &'static [declaration::Switch],
 }
 
 impl RestResourceType {
@@ -127,6 +130,7 @@ impl RestResourceType {
             deactivation: extensions.deactivation_of(declaration.type_name),
             max_properties: extensions.max_properties_of(declaration.type_name),
             read_only: extensions.read_only_of(declaration.type_name),
+            switches: extensions.switches_of(declaration.type_name),
             polls: extensions.polls_of(declaration.type_name),
             unused_updates: extensions.unused_updates_of(declaration.type_name),
             refreshes_from_list: (extensions.refreshed_from_list).contains(&declaration.type_name),
@@ -143,6 +147,7 @@ impl RestResourceType {
             max_properties: self.max_properties,
             read_only: self.read_only,
             polls: self.polls,
+            switches: self.switches,
             ..RestResource::new(self.declaration, client)
         }
     }
@@ -184,6 +189,7 @@ pub struct RestResource {
     max_properties: Option<usize>,
     read_only: &'static [&'static str],
     polls: &'static [declaration::Operation],
+    switches: &'static [declaration::Switch],
     private: Private,
     writing: Arc<Mutex<Weak<Writing>>>,
 }
@@ -201,6 +207,7 @@ impl RestResource {
             max_properties: None,
             read_only: &[],
             polls: &[],
+            switches: &[],
             private: Private::default(),
             writing: Arc::default(),
         }
@@ -291,6 +298,7 @@ impl Resource for RestResource {
             if response.plan != *request.prior || !record.unconfirmed.is_empty() {
                 self.private.get().clone_from(&record);
                 self.check_planned_update(&request, response);
+                self.check_planned_switches(&request, response);
             }
             if response.plan != *request.prior {
                 let planned = Record {

@@ -27,7 +27,9 @@ impl RestResource {
         let (attributes, memory) = (self.declaration.attributes, &record.memory);
         let objects = [request.config, request.prior];
         replacement::drop_needless(self.declaration, record, request, response);
+        let before_resets = self.switched_values(&response.plan);
         plan::reset_removed(attributes, memory, objects, &mut response.plan);
+        self.plan_switched_removals(&before_resets, &mut response.plan);
         for name in plan::removed_create_only(attributes, memory, objects) {
             put(&mut response.plan, name, Value::unknown());
             response

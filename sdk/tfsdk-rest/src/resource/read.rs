@@ -171,12 +171,16 @@ impl RestResource {
         exchange: &Exchange<'_>,
         known: &Value,
     ) -> Result<Lookup, Failure> {
+        let reader = further_reads::reader(self.declaration, exchange);
+        let exchange = reader.as_deref().unwrap_or(exchange);
         let mut lookup = self.main_read(exchange, known).await?;
         if let Lookup::Found(object) = &mut lookup
             && self.has_further_reads()
         {
-            let resource = self.declaration;
-            Box::pin(further_reads::complete(resource, exchange, known, object)).await?;
+            let completed = further_reads::complete(self.declaration, exchange, known, object);
+            if Box::pin(completed).await? == further_reads::Outcome::Deleted {
+                return Ok(Lookup::Absent);
+            }
         }
         Ok(lookup)
     }
@@ -195,7 +199,7 @@ impl RestResource {
         Ok(self.main_read(exchange, known).await?.found())
     }
 
-    /// The object with at least the attribute at `address`.
+    /// The object with at least the attribute at `address`. A further read that does not return that one may fail.
     pub(super) async fn fetch_with(
         &self,
         exchange: &Exchange<'_>,
@@ -203,10 +207,15 @@ impl RestResource {
         address: &str,
     ) -> Result<Option<Decoded>, Failure> {
         let mut supplied = further_reads::of(self.declaration).flat_map(further_reads::supplied);
-        match supplied.any(|name| address.split('.').next() == Some(name)) {
-            true => self.fetch(exchange, known).await,
-            false => self.fetch_main(exchange, known).await,
+        if supplied.any(|name| address.split('.').next() == Some(name)) {
+            return self.fetch(exchange, known).await;
         }
+        if further_reads::affect_others(self.declaration, exchange)
+            && let Ok(found) = Box::pin(self.fetch(exchange, known)).await
+        {
+            return Ok(found);
+        }
+        self.fetch_main(exchange, known).await
     }
 
     async fn main_read(&self, exchange: &Exchange<'_>, known: &Value) -> Result<Lookup, Failure> {

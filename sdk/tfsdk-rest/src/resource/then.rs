@@ -1,6 +1,7 @@
 //! Sends the follow-up requests that the mapping declares under `then`, around a create, update or delete. They set
 //! attributes that have an endpoint of their own, or complete a step, as `POST /pets/{id}/activate` does.
 
+use super::switches::Switching;
 use super::write::FollowUp;
 use super::{RestResource, write::Write};
 use crate::convergence::renew_secrets;
@@ -8,20 +9,26 @@ use crate::declaration::{Operation, Step, When};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, Reply, further_reads};
 use crate::failure::Failure;
+use crate::private_state::Underway;
+use crate::value::{at, declared, member, put};
 use crate::wire::request::{Content, Decision, Phase};
 use crate::wire::response;
 use tfsdk::Value;
 
 impl RestResource {
-    /// The follow-up requests for `when`, except further reads and requests for single members of a set.
-    pub(super) fn follow_ups(&self, when: When) -> impl Iterator<Item = &'static Operation> {
+    /// The requests for `when`, except further reads and requests for single members of a set.
+    pub(super) fn requests_around(&self, when: When) -> impl Iterator<Item = &'static Operation> {
         let all = self.declaration.binding.then.iter();
-        let due = all.filter(move |then| match then.when {
-            When::Either => matches!(when, When::Create | When::Update),
-            own => own == when,
-        });
-        due.map(|then| &then.operation)
-            .filter(|one| further_reads::supplied(one).is_empty() && !self.edits_members(one))
+        let due = all.filter(move |then| then.when.covers(when));
+        due.map(|then| &then.operation).filter(|operation| {
+            further_reads::supplied(operation).is_empty() && !self.edits_members(operation)
+        })
+    }
+
+    /// Those of them that are no switches.
+    pub(super) fn follow_ups(&self, when: When) -> impl Iterator<Item = &'static Operation> {
+        self.requests_around(when)
+            .filter(|operation| self.switch_of(operation).is_none())
     }
 
     /// Sends the `due` requests of a create or an update like its main one, and waits for each. `state` is that after
@@ -33,49 +40,91 @@ impl RestResource {
         due: &[FollowUp],
         state: &mut Value,
     ) -> Result<(), Failure> {
-        let content = decision.content();
         let mut complete = state.clone();
-        for (done, FollowUp { operation, names }) in due.iter().enumerate() {
-            self.undo(&due[done..], content.prior, state);
-            let undone = |failure: Failure| failure.and(&describe_undone(content.phase, names));
-            let (step, decision) = match content.phase {
-                Phase::Update => (Step::Update, decision.clone()),
-                Phase::Create => (
-                    Step::Create,
-                    self.completion(decision, &due[done], &complete),
-                ),
+        let mut switching = Switching::new(self, exchange, decision);
+        for (done, follow_up) in due.iter().enumerate() {
+            self.undo(&due[done..], decision.content().prior, state);
+            let arguments = self.with_keys_of(state, arguments);
+            let write = Write::new(exchange, follow_up.operation, &arguments, decision);
+            let states = [&mut complete, &mut *state];
+            let sent = match self.switch_of(follow_up.operation) {
+                Some(switch) => {
+                    let mut object = arguments.clone();
+                    let reached = Box::pin(switching.reach(switch, &mut object)).await;
+                    keep_renewed([&arguments, &object], states);
+                    reached.map_err(|failure| {
+                        failure.and(&describe_undone(decision.phase, &follow_up.names))
+                    })
+                }
+                None => Box::pin(self.send_follow_up(write, &due[done..], states)).await,
             };
-            let write = Write::new(exchange, operation, arguments, &decision);
-            if content.phase == Phase::Update && !exchange.pre_read().is_current() {
-                self.read_before_write(write).await?;
-            }
-            let reply = self.send_planned(write).await?;
-            let accepted = reply.accepted_write().map_err(undone)?;
-            // A secret is renewed also if the wait fails.
-            for state in [&mut complete, &mut *state] {
-                let outdated = self.take_secrets(write, &accepted, state);
-                exchange.ledger().add_outdated_secrets(outdated);
-            }
-            let is_main = exchange.is_main(operation);
-            let step = if is_main { Step::Update } else { step };
-            let waited = self
-                .await_follow_up(exchange, step, &accepted, arguments)
-                .await;
-            if let Err(error @ WaitFailure::Failed(..)) = waited {
-                return Err(undone(error.failure()));
-            }
+            sent.inspect_err(|_| switching.keep_in(state))?;
             state.clone_from(&complete);
-            if let Err(error) = waited {
-                // The operation continues in the API. If it renames the object, the old name would lose it.
-                self.undo(&due[done + 1..], content.prior, state);
-                self.private.get().underway =
-                    Some(self.underway(step, exchange, &accepted, arguments));
-                return Err(error.failure().and(
-                    "The update was accepted and may still complete. The next plan shows any remaining changes.",
-                ));
-            }
         }
         Ok(())
+    }
+
+    /// Sends the first of the `pending` requests, and waits for it.
+    async fn send_follow_up(
+        &self,
+        write: Write<'_>,
+        pending: &[FollowUp],
+        [complete, state]: [&mut Value; 2],
+    ) -> Result<(), Failure> {
+        let (exchange, content) = (write.exchange, write.decision.content());
+        let undone =
+            |failure: Failure| failure.and(&describe_undone(content.phase, &pending[0].names));
+        let (step, decision) = match content.phase {
+            Phase::Update => (Step::Update, write.decision.clone()),
+            Phase::Create => (
+                Step::Create,
+                self.completion(write.decision, &pending[0], complete),
+            ),
+        };
+        let write = write.with(&decision);
+        if content.phase == Phase::Update && !exchange.pre_read().is_current() {
+            self.read_before_write(write).await?;
+        }
+        let reply = self.send_planned(write).await?;
+        let accepted = reply.accepted_write().map_err(undone)?;
+        // A secret is renewed also if the wait fails.
+        for state in [&mut *complete, &mut *state] {
+            let outdated = self.take_secrets(write, &accepted, state);
+            exchange.ledger().add_outdated_secrets(outdated);
+        }
+
+        let mut after = complete.clone();
+        self.undo(&pending[1..], content.prior, &mut after);
+        let is_main = exchange.is_main(write.operation);
+        let step = if is_main { Step::Update } else { step };
+        let underway = self.underway(step, exchange, &accepted, write.arguments);
+        let known = self.with_keys_of(&after, write.arguments);
+        match self.await_started(exchange, underway.clone(), &known).await {
+            Ok(()) => Ok(()),
+            Err(error @ WaitFailure::Failed(..)) => Err(undone(error.failure())),
+            Err(error) => {
+                // The operation continues in the API. If it renames the object, the old name would lose it.
+                *state = after;
+                self.private.get().underway = Some(underway);
+                Err(error.failure().and(
+                    "The update was accepted and may still complete. The next plan shows any remaining changes.",
+                ))
+            }
+        }
+    }
+
+    /// `arguments` with the configured keys that `state` has, since an earlier request may have renamed the object.
+    fn with_keys_of(&self, state: &Value, arguments: &Value) -> Value {
+        let mut arguments = arguments.clone();
+        for name in self.identity() {
+            let key = at(state, name);
+            let is_configured =
+                declared(self.declaration.attributes, name).is_some_and(|key| key.is_argument());
+            if is_configured && !key.is_null() && !key.is_unknown() {
+                put(&mut arguments, name, key.clone());
+            }
+        }
+        arguments
     }
 
     /// The update by which `follow_up` sends what the `created` object has only in the state so far.
@@ -97,7 +146,7 @@ impl RestResource {
     }
 
     /// Puts the secrets that the response to a follow-up request shows into `state`. No read may show them again.
-    fn take_secrets(
+    pub(super) fn take_secrets(
         &self,
         write: Write<'_>,
         accepted: &Accepted,
@@ -126,7 +175,17 @@ impl RestResource {
         accepted: &Accepted,
         known: &Value,
     ) -> Result<(), WaitFailure> {
-        let mut underway = self.underway(step, exchange, accepted, known);
+        let underway = self.underway(step, exchange, accepted, known);
+        self.await_started(exchange, underway, known).await
+    }
+
+    async fn await_started(
+        &self,
+        exchange: &Exchange<'_>,
+        mut underway: Underway,
+        known: &Value,
+    ) -> Result<(), WaitFailure> {
+        let step = underway.step;
         // Only an update can resume its wait in the next run.
         let confirming = (step != Step::Update).then(|| exchange.confirming());
         let exchange = confirming.as_deref().unwrap_or(exchange);
@@ -160,22 +219,29 @@ impl RestResource {
         waited.await.map_err(WaitFailure::failure)
     }
 
-    /// Sends the requests that precede a delete.
+    /// Sends the requests that precede a delete. Returns the prior state with the values that they have switched.
     pub(super) async fn before_delete(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
         content: Content<'_>,
-    ) -> Result<(), Failure> {
-        for then in self.follow_ups(When::BeforeDelete) {
-            let done = self.send_with_delete(exchange, then, known, content).await;
+    ) -> Result<Value, Failure> {
+        let decision = self.decision(content);
+        let mut switching = Switching::new(self, exchange, &decision);
+        for then in self.requests_around(When::BeforeDelete) {
+            let done = match self.switch_of(then) {
+                Some(switch) => switching.prepare_delete(switch, &mut known.clone()).await,
+                None => self.send_with_delete(exchange, then, known, content).await,
+            };
             done.map_err(|failure| {
                 failure.and(
                     "This request must succeed before the deletion, so the object was not deleted.",
                 )
             })?;
         }
-        Ok(())
+        let mut prepared = content.prior.clone();
+        switching.keep_in(&mut prepared);
+        Ok(prepared)
     }
 
     /// Sends the requests that follow a delete. All are tried even if one fails, because no later run retries them.
@@ -197,6 +263,17 @@ impl RestResource {
                  that step in the API yourself.",
             ))
         })
+    }
+}
+
+/// Copies to `states` the attributes whose secrets the responses to switches have renewed.
+fn keep_renewed([before, after]: [&Value; 2], states: [&mut Value; 2]) {
+    for state in states {
+        for (name, value) in after.as_object().into_iter().flatten() {
+            if value != member(before, name) {
+                put(state, name, value.clone());
+            }
+        }
     }
 }
 

@@ -6,6 +6,7 @@
 //! `terraform` runs them on the `simulated` core, and a few also on the `real` binary.
 //! A warning excuses a value only if it names the attribute. `EPISODE=Ignored` draws only that kind.
 
+pub(super) mod pump;
 mod real;
 mod relay;
 mod simulated;

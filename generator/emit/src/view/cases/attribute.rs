@@ -28,18 +28,23 @@ pub fn attribute_case(resource: &Resource, base: &Case, path: &str) -> Option<Ca
     if !is_argument(root) || !is_argument(path) {
         return None;
     }
-    let mut focused = resource.clone();
+    let mut focused = resource.clone().limited_to_switched_values();
     let follow_up = resource.operations.then.iter().find(|then| {
         let mut inputs = then.call.inputs();
         let is_sent = inputs.any(|input| input.split('.').next() == Some(root));
         then.when.is_after_update() && then.supplied().is_empty() && is_sent
     });
+    let mut switches = resource.switches_at(path).into_iter().map(|(then, _)| then);
+    let follow_up = follow_up.or_else(|| switches.find(|then| then.when.is_after_update()));
     if let Some(then) = follow_up.filter(|_| !resource.import.iter().any(|key| key == root)) {
         focused
             .operations
             .update
             .get_or_insert_with(|| then.call.clone());
         focused.attributes.get_mut(root)?.sent = Sent::Always;
+        if resource.is_switched(path) {
+            focused.attributes.find_mut(path)?.sent = Sent::Always;
+        }
     }
     let mut own = focused_case(focused, path, &case(resource), base)?;
     if path == root && !resource.state.blocks.contains_key(root) {

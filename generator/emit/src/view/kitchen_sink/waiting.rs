@@ -44,3 +44,11 @@ pub fn poll(text: &str) -> Reason {
     }
     Reason::of_poll(&poll)
 }
+
+pub(super) fn switch(text: &str) -> Reason {
+    let mut switch = Switch::default();
+    switch.sets.insert(text.to_owned(), Switched::Configured);
+    let values = vec![Switched::Null, Switched::To(text.to_owned())];
+    switch.requires.insert(text.to_owned(), values);
+    Reason::of_switch(&switch)
+}

@@ -4,7 +4,9 @@
 use super::authentication::source;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use crate::model::{BEFORE_REQUEST, Discovery, Fact, HookArgument, HookPoints, Provider, Resource};
+use crate::model::{
+    BEFORE_REQUEST, Discovery, Fact, HookArgument, HookPoints, Provider, Resource, Switched,
+};
 
 /// The right side of a resource's `LAYOUT`, if it needs one.
 pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<String> {
@@ -90,6 +92,11 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         ])
     });
     all = with_list(all, "polls", polls.collect());
+    all = with_list(
+        all,
+        "switches",
+        provider.resources.iter().filter_map(switches).collect(),
+    );
     let expressions = provider.expressions().into_iter().map(|(address, all)| {
         let all = all
             .iter()
@@ -134,6 +141,23 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         model.arguments.iter().map(argument).collect(),
     );
     right_side("pub static EXTENSIONS: Extensions =", &all)
+}
+
+fn switches((name, resource): (&String, &Resource)) -> Option<Expression> {
+    let pair = |(address, value): (&String, &Switched)| {
+        let value = match value {
+            Switched::To(constant) => call("Switched::To", [string(constant)]),
+            Switched::Null => atom("Switched::Null"),
+            Switched::Configured => atom("Switched::Configured"),
+        };
+        tuple([string(address), value])
+    };
+    let all = Vec::from_iter(resource.switches().iter().map(|switch| {
+        let sets = slice(switch.sets.iter().map(pair).collect());
+        let requires = slice(switch.requirements().map(pair).collect());
+        call("switch", [atom(switch.then.to_string()), sets, requires])
+    }));
+    (!all.is_empty()).then(|| tuple([string(name), slice(all)]))
 }
 
 fn argument((name, one): (&String, &HookArgument)) -> Expression {

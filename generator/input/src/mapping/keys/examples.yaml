@@ -77,6 +77,22 @@ resources:
   widget:
     then: [{when: update, call: "PUT /widgets/{id}/note", body: {text: "{note}"}}]
 ---
+# Two operations switch `status`, and only an inactive widget can be deleted.
+resources:
+  widget:
+    then:
+      - {call: "POST /widgets/{id}/activate", sets: {status: ACTIVE}}
+      - {call: "POST /widgets/{id}/deactivate", sets: {status: INACTIVE}}
+      - {call: "POST /widgets/{id}/deactivate", sets: {status: INACTIVE}, when: before_delete}
+---
+# Setting `host` attaches the widget, removing it detaches it, and changing it does both.
+resources:
+  widget:
+    then:
+      - {call: "POST /widgets/{id}/attach", sets: {host: "{host}"}, requires: {host: null}}
+      - {call: "POST /widgets/{id}/detach", sets: {host: null}}
+      - {call: "POST /widgets/{id}/detach", sets: {host: null}, when: before_delete}
+---
 # A second read returns the attribute `usage`.
 resources:
   widget:

@@ -30,6 +30,8 @@ blocks! {
     }
     THEN + CALL ["call"]: "A follow-up request." {
         "when": Words(&["create", "update", "before_delete", "delete"]) => "The lifecycle step that sends it. Default: create and update.";
+        "sets": Map(&Any) => "Its effect: attributes, each with a constant, `null`, or `\"{ATTRIBUTE}\"` for the configured value that it sends. They become arguments, and it is sent only if such a value is wanted and the server has another, as to activate, deactivate, attach or detach.";
+        "requires": Either(&[Words(&["none"]), Map(&Any)]) => "With `sets`: attributes, each with the value or the list of values that it must have before the request. Other requests with `sets` lead there first. Default: null for a sent value that another request sets to null, so that a move detaches first.";
     }
     FURTHER_READ + CALL: "An entry of a list under `read`. Those after the first must be `GET`s or `POST`s." {
         "into": Text => "After the first: the property that holds the whole response. Default: an object is merged, and anything else is named after the path.";
@@ -63,7 +65,7 @@ blocks! {
     WAIT: "Polling after a write." {
         "after": List(&Words(&["create", "update", "delete"])) => "The lifecycle steps to wait after. Default: create and update for `field`, all for `operation`. `[delete]` alone waits until the object is gone.";
         "field": Text => "The attribute with the object's state.";
-        "done": List(&Scalar) => "The states that mean ready.";
+        "done": List(&Any) => "The states that mean ready. `null` is an absent or empty value.";
         "fail": List(&Scalar) => "The states that mean failed.";
         "message": Text => "The attribute that explains a failure.";
         "every": Value::Duration => "The interval between polls. Default: growing from 1 to 15 seconds.";
@@ -73,7 +75,7 @@ blocks! {
     JOB ["url"]: "A long-running operation." {
         "url": Text => "Its URL: `header:NAME`, a response property, or a path such as `/jobs/{job.id}`.";
         "field": Text => "The property with its state. Without it, the operation is done when the HTTP status is no longer 202.";
-        "done": List(&Scalar) => "The states that mean done.";
+        "done": List(&Any) => "The states that mean done. `null` is an absent or empty value.";
         "fail": List(&Scalar) => "The states that mean failed.";
         "message": Text => "The property that explains a failure.";
         "error": Text => "A property that has a value only after a failure.";

@@ -19,6 +19,9 @@ pub struct PartsMapping {
     /// The jq expressions of the entry and of its operations, each at its key `from` or `to`.
     #[doc(hidden)]
     pub expressions: Vec<Placed<String>>,
+    /// The `sets` and `requires` of the entries of `then`.
+    #[doc(hidden)]
+    pub switches: Vec<super::switch::SwitchMapping>,
 }
 
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! Parses a resource's `then` key in the mapping: further requests after a create or update, or around a delete.
 
 use crate::mapping::read::{Reader, shape};
-use crate::mapping::{OperationMapping, keys};
+use crate::mapping::{OperationMapping, PartsMapping, keys};
 use crate::model::{Body, When};
 use crate::source::{Position, Tree};
 
@@ -13,7 +13,12 @@ pub struct ThenMapping {
 }
 
 impl Reader<'_> {
-    pub(crate) fn then(&mut self, tree: &Tree, at: &Position) -> Vec<ThenMapping> {
+    pub(crate) fn then(
+        &mut self,
+        tree: &Tree,
+        at: &Position,
+        parts: &mut PartsMapping,
+    ) -> Vec<ThenMapping> {
         let mut calls = Vec::new();
         if tree.elements().is_empty() {
             self.reject(
@@ -51,6 +56,7 @@ impl Reader<'_> {
                 self.reject(&place.child("body"), found, wanted);
                 continue;
             }
+            parts.switches.extend(self.switch(element, &place, when));
             calls.push(ThenMapping { when, operation });
         }
         calls

@@ -64,7 +64,7 @@ impl Reader<'_> {
                         wait.sign = Sign::Attribute(field);
                     }
                 }
-                "done" => wait.done = self.states(value, &place),
+                "done" => wait.done = self.final_states(value, &place),
                 "fail" => wait.fail = self.states(value, &place),
                 "message" => wait.message = self.text(value, &place).unwrap_or_default(),
                 "every" => wait.every = self.interval(value, &place),
@@ -142,7 +142,7 @@ impl Reader<'_> {
                     };
                 }
                 "field" => wait.field = self.path_in_job(value, &place),
-                "done" => wait.done = self.states(value, &place),
+                "done" => wait.done = self.final_states(value, &place),
                 "fail" => wait.fail = self.states(value, &place),
                 "message" => wait.message = self.path_in_job(value, &place),
                 "error" => wait.error = self.path_in_job(value, &place),
@@ -214,6 +214,18 @@ impl Reader<'_> {
         steps.sort();
         steps.dedup();
         steps
+    }
+
+    /// Like `states`, with an empty string for null.
+    fn final_states(&mut self, tree: &Tree, at: &Position) -> Vec<String> {
+        let Tree::Array(elements) = tree else {
+            return self.states(tree, at);
+        };
+        let states = elements.iter().map(|element| match element {
+            Tree::Null => Tree::String("".into()),
+            other => other.clone(),
+        });
+        self.states(&Tree::Array(states.collect()), at)
     }
 
     /// A list of scalars as strings, including `[true]` and `[200]`.

@@ -92,6 +92,10 @@ fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
         "keeps_omitted": Fact::KeepsOmitted.is_among(&resource.reasons),
         "max_properties": resource.max_properties(),
     });
+    let switches = resource.switches();
+    if !switches.is_empty() {
+        all["switches"] = json!(switches);
+    }
     let expressions = resource.expressions();
     if !expressions.is_empty() {
         all["expressions"] = json!(expressions);

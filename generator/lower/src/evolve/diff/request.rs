@@ -81,6 +81,7 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
         at description deprecated attributes import on_destroy protected_by schema_version state doubts reasons
     });
     expressions([old, new].map(Resource::expressions), log);
+    switches(old, new, log);
     report("", found, log, |path, one| match path {
         ["operations", _, "path"] if is_relocated => true,
         // `Rule::Replace` and `Rule::Destroy` already report an added or removed update or delete.
@@ -101,6 +102,37 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
     });
 }
 
+/// Records each follow-up request that stays, and has another effect.
+fn switches(old: &Resource, new: &Resource, log: &mut ChangeLog) {
+    let renames = log.renames.clone();
+    let renamed = |address: &str| {
+        renames
+            .get(address)
+            .map_or(address, String::as_str)
+            .to_owned()
+    };
+    let mut others = Vec::from_iter(&new.operations.then);
+    for then in &old.operations.then {
+        let is_same = |other: &&Then| {
+            other.when == then.when && pairs::call(&other.call) == pairs::call(&then.call)
+        };
+        let Some(index) = others.iter().position(is_same) else {
+            continue;
+        };
+        let before = old.switch_of(then).map(|switch| switch.renamed(&renamed));
+        let after = new.switch_of(others.remove(index));
+        let [before, after] =
+            [before, after].map(|switch| switch.map(|switch| (switch.sets, switch.requires)));
+        if before != after {
+            let what = format!(
+                "changed `sets` or `requires` of {}",
+                code(&then.call.call())
+            );
+            log.breaking("", Rule::Request, &what, REVIEW);
+        }
+    }
+}
+
 /// Whether the added and removed `then` requests only send configured changes or new attributes.
 fn has_same_effects(old: &Resource, new: &Resource) -> bool {
     let (before, after) = (&old.operations.then, &new.operations.then);
@@ -118,12 +150,13 @@ fn has_same_effects(old: &Resource, new: &Resource) -> bool {
         );
         !names.is_empty() && names.iter().all(|name| old.attributes.find(name).is_none())
     };
+    let is_on_demand = |then: &Then| !then.when.is_of_deletion() && new.switch_of(then).is_some();
     let kept = before.iter().filter(|one| !is_other(one, after));
     let mut gone = before.iter().filter(|one| is_other(one, after));
     let mut added = after.iter().filter(|one| is_other(one, before));
     kept.eq(after.iter().filter(|one| !is_other(one, before)))
         && gone.all(|one| one.when == When::Update)
-        && added.all(|one| one.when == When::Update || is_for_new(one))
+        && added.all(|one| one.when == When::Update || is_for_new(one) || is_on_demand(one))
 }
 
 pub(super) fn data_source(old: &DataSource, new: &DataSource, log: &mut ChangeLog) {

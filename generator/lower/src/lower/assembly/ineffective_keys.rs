@@ -434,7 +434,8 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 13] = [
+    const FACTS: [Fact; 14] = [
+        Fact::Switch,
         Fact::Expression,
         Fact::SentBack,
         Fact::ResetByFollowUp,

@@ -9,7 +9,7 @@ use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use serde_json::Value;
 use std::rc::Rc;
-use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
+use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD, Side};
 
 /// The strings in `template` with their paths. One under the spread key `...` has the path of its object.
 pub fn strings(template: &Value) -> Vec<(Vec<String>, &str)> {
@@ -108,7 +108,9 @@ impl Request<'_> {
         let strings = strings(&template);
         let slots = strings
             .iter()
-            .filter_map(|(steps, text)| Some((placeholder::address(text)?, &steps[..])));
+            .filter_map(|(steps, text)| Some((placeholder::address(text)?, &steps[..])))
+            .filter(|(address, _)| Side::Old.of(address).is_none())
+            .map(|(address, steps)| (Side::strip(address), steps));
         let mut properties = self.properties(Vec::from_iter(slots), self.known, &schema.position);
         properties.append(&mut members.properties);
         members.properties = Schema::of_properties(properties, &schema.position)

@@ -9,9 +9,11 @@ mod members;
 pub mod polling;
 mod rename;
 pub mod soft_delete;
+mod stated_parameters;
 mod stated_update;
 mod status;
 mod subpaths;
+pub mod switches;
 pub mod then;
 pub mod update;
 mod version_field;
@@ -40,7 +42,9 @@ pub fn decide(
     sink: &mut Sink,
 ) {
     further_reads::drop_unused(resource);
+    stated_parameters::send_new_keys(subject, resource);
     stated_update::settle(subject, resource, sink);
+    switches::report(subject, &bodies.object, resource, sink);
     members::settle(subject.entry, resource, sink);
     import_id::complete(
         &mut resource.import,
@@ -84,6 +88,8 @@ pub fn add_waits(
     sink: &mut Sink,
 ) {
     let Context { api, mapping, .. } = subject.context;
+    let attributes = switches::before_switches(&resource.attributes, &resource.switches());
+    let follow_ups = switches::operations(subject);
     let facts = wait::Facts {
         api,
         name: &subject.proposal.name,
@@ -94,9 +100,11 @@ pub fn add_waits(
         update,
         delete,
         read_schema: object,
-        attributes: &resource.attributes,
+        follow_ups: &follow_ups,
+        attributes: &attributes,
         operations: &resource.operations,
     };
     resource.waiting = wait::decide(facts, mapping, subject.entry, &mut resource.reasons, sink);
+    switches::complete_waits(resource);
     layout::decide(subject.entry, &mapping.defaults.layout, resource);
 }

@@ -164,7 +164,7 @@ fn mapped(
 }
 
 /// Where the attribute with this address is in the JSON of the object.
-fn pointer(attributes: &AttributeMap, address: &str) -> Option<String> {
+pub(super) fn pointer(attributes: &AttributeMap, address: &str) -> Option<String> {
     let (name, rest) = address.split_once('.').unzip();
     let attribute = attributes.get(name.unwrap_or(address))?;
     let own = match attribute.wire.starts_with('/') {

@@ -1,6 +1,7 @@
 //! Applies the mapping's statements about updates, which hold even if the documented update request lacks the property.
 
 use super::create_options;
+use super::stated_parameters::is_changed_elsewhere;
 use crate::diagnostic::Sink;
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
@@ -15,12 +16,15 @@ use crate::model::{
 /// Applies `replace: false` and `clear: omit`. Attributes that the mapping sends as parameters of the update stop
 /// forcing replacement.
 pub fn settle(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
-    let options = create_options::find(subject, resource, sink);
+    let mut left_out = changed_elsewhere(subject, resource);
+    let mut options = create_options::find(subject, resource, sink);
+    options.retain(|address| !left_out.contains(address));
     for address in &options {
         if let Some(attribute) = resource.attributes.find_mut(address) {
             keep_in_create(attribute);
         }
     }
+    left_out.extend(options);
     let (attributes, import) = (&mut resource.attributes, &resource.import);
     let Some((type_entry, update)) = subject.entry.zip(resource.operations.update.as_ref()) else {
         return;
@@ -65,13 +69,27 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
         }
         attribute.replaces &= !is_in_template;
         let is_stated =
-            entry.replace == Some(false) && update.sends_object() && !options.contains(&address);
+            entry.replace == Some(false) && update.sends_object() && !left_out.contains(&address);
         if (is_stated || is_in_template) && attribute.sent == Sent::OnCreate {
             attribute.sent = Sent::Always;
             Topic::retract(&[Topic::SENT, Topic::REPLACE], &mut attribute.reasons);
             make_members_updatable(attribute);
         }
     }
+}
+
+/// The attributes with an entry that a parameter or a follow-up request changes.
+fn changed_elsewhere(subject: Subject<'_>, resource: &Resource) -> Vec<String> {
+    let Some(entry) = subject.entry else {
+        return Vec::new();
+    };
+    let addresses = entry
+        .attributes
+        .keys()
+        .map(|address| renaming::followed(address, entry));
+    addresses
+        .filter(|address| is_changed_elsewhere(entry, resource, address))
+        .collect()
 }
 
 fn keep_in_create(attribute: &mut Attribute) {

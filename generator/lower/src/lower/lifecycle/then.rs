@@ -1,7 +1,7 @@
 //! Lowers follow-up requests (the mapping's `then`), which the provider sends beside a create, update or delete, and
 //! makes the attributes that they send configurable.
 
-use super::stated_update;
+use super::{stated_update, switches};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::object;
@@ -16,7 +16,6 @@ use crate::lower::operation::further_reads::Part;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::operation::request;
 use crate::lower::reference::lookup::{find, unmatched};
-use crate::lower::reference::stated_path;
 use crate::mapping::version::Rule;
 use crate::mapping::{ResourceMapping, ThenMapping};
 use crate::model::{
@@ -91,6 +90,7 @@ impl<'a> FollowUps<'a> {
             if let Some(index) = find(self.subject.context.api, &entry.operation, sink) {
                 let call = &self.subject.context.api.operations[index];
                 let then = self.lower_entry(call, entry, operations, attributes, sink);
+                self.update_by_parameters(&then, entry, operations, attributes);
                 operations.then.push(then);
             }
         }
@@ -114,6 +114,35 @@ impl<'a> FollowUps<'a> {
         }
         self.lower_parts(&mut operations.then, attributes, sink);
         self.infer_subpaths(operations, attributes);
+    }
+
+    /// Lets the values in the parameters of `then`, and those that it switches, change in place.
+    fn update_by_parameters(
+        &self,
+        then: &Then,
+        entry: &ThenMapping,
+        operations: &Operations,
+        attributes: &mut AttributeMap,
+    ) {
+        if !then.when.is_after_update() {
+            return;
+        }
+        for address in self.parameter_values(then, &entry.operation, operations, attributes) {
+            if let Some(attribute) = attributes
+                .get_mut(&address)
+                .filter(|attribute| attribute.replaces)
+            {
+                leave_out(attribute, When::Update, false);
+                let because = format!("`{}` sets it", then.call.call());
+                attribute
+                    .reasons
+                    .push(infer::reason("mapping.then", because));
+            }
+            stated_update::update_in_place(attributes, &address);
+        }
+        for address in self.switched_by(entry, attributes) {
+            stated_update::update_in_place(attributes, &address);
+        }
     }
 
     fn only_addresses(&self, name: &str, then: &Then, attributes: &AttributeMap) -> bool {
@@ -226,6 +255,10 @@ impl<'a> FollowUps<'a> {
             accepted.retain(|_, one| one.presence != Presence::Computed);
         }
         let in_path = |name: &String| self.bound.values().any(|bound| bound == name);
+        if entry.when.is_of_deletion() && step.body.is_none() {
+            let switched = self.switched_by(entry, attributes);
+            accepted.retain(|name, _| switched.contains(name));
+        }
         let body = match &step.body {
             Some(Body::Fixed(text)) if placeholder::has_others(text) => {
                 let is_other =
@@ -237,7 +270,7 @@ impl<'a> FollowUps<'a> {
                 ))
             }
             Some(body) => body.clone(),
-            None if accepted.is_empty() || entry.when.is_of_deletion() => Body::None,
+            None if accepted.is_empty() => Body::None,
             None => Body::Only(
                 accepted
                     .keys()
@@ -251,6 +284,7 @@ impl<'a> FollowUps<'a> {
             Body::Fixed(text) => mentioned(text).into_iter().map(str::to_owned).collect(),
             _ => Vec::new(),
         };
+        let is_switch = self.is_switch(entry, &names, attributes);
         let set = |attribute: &mut Attribute| {
             let property = self
                 .shapes
@@ -277,6 +311,10 @@ impl<'a> FollowUps<'a> {
             if is_part || is_not_set && attributes.find(name).is_some() {
                 continue;
             }
+            let is_value = !entry.when.is_of_deletion() && !self.keys.is_compared(name);
+            if is_switch && is_value && switches::add_to_switch(name, &accepted, attributes) {
+                continue;
+            }
             let taken = match entry.when.is_of_deletion() {
                 true => None,
                 false => make_configurable(name, &accepted, attributes),
@@ -298,13 +336,7 @@ impl<'a> FollowUps<'a> {
                 }
             }
         }
-        let parameters = stated_path::counterparts(api, &call.path, &self.read.path);
-        let bound = parameters.into_iter().filter_map(|(parameter, place)| {
-            let same = || self.bound.get(&place?);
-            let attribute = self.bound.get(&parameter).or_else(same)?.clone();
-            Some((parameter, attribute))
-        });
-        let bound: BTreeMap<String, String> = bound.collect();
+        let bound = self.path_attributes(call, attributes);
         let mut lowered = request::lower(api, servers, call, &bound, Some(step));
         if step.template().is_some_and(placeholder::has_others) {
             lowered.wraps.clear();
@@ -366,7 +398,7 @@ pub(super) fn after_nouns(path: &str) -> Vec<(String, String)> {
 }
 
 /// Makes the attribute `name` configurable, taking it from `accepted` if it is missing or computed.
-fn make_configurable<'a>(
+pub(super) fn make_configurable<'a>(
     name: &str,
     accepted: &AttributeMap,
     attributes: &'a mut AttributeMap,
@@ -416,7 +448,7 @@ fn take_removal(attribute: &mut Attribute, updated: &Attribute) {
 }
 
 /// Removes an attribute that a follow-up sends from the main request.
-fn leave_out(attribute: &mut Attribute, when: When, is_updated: bool) {
+pub(super) fn leave_out(attribute: &mut Attribute, when: When, is_updated: bool) {
     let in_create = matches!(attribute.sent, Sent::Always | Sent::OnCreate);
     let in_update = matches!(attribute.sent, Sent::Always | Sent::OnUpdate) && is_updated;
     attribute.sent = match when {

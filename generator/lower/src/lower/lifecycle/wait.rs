@@ -32,6 +32,8 @@ pub struct Facts<'a> {
     pub create: &'a Operation,
     pub update: Option<&'a Operation>,
     pub delete: Option<&'a Operation>,
+    /// Further operations whose tasks are awaited like the update's.
+    pub follow_ups: &'a [&'a Operation],
     /// The schema of the read response.
     pub read_schema: &'a Schema,
     pub attributes: &'a AttributeMap,
@@ -116,7 +118,7 @@ fn timeouts(
     let waiting = entry.map(|entry| &entry.waiting);
     let has = |step: LifeStep| match step {
         LifeStep::Create | LifeStep::Read => true,
-        LifeStep::Update => facts.operations.update.is_some(),
+        LifeStep::Update => facts.operations.update.is_some() || !facts.follow_ups.is_empty(),
         LifeStep::Delete => facts.operations.delete.is_some(),
     };
     let all = [
@@ -188,7 +190,10 @@ fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
     let named = [("field", field), ("message", message)];
     for (key, name) in named.into_iter().filter(|(_, name)| !name.is_empty()) {
         let known = address::scalars(facts.attributes);
-        if !known.contains(name) {
+        let awaits_absence = key == "field" && wait.value.done == [""];
+        let is_known =
+            known.contains(name) || awaits_absence && facts.attributes.find_single(name).is_some();
+        if !is_known {
             let text = format!("`{}` has no scalar attribute `{name}`", facts.name);
             unmatched(sink, &wait.position.child(key), text, name, known);
         }
@@ -202,7 +207,7 @@ fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
         for (index, state) in named
             .iter()
             .enumerate()
-            .filter(|(_, one)| !states.contains(one))
+            .filter(|(_, state)| !state.is_empty() && !states.contains(state))
         {
             let place = wait.position.child(key).child(&index.to_string());
             let text = format!(
@@ -402,24 +407,32 @@ fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
             facts.operations.delete.as_ref().and(facts.delete),
         ),
     ];
-    let waits = steps.into_iter().filter_map(|(step, call)| {
-        let (api, call) = (facts.api, call?);
-        let blank = || Wait {
-            after: vec![step],
-            ..gone()
-        };
-        let (rule, (wait, because)) =
-            match long_running::wait(api, call, facts.read_schema, blank()) {
-                Some(found) => ("wait.operation", found),
-                None => (
-                    Fact::WaitsForReceipt.rule(),
-                    receipt::wait(api, call, facts.read_schema, blank())?,
-                ),
-            };
-        reasons.push(infer::reason(rule, because));
-        Some(wait)
-    });
-    waits.collect()
+    let follow_ups = facts
+        .follow_ups
+        .iter()
+        .map(|call| (LifeStep::Update, Some(*call)));
+    let mut waits = Vec::new();
+    for (step, call) in steps.into_iter().chain(follow_ups) {
+        if let Some((wait, reason)) = call.and_then(|call| of_operation(facts, step, call))
+            && !waits.contains(&wait)
+        {
+            waits.push(wait);
+            reasons.push(reason);
+        }
+    }
+    waits
+}
+
+fn of_operation(facts: Facts<'_>, step: LifeStep, call: &Operation) -> Option<(Wait, Reason)> {
+    let blank = || Wait {
+        after: vec![step],
+        ..gone()
+    };
+    if let Some((wait, because)) = long_running::wait(facts.api, call, facts.read_schema, blank()) {
+        return Some((wait, infer::reason("wait.operation", because)));
+    }
+    let (wait, because) = receipt::wait(facts.api, call, facts.read_schema, blank())?;
+    Some((wait, Fact::WaitsForReceipt.because(because)))
 }
 
 fn gone() -> Wait {

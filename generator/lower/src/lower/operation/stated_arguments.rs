@@ -6,9 +6,11 @@ use crate::infer;
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::overrides::renaming;
-use crate::model::{Attribute, AttributeMap, Fact, Kind, Operations, Presence, Returned, Sent};
+use crate::model::{
+    Attribute, AttributeMap, Fact, Kind, Operations, PlanRule, Presence, Returned, Sent, Topic,
+};
 use crate::openapi::{Location, Operation};
-use tfsdk_conventions::placeholder;
+use tfsdk_conventions::{id, placeholder};
 
 /// Whether the read's `where` names an attribute that only a parameter can supply.
 pub fn are_compared(subject: Subject<'_>, attributes: &AttributeMap) -> bool {
@@ -50,10 +52,45 @@ pub fn add(subject: Subject<'_>, create: &Operation, attributes: &mut AttributeM
             {
                 let argument = argument(subject, create, (location, parameter), name);
                 attributes.insert(name.to_owned(), argument);
+            } else if let Some(name) = name {
+                make_configurable(subject, create, (location, parameter), name, attributes);
             }
         }
     }
     attributes.len() > count
+}
+
+/// Makes the attribute `name` an argument if only responses have it, since the create could send no value otherwise.
+fn make_configurable(
+    subject: Subject<'_>,
+    create: &Operation,
+    parameter: (Location, &str),
+    name: &str,
+    attributes: &mut AttributeMap,
+) {
+    let name = subject
+        .entry
+        .map_or(name, |entry| renaming::original(entry, attributes, name));
+    let is_result = |attribute: &&mut Attribute| {
+        attribute.presence == Presence::Computed
+            && attribute.kind.object().is_none()
+            && !attribute.is(Fact::FillsId)
+            && !attribute.is(Fact::Key)
+            && !id::PLAIN.contains(&name)
+    };
+    let Some(attribute) = attributes.get_mut(name).filter(is_result) else {
+        return;
+    };
+    let sent = argument(subject, create, parameter, name);
+    // Configurations without it stay valid, since a server may not insist on a required parameter.
+    (attribute.presence, attribute.plan) = (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
+    (attribute.sent, attribute.replaces) = (Sent::Never, true);
+    Topic::retract(&[Topic::PRESENCE, Topic::PLAN], &mut attribute.reasons);
+    attribute.reasons.extend(sent.reasons.last().cloned());
+    if sent.presence == Presence::Required {
+        let because = format!("`{}` requires it", create.call());
+        attribute.reasons.push(Fact::Needed.because(because));
+    }
 }
 
 /// Whether the read or the delete of the entry names it too.

@@ -72,6 +72,7 @@ pub fn follow(resource: &mut Resource, resource_entry: &ResourceMapping) {
         follow_call(operation, resource_entry);
     }
     let renamed = |name: &str| followed(name, resource_entry);
+    resource.rename_switched(&renamed);
     let has_step = |one: &Attribute| {
         placeholder::in_pointer(&one.wire)
             .chain(placeholder::in_pointer(&one.sent_at))

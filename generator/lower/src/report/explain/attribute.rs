@@ -79,6 +79,10 @@ pub fn explain(
     if attribute.kind.is_text() && !chain.iter().any(|member| member.attribute.sensitive) {
         decisions.push(Decision::new("sensitive.unmarked", "plans show its value"));
     }
+    let is_scalar = matches!(
+        attribute.kind,
+        Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
+    );
     for decision in decisions
         .iter_mut()
         .filter(|_| !matches!(counterpart, Some(None)))
@@ -97,6 +101,11 @@ pub fn explain(
             _ => None,
         };
         decision.change.extend(of_resource.map(str::to_owned));
+        if managed && !in_path && is_scalar {
+            decision
+                .change
+                .extend(switch_lines(&decision.rule, &key, attribute));
+        }
     }
     let names: Vec<_> = chain.iter().map(|member| member.name).collect();
     Explanation {
@@ -107,6 +116,19 @@ pub fn explain(
         decisions,
         attributes: member.members().into_iter().map(Summary::of).collect(),
     }
+}
+
+/// The lines for a value that operations of its own change, beside the `rule` that keeps it from being updated.
+fn switch_lines(rule: &str, key: &str, attribute: &Attribute) -> Option<String> {
+    let entry = |value: &str| format!("{{call: OPERATION, sets: {{{key}: {value}}}}}");
+    let sent = entry(&format!("\"{{{key}}}\""));
+    let entries = match (rule, attribute.presence) {
+        ("replace.create_only", Presence::Required) => sent,
+        ("replace.create_only", _) => format!("{sent}, {}", entry("null")),
+        ("presence.answer_only", Presence::Computed) => entry("VALUE"),
+        _ => return None,
+    };
+    Some(format!("then: [{entries}]"))
 }
 
 /// Whether the reason is that of a computed attribute, which a later rule has made an argument. The mapping's own reason

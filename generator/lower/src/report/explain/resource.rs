@@ -3,7 +3,7 @@
 
 use super::{Decision, Explanation, Location, key_at};
 use crate::mapping::AttributeMapping;
-use crate::model::{Fact, Operation, Reason, Resource};
+use crate::model::{Fact, Operation, Reason, Resource, Switch};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Mode};
 use crate::report::summary::Summary;
@@ -135,6 +135,16 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
     }
 }
 
+fn describe_switch(resource: &Resource, switch: &Switch) -> String {
+    let then = &resource.operations.then[switch.then];
+    let occasion = if then.when.is_of_deletion() {
+        "before the delete, "
+    } else {
+        ""
+    };
+    format!("{occasion}`{}` {switch}", then.call.call())
+}
+
 pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
     let entry = entry(analysis, entity);
     let located = |role: &str, call: &Operation| {
@@ -145,6 +155,14 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
         ))
     };
     let decide = |reason: &Reason| {
+        if let Some((switch, resource)) = reason.switch().zip(entry.resource) {
+            return Decision {
+                mapping: entry
+                    .position
+                    .and_then(|position| key_at(analysis, position, &["then"])),
+                ..Decision::new(&reason.rule, &describe_switch(resource, &switch))
+            };
+        }
         let words: Vec<_> = reason.rule.split('.').collect();
         let topic = TOPICS
             .iter()

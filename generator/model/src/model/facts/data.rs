@@ -3,7 +3,7 @@
 //! The model's released structs cannot grow, so these sentences are a stored format. Do not reword them.
 
 use super::{Fact, Topic};
-use crate::model::{Attribute, Page, Poll, Provider, Reason, Resource, WireForm};
+use crate::model::{Attribute, Page, Poll, Provider, Reason, Resource, Switch, WireForm};
 use std::collections::BTreeMap;
 
 fn find(fact: Fact, reasons: &[Reason]) -> Option<&Reason> {
@@ -103,6 +103,15 @@ impl Reason {
 
     pub fn poll(&self) -> Option<Poll> {
         self.is(Fact::Polled)
+            .then(|| serde_json::from_str(&self.because).ok())?
+    }
+
+    pub fn of_switch(switch: &Switch) -> Self {
+        Fact::Switch.because(serde_json::to_string(switch).unwrap_or_default())
+    }
+
+    pub fn switch(&self) -> Option<Switch> {
+        self.is(Fact::Switch)
             .then(|| serde_json::from_str(&self.because).ok())?
     }
 

@@ -117,6 +117,18 @@ fn limits_and_targets_of_a_resource() {
         "{attributes: {}, import: [], operations: {create: {method: POST, path: /a}}}",
     )
     .unwrap();
+    let mut switch = crate::model::Switch::default();
+    switch.sets.insert(
+        "state".to_owned(),
+        crate::model::Switched::To("up".to_owned()),
+    );
+    switch
+        .requires
+        .insert("host".to_owned(), vec![crate::model::Switched::Null]);
+    let text =
+        r#"mapping.sets: {"then":0,"sets":{"state":{"to":"up"}},"requires":{"host":["null"]}}"#;
+    stored(Reason::of_switch(&switch), text);
+    assert_eq!(Reason::of_switch(&switch).switch(), Some(switch));
     one.set_max_properties(3);
     stored(one.reasons[0].clone(), "update.max_properties: 3");
     assert_eq!(one.max_properties(), Some(3));

@@ -25,6 +25,11 @@ pub(crate) fn of_state(wait: &Wait, state: &str, message: Option<String>) -> Ver
     }
 }
 
+/// Whether the wait ends when its field has no value, for which `done` has an empty string.
+pub(crate) fn awaits_absence(wait: &Wait) -> bool {
+    wait.done.contains(&"")
+}
+
 /// Judges the response to a poll of an operation.
 pub(crate) fn of_operation(wait: &Wait, status: u16, json: Option<&Json>) -> Verdict {
     let text = |place: &str| {
@@ -51,6 +56,7 @@ pub(crate) fn of_operation(wait: &Wait, status: u16, json: Option<&Json>) -> Ver
     match text(wait.field) {
         Some(state) => of_state(wait, &state, message()),
         None if status == 202 => Verdict::Pending("202 Accepted".to_owned()),
+        None if awaits_absence(wait) && json.and_then(Json::as_object).is_some() => Verdict::Done,
         // JSON made of protocol buffers leaves false out.
         None if wait.done == ["true"] && json.and_then(Json::as_object).is_some() => {
             Verdict::Pending(format!("`{}` has no value", wait.field))

@@ -85,28 +85,38 @@ impl RestResource {
 
     /// The operations that carry a change. A `then` without attributes in its body follows every main request.
     pub(in crate::resource) fn update_requests(&self, decision: &Decision) -> Requests {
-        let changes = Vec::from_iter(decision.changes());
-        let names = |operation: &Operation| {
-            let taken = changes.iter().filter(|one| {
-                carries(operation, one, Phase::Update)
-                    || self.is_parameter(operation, &[one]) && !self.identity().contains(&one.name)
-            });
-            Vec::from_iter(taken.map(|one| one.name))
+        let changes = Vec::from_iter(self.without_switched(decision).changes());
+        let is_key = |attribute: &Attribute| self.identity().contains(&attribute.name);
+        let is_in_parameter = |operation: &Operation, attribute: &Attribute| {
+            self.is_parameter(operation, &[attribute])
+                && (!is_key(attribute) || self.sets_by_parameter(operation, attribute))
         };
         let update = self.declaration.binding.update.as_ref();
-        let main = update.filter(|update| !names(update).is_empty());
-        let all = self.follow_ups(When::Update);
-        let all = all.map(|operation| FollowUp {
-            operation,
-            names: names(operation),
+        let main = update.filter(|update| {
+            changes.iter().any(|attribute| {
+                carries(update, attribute, Phase::Update) || is_in_parameter(update, attribute)
+            })
         });
-        let is_due = |one: &FollowUp| {
-            !one.names.is_empty() || main.is_some() && self.in_body(one.operation).next().is_none()
-        };
-        Requests {
-            main,
-            follow_ups: all.filter(is_due).collect(),
+        let mut follow_ups = Vec::new();
+        for operation in self.follow_ups(When::Update) {
+            let set = Vec::from_iter(self.set_by(operation).map(|attribute| attribute.name));
+            let mut taken = changes.clone();
+            taken.retain(|attribute| {
+                set.contains(&attribute.name) || is_in_parameter(operation, attribute)
+            });
+            if !taken.is_empty() || main.is_some() && set.is_empty() {
+                // A new key holds once the request that has it is accepted.
+                let has_body = kind(operation) != Body::None;
+                taken.retain(|attribute| {
+                    has_body || !is_key(attribute) || is_in_parameter(operation, attribute)
+                });
+                let names = taken.iter().map(|attribute| attribute.name).collect();
+                follow_ups.push(FollowUp { operation, names });
+            }
         }
+        let has_others = main.is_some() || !follow_ups.is_empty();
+        self.add_switches(decision.content(), has_others, &mut follow_ups);
+        Requests { main, follow_ups }
     }
 
     /// The values for path, query and header parameters: the prior identity, and otherwise the plan.

@@ -115,6 +115,9 @@ impl RestResource {
                 && !self.has_objects(attribute)
         });
         pre_read.keep(sets.filter_map(|set| Kept::as_read(set, json)));
+        if content.phase == Phase::Update {
+            pre_read.keep(self.switched_to_send_back(json));
+        }
         // Objects keep their ids and all other properties, if the update takes them at all.
         let is_list =
             |attribute: &&Attribute| attribute.is_sent_back() && self.has_objects(attribute);

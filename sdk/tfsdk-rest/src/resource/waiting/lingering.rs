@@ -75,7 +75,8 @@ impl RestResource {
         }
         let reader = exchange.capturing(Vec::new(), false);
         let limit = self.lag(exchange).min(time_left(exchange));
-        let found = tokio::time::timeout(limit, self.fetch_main(&reader, known)).await;
+        let found =
+            tokio::time::timeout(limit, Box::pin(self.fetch_with(&reader, known, ""))).await;
         let found = found.map_err(|_| Failure::new("The read timed out.").transient())??;
         let Some(found) = found.filter(|found| !self.is_blank(found)) else {
             return Ok(None);

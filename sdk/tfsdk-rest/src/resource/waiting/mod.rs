@@ -18,7 +18,7 @@ use crate::exchange::poll::{
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::private_state::Underway;
-use crate::value::{fill, from_text, look_up, put};
+use crate::value::{fill, from_text, is_empty, look_up, put};
 use crate::wire::location;
 use crate::wire::request::{argument, parameter_attribute};
 use crate::wire::response::{self, Decoded};
@@ -227,7 +227,7 @@ impl RestResource {
             _ => "",
         };
         let ask = || async {
-            let decoded = match self.fetch_with(exchange, known, watched).await {
+            let decoded = match Box::pin(self.fetch_with(exchange, known, watched)).await {
                 Err(failure)
                     if condition.step == Step::Delete
                         && Box::pin(self.means_gone(exchange, &failure, known)).await =>
@@ -276,7 +276,11 @@ impl RestResource {
         let name = self.declaration.type_name;
         match wait.sign {
             Sign::Attribute(attribute) if step != Step::Delete => {
-                let states = wait.done.join("` or `");
+                let states = wait
+                    .done
+                    .iter()
+                    .map(|state| if state.is_empty() { "null" } else { state });
+                let states = Vec::from_iter(states).join("` or `");
                 format!("`{attribute}` of {name} to be `{states}`")
             }
             _ => format!("{name} to be deleted"),
@@ -336,6 +340,14 @@ impl Condition {
     fn judge(&self, object: &Value) -> Verdict {
         let Some(state) = status_of(self.wait, object) else {
             return match self.wait.sign {
+                Sign::Attribute(name) if !look_up(object, name).is_none_or(is_empty) => {
+                    Verdict::Pending(format!("`{name}` has a value"))
+                }
+                Sign::Attribute(_)
+                    if self.step != Step::Delete && judge::awaits_absence(self.wait) =>
+                {
+                    Verdict::Done
+                }
                 Sign::Attribute(name) => Verdict::Pending(format!("`{name}` has no value")),
                 _ => Verdict::NoStatus,
             };

@@ -65,7 +65,10 @@ impl RestResource {
         let is_action = |then: &Operation| {
             then.method == Method::Post || self.in_body(then).all(|one| !one.returned)
         };
-        if (self.follow_ups(When::Update)).any(|then| is_action(then) && may_be_due(then)) {
+        let may_switch = self.may_switch(request.config, &due);
+        if may_switch
+            || (self.follow_ups(When::Update)).any(|then| is_action(then) && may_be_due(then))
+        {
             expect_new_secrets(self.declaration, request.config, &mut response.plan);
         }
     }
@@ -190,6 +193,7 @@ impl RestResource {
                 });
             is_read && !is_unread(chain)
                 || is_trigger
+                || self.belongs_to_switch(chain, decision.phase)
                 || ledger.accepted().any(|entry| self.had(entry, chain))
         };
         for chain in self.uncarried(decision, is_done) {
@@ -202,6 +206,7 @@ impl RestResource {
     /// Whether any request of an update can send the last of `chain`.
     pub(in crate::resource) fn can_update(&self, chain: &[&Attribute]) -> bool {
         self.carriers(chain, Phase::Update).next().is_some()
+            || self.belongs_to_switch(chain, Phase::Update)
     }
 
     fn carriers(

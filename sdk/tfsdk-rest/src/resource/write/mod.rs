@@ -9,10 +9,11 @@ use super::RestResource;
 use crate::declaration::{Attribute, Body, Kind, Operation, Sent, When};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Entry;
-use crate::value::{at, configured, put};
+use crate::value::{at, configured, put, with_defaults};
 use crate::wire::request::{Content, Decision, Phase, carries, carries_nested, kind};
-use crate::wire::request::{address, parameter_attribute, path};
+use crate::wire::request::{address, parameter_addresses};
 use tfsdk::Value;
+use tfsdk_conventions::placeholder::Side;
 
 /// One request that changes an object, before it is built.
 #[derive(Clone, Copy)]
@@ -47,7 +48,7 @@ impl<'a> Write<'a> {
 /// A request that a write must send after its main one.
 pub(super) struct FollowUp {
     pub operation: &'static Operation,
-    /// The top-level attributes that it changes.
+    /// The top-level attributes that it changes, or the address of a switched value.
     pub names: Vec<&'static str>,
 }
 
@@ -62,8 +63,8 @@ impl RestResource {
         let binding = self.declaration.binding;
         let is_set = |one: &&Attribute| one.is_shown() && !configured(one, config).is_null();
         let follow_ups = self.follow_ups(When::Create).filter_map(|operation| {
-            let names = Vec::from_iter(self.in_body(operation).filter(is_set).map(|one| one.name));
-            let is_due = !names.is_empty() || self.in_body(operation).next().is_none();
+            let names = Vec::from_iter(self.set_by(operation).filter(is_set).map(|one| one.name));
+            let is_due = !names.is_empty() || self.set_by(operation).next().is_none();
             is_due.then_some(FollowUp { operation, names })
         });
         let mut all = Vec::from_iter(follow_ups);
@@ -90,6 +91,8 @@ impl RestResource {
         if let Some(operation) = binding.update.as_ref().filter(|_| !names.is_empty()) {
             all.insert(0, FollowUp { operation, names });
         }
+        let defaulted = with_defaults(attributes, config);
+        self.add_switches(Content::of_arguments(&defaulted), false, &mut all);
         all
     }
 
@@ -112,6 +115,43 @@ impl RestResource {
     pub(super) fn in_body(&self, then: &Operation) -> impl Iterator<Item = &'static Attribute> {
         let all = self.declaration.attributes.iter();
         all.filter(|one| carries(then, one, Phase::Update))
+    }
+
+    /// The attributes that a follow-up request sets, in its body or as parameters. One that sends no value completes the
+    /// main request, and so stands for the attributes of that.
+    pub(super) fn set_by(
+        &self,
+        then: &Operation,
+    ) -> impl Iterator<Item = &'static Attribute> + use<> {
+        let attributes = self.declaration.attributes.iter();
+        let mut set =
+            Vec::from_iter(attributes.filter(|attribute| self.sets_by_parameter(then, attribute)));
+        if kind(then) != Body::None {
+            set.retain(|attribute| !carries(then, attribute, Phase::Update));
+            set.extend(self.in_body(then));
+        } else if set.is_empty() {
+            set.extend(self.in_body(then));
+        }
+        set.into_iter()
+    }
+
+    /// Whether a parameter of `operation` has the new value of a key, or of an argument that no update's body has.
+    pub(super) fn sets_by_parameter(&self, operation: &Operation, attribute: &Attribute) -> bool {
+        let binding = self.declaration.binding;
+        let mut addressing = binding
+            .read
+            .iter()
+            .chain(&binding.update)
+            .chain(&binding.delete);
+        let is_value = attribute.is_argument()
+            && attribute.returned
+            && !attribute.replaces
+            && matches!(attribute.sent, Sent::OnCreate | Sent::Never)
+            && !self.identity().contains(&attribute.name)
+            && !addressing.any(|other| self.is_parameter(other, &[attribute]));
+        self.parameters(operation).any(|address| {
+            Side::New.of(address) == Some(attribute.name) || is_value && address == attribute.name
+        })
     }
 
     /// Whether `operation` can send the last of `chain`, in its body or as a parameter.
@@ -143,10 +183,7 @@ impl RestResource {
     /// The addresses of the values in the path, query, headers and cookies of `operation`.
     pub(super) fn parameters(&self, operation: &Operation) -> impl Iterator<Item = &'static str> {
         let (attributes, binding) = (self.declaration.attributes, self.declaration.binding);
-        let in_path = path::parameters(operation.path)
-            .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
-        let others = [operation.query, operation.headers, operation.cookies].into_iter();
-        in_path.chain(others.flatten().filter_map(|(_, one)| one.source()))
+        parameter_addresses(operation, attributes, binding.path_parameters)
     }
 }
 

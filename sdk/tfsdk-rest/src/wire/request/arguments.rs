@@ -2,14 +2,16 @@
 
 use super::element::declared_member;
 use super::styled::{self, Pairs};
-use super::{Phase, Source, argument, encode, part};
-use crate::declaration::{Argument, Attribute, Style};
+use super::{Content, Phase, Source, argument, encode, part, path, stated};
+use crate::declaration::{Argument, Attribute, Operation, Style};
 use crate::failure::Failure;
 use crate::value::look_up;
 use crate::value::{at, declared, wire_form};
 use http::header::{COOKIE, HeaderName, HeaderValue};
+use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::placeholder::Side;
 
 /// The attribute for a path parameter: the declared one, or the one with that name in Terraform or in the API.
 pub(crate) fn parameter_attribute(
@@ -25,6 +27,47 @@ pub(crate) fn parameter_attribute(
         .iter()
         .find(|a| a.wire.in_response() == parameter);
     named.or(wired).map(|attribute| attribute.name)
+}
+
+/// The arguments, with a member for each parameter of `operation` that has one side of a change, as `name.old-value`.
+pub(super) fn with_sides<'a>(
+    operation: &Operation,
+    source: Source<'a>,
+    content: Option<Content<'_>>,
+) -> Cow<'a, Value> {
+    let mut arguments = Cow::Borrowed(source.arguments);
+    let Some(content) = content else {
+        return arguments;
+    };
+    for name in addresses(operation, source.attributes, source.path_parameters) {
+        let value = match stated::side(name, source.attributes) {
+            Some((address, Side::Old)) => at(content.prior, address),
+            Some((address, Side::New)) => at(content.plan, address),
+            None => continue,
+        };
+        if !value.is_unknown()
+            && let Some(members) = arguments.to_mut().as_object_mut()
+        {
+            members.insert(name.to_owned(), value.clone());
+        }
+    }
+    arguments
+}
+
+/// The addresses of the values in the path, query, headers and cookies of `operation`.
+pub(crate) fn addresses(
+    operation: &Operation,
+    attributes: &'static [Attribute],
+    path_parameters: &'static [(&'static str, &'static str)],
+) -> impl Iterator<Item = &'static str> + use<> {
+    let in_path = path::parameters(operation.path)
+        .filter_map(move |name| parameter_attribute(name, attributes, path_parameters));
+    let others = [operation.query, operation.headers, operation.cookies].into_iter();
+    in_path.chain(
+        others
+            .flatten()
+            .filter_map(|(_, argument)| argument.source()),
+    )
 }
 
 pub(super) fn path_value(parameter: &str, source: Source<'_>) -> Result<String, Failure> {
@@ -109,13 +152,18 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
         Argument::Attribute(name) => (*name, None),
         Argument::Styled(name, style) => (*name, Some(*style)),
     };
+    // Without a change, both sides are the value itself.
+    let (name, value) = match stated::side(name, source.attributes) {
+        Some((address, _)) => (address, source.arguments.attribute(name)),
+        None => (name, None),
+    };
     if let Some((address, steps)) = part::split(source.attributes, name)
         && let Some(attribute) = declared(source.attributes, address)
     {
         let json = part::select(attribute, at(source.arguments, address), steps)?;
         return Ok(json.map(|json| (json, style)));
     }
-    let value = match look_up(source.arguments, name) {
+    let value = match value.or_else(|| look_up(source.arguments, name)) {
         None | Some(Value::Null | Value::Unknown(_)) => return Ok(None),
         Some(value) => value,
     };

@@ -31,7 +31,7 @@ mod version;
 mod view;
 pub(crate) mod whole;
 
-pub(crate) use arguments::parameter_attribute;
+pub(crate) use arguments::{addresses as parameter_addresses, parameter_attribute};
 pub(crate) use body::{
     element_body, is_form, is_further_read, is_json_object, is_json_patch, is_merge_patch,
 };
@@ -160,6 +160,11 @@ impl Request {
         decision: Option<&Decision>,
         others: Others<'_>,
     ) -> Result<Self, Failure> {
+        let arguments = &*arguments::with_sides(operation, source, decision.map(Decision::content));
+        let source = Source {
+            arguments,
+            ..source
+        };
         let (path, fixed_query) = expanded_path(operation, source)?;
         let body = body::build(operation, source, decision, others)?;
         let (body, media_type) = match body {

@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::value::pointer;
 use crate::wire::keyed;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::placeholder::{self, ElementEdit, OTHERS, SPREAD};
+use tfsdk_conventions::placeholder::{self, ElementEdit, OTHERS, SPREAD, Side};
 
 /// The template around the usual body, if it has `"{*}"`.
 pub(super) fn frame(operation: &Operation) -> Option<&'static str> {
@@ -96,6 +96,15 @@ impl Values<'_> {
     }
 
     fn value(&self, text: String) -> Result<Option<Json>, Failure> {
+        if let Some((address, side)) =
+            placeholder::address(&text).and_then(|path| side(path, self.attributes))
+        {
+            let step = match side {
+                Side::Old => self.step.between(self.step.prior, self.step.prior),
+                Side::New => self.step,
+            };
+            return Values { step, ..*self }.value(format!("{{{address}}}"));
+        }
         if let Some(selected) = self.part(&text) {
             return selected;
         }
@@ -132,6 +141,20 @@ impl Values<'_> {
             (None, _) => Some(Json::String(text)),
         })
     }
+}
+
+/// The attribute and the side in a `path` such as `name.old-value`. In a map or a document, that step is a key.
+pub(super) fn side<'a>(path: &'a str, attributes: &[Attribute]) -> Option<(&'a str, Side)> {
+    let (address, side) = Side::parse(path)?;
+    let mut members = attributes;
+    for step in address.split('.') {
+        let attribute = members.iter().find(|attribute| attribute.name == step)?;
+        if matches!(attribute.kind, Kind::Map(_) | Kind::Json | Kind::Dynamic) {
+            return None;
+        }
+        members = attribute.kind.members();
+    }
+    Some((address, side))
 }
 
 /// The attribute at a dotted address, its change, and its pointer in a request.

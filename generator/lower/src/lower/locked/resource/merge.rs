@@ -98,6 +98,7 @@ fn opened(
             opened.extend(one.from_provider.keys().cloned());
         }
         if changed.has(&["then", "members"]) {
+            opened.extend(then::switched(one));
             opened.extend(
                 one.operations
                     .then
@@ -229,6 +230,7 @@ fn rename(resource: &mut Resource, merge: &Merge<'_>) {
         return;
     }
     let renamed = |name: &str| merge.renamed(name);
+    resource.rename_switched(&renamed);
     let further = resource.operations.then.iter_mut().map(|one| &mut one.call);
     further
         .chain(&mut resource.find)
@@ -298,7 +300,8 @@ fn settle(resource: &mut Resource) {
     if resource.operations.update.is_some() {
         return;
     }
-    let carried = then::updated(&resource.operations.then);
+    let mut carried = then::updated(&resource.operations.then);
+    carried.extend(then::switched(resource));
     for (name, attribute) in attributes.iter() {
         let is_argument = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
         let is_fixed =

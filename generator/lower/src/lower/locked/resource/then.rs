@@ -2,6 +2,7 @@
 //! one is adopted only if it cannot affect an unchanged configuration.
 
 use super::Attempt;
+use crate::lower::lifecycle::switches::with_outer;
 use crate::lower::locked::attribute::{Hidden, Merge};
 use crate::lower::locked::index::is_same_call;
 use crate::model::{Resource, Then, When};
@@ -33,10 +34,13 @@ pub fn decide(attempt: Attempt<'_>, inferred: &Resource, merge: &mut Merge<'_>) 
         all.any(|other| other.when == one.when && is_same_call(&other.call, &one.call))
     };
     let mut adopted = Vec::new();
-    for one in &inferred.operations.then {
+    // A switch refers to its request by index, and all requests up to that are the mapping's.
+    let last_switch = inferred.switches().pop().map(|switch| switch.then);
+    for (index, one) in inferred.operations.then.iter().enumerate() {
         let (known, new): (Vec<_>, Vec<_>) =
             attributes(one).partition(|name| old.attributes.find(name).is_some());
         let is_adopted = is_in(one, &old.operations.then)
+            || Some(index) <= last_switch
             || one.when == When::Update
             || known.is_empty() && !new.is_empty();
         if !is_adopted {
@@ -53,6 +57,7 @@ pub fn decide(attempt: Attempt<'_>, inferred: &Resource, merge: &mut Merge<'_>) 
                 .is_none_or(|one| one.replaces)
         };
         !is_in(one, &inferred.operations.then)
+            && old.switch_of(one).is_none()
             && !attempt.locked.index.all(&one.call).is_empty()
             && !attributes(one).any(|name| merge.hidden(name) == Hidden::Attribute)
             && (one.when != When::Update || attributes(one).any(is_needed))
@@ -81,4 +86,12 @@ pub fn updated(all: &[Then]) -> BTreeSet<String> {
         .flat_map(attributes)
         .filter_map(|name| name.split('.').next());
     roots.map(str::to_owned).collect()
+}
+
+/// The attributes that the resource's requests switch, and the objects around them.
+pub fn switched(resource: &Resource) -> BTreeSet<String> {
+    let switches = resource.switches();
+    let addresses = switches.iter().flat_map(|switch| switch.sets.keys());
+    let all = addresses.flat_map(|address| with_outer(address));
+    all.map(str::to_owned).collect()
 }

@@ -13,7 +13,7 @@ use super::binding::Binder;
 use super::required_inputs;
 use crate::diagnostic::Sink;
 use crate::lower::identity::{assigned_id, id_source};
-use crate::lower::lifecycle::{soft_delete, update};
+use crate::lower::lifecycle::{soft_delete, switches, update};
 use crate::lower::overrides::rules::Settings;
 use crate::lower::resource::secrets;
 use crate::mapping::version::Rule;
@@ -46,5 +46,6 @@ pub fn apply(
     namesakes::separate(subject, shapes, resource);
     open_keys::show(subject, resource);
     shown_once::add(subject, crud, shapes, resource);
+    switches::lower(subject, shapes, resource, sink);
     secrets::mark_in_context(subject, crud.create, resource);
 }

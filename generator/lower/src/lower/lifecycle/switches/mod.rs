@@ -1,0 +1,212 @@
+//! Lowers the `sets` and `requires` of follow-up requests. Nothing infers them.
+//!
+//! This file resolves what the mapping states, `request` binds its bodies, `argument` makes the switched attributes configurable, and `validate`
+//! reports the statements that cannot hold once the overrides are applied.
+
+mod argument;
+mod request;
+mod validate;
+
+pub use argument::with_outer;
+pub(super) use request::add_to_switch;
+pub use validate::report;
+
+use crate::diagnostic::Sink;
+use crate::lower::attribute::address;
+use crate::lower::context::Subject;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::overrides::renaming;
+use crate::lower::reference::lookup::{self, unmatched};
+use crate::mapping::{Placed, ResourceMapping, ThenMapping};
+use crate::model::{AttributeMap, Presence, Resource, Sent, Sign, Switch, Switched, Then};
+use crate::openapi::Operation;
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+/// The address before `rename` of the attribute that a key of `sets` or `requires` means.
+fn resolve(entry: &ResourceMapping, attributes: &AttributeMap, path: &str) -> Option<String> {
+    address::resolve(attributes, renaming::original(entry, attributes, path))
+}
+
+/// The addresses that the requests of a create or an update set. A path without an attribute stays as it is written.
+fn addresses(entry: &ResourceMapping, attributes: &AttributeMap) -> BTreeSet<String> {
+    let requests = entry.then.iter().filter(|then| !then.when.is_of_deletion());
+    let effects = requests
+        .filter_map(|then| entry.switch_of(then))
+        .flat_map(|switch| &switch.sets);
+    let resolved =
+        effects.map(|(path, _)| resolve(entry, attributes, path).unwrap_or_else(|| path.clone()));
+    resolved.collect()
+}
+
+/// Records the effects of the resource's requests, and makes the attributes that they set arguments.
+pub fn lower(subject: Subject<'_>, shapes: &Shapes, resource: &mut Resource, sink: &mut Sink) {
+    let Some(entry) = subject
+        .entry
+        .filter(|entry| !entry.parts.switches.is_empty())
+    else {
+        return;
+    };
+    let switched = addresses(entry, &resource.attributes);
+    let mut switches = Vec::new();
+    // The mapping's requests come first, in its order.
+    for (index, (stated, then)) in entry.then.iter().zip(&resource.operations.then).enumerate() {
+        let mut switch = as_stated(entry, stated, &resource.attributes, sink);
+        switch.then = index;
+        if !then.when.is_of_deletion() {
+            add_sent_values(then, resource, &switched, &mut switch);
+        }
+        if !switch.sets.is_empty() {
+            switches.push(switch);
+        }
+    }
+    resource.set_switches(switches.clone());
+    for switch in &mut switches {
+        let stated = entry.switch_of(&entry.then[switch.then]);
+        if stated.is_none_or(|stated| stated.requires.is_none()) {
+            require_removal(resource, switch);
+        }
+    }
+    let set = BTreeSet::from_iter(
+        switches
+            .iter()
+            .flat_map(|switch| switch.sets.keys().cloned()),
+    );
+    resource.set_switches(switches);
+    for address in set {
+        if resource.is_switched(&address) {
+            argument::make(subject.context.api, shapes, &address, resource);
+        }
+    }
+}
+
+fn as_stated(
+    entry: &ResourceMapping,
+    then: &ThenMapping,
+    attributes: &AttributeMap,
+    sink: &mut Sink,
+) -> Switch {
+    let mut switch = Switch::default();
+    let Some(stated) = entry.switch_of(then) else {
+        return switch;
+    };
+    let mut resolved = |(path, value): &(String, Placed<Switched>)| {
+        let found = resolve(entry, attributes, path);
+        if found.is_none() {
+            let message = format!("there is no attribute `{path}` outside of lists and maps");
+            unmatched(
+                sink,
+                &value.position,
+                message,
+                path,
+                address::scalars(attributes),
+            );
+        }
+        Some((found?, value.value.clone()))
+    };
+    switch.sets = stated.sets.iter().filter_map(&mut resolved).collect();
+    for (address, value) in stated.requires.iter().flatten().filter_map(resolved) {
+        switch.requires.entry(address).or_default().push(value);
+    }
+    switch
+}
+
+/// A request that sends a `switched` value sets it, also without `sets`, and so each further value in its body that reads
+/// show and the update lacks.
+fn add_sent_values(
+    then: &Then,
+    resource: &Resource,
+    switched: &BTreeSet<String>,
+    switch: &mut Switch,
+) {
+    if switch.sets.is_empty() {
+        let sent = then
+            .call
+            .inputs()
+            .filter(|address| switched.contains(*address));
+        switch
+            .sets
+            .extend(sent.map(|address| (address.to_owned(), Switched::Configured)));
+    }
+    if !switch
+        .sets
+        .values()
+        .any(|effect| *effect == Switched::Configured)
+    {
+        return;
+    }
+    for address in then.carried() {
+        let is_value = resource.attributes.get(address).is_some_and(|attribute| {
+            attribute.is_readable()
+                && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+                && matches!(attribute.sent, Sent::OnCreate | Sent::Never)
+        });
+        let is_key = resource.import.iter().any(|key| key == address);
+        let is_stated = switch
+            .sets
+            .keys()
+            .any(|own| address::is_within(own, address));
+        if is_value && !is_key && !is_stated {
+            switch.sets.insert(address.to_owned(), Switched::Configured);
+        }
+    }
+}
+
+/// The default of `requires`: a value that can be removed is removed before another is sent.
+fn require_removal(resource: &Resource, switch: &mut Switch) {
+    for (address, effect) in &switch.sets {
+        if *effect == Switched::Configured && argument::is_removable(resource, address) {
+            switch
+                .requires
+                .insert(address.clone(), vec![Switched::Null]);
+        }
+    }
+}
+
+/// The operations under `then` that change an object with switches. Each must have finished before the next is sent.
+pub(super) fn operations(subject: Subject<'_>) -> Vec<&Operation> {
+    let api = subject.context.api;
+    let entry = subject
+        .entry
+        .filter(|entry| !entry.parts.switches.is_empty());
+    let requests = entry.into_iter().flat_map(|entry| &entry.then);
+    let indices = requests.filter_map(|then| lookup::index(api, then.operation.named()?));
+    indices.map(|index| &api.operations[index]).collect()
+}
+
+/// The attributes for the inference of waits, in which a status that only switches set is still the server's.
+pub(super) fn before_switches<'a>(
+    attributes: &'a AttributeMap,
+    switches: &[Switch],
+) -> Cow<'a, AttributeMap> {
+    let mut attributes = Cow::Borrowed(attributes);
+    for address in switches.iter().flat_map(|switch| switch.sets.keys()) {
+        for address in with_outer(address) {
+            if let Some(attribute) = attributes.to_mut().find_mut(address)
+                && attribute.sent == Sent::Never
+            {
+                attribute.presence = Presence::Computed;
+            }
+        }
+    }
+    attributes
+}
+
+/// Lets a wait for a switched attribute end at each value that a switch sets, since the object stays there.
+pub(super) fn complete_waits(resource: &mut Resource) {
+    let switches = resource.switches();
+    for wait in &mut resource.waiting.waits {
+        let Sign::Attribute(address) = &wait.sign else {
+            continue;
+        };
+        for value in switches
+            .iter()
+            .filter_map(|switch| switch.sets.get(address)?.constant())
+        {
+            if !wait.done.is_empty() && wait.done.iter().all(|state| state != value) {
+                wait.fail.retain(|state| state != value);
+                wait.done.push(value.to_owned());
+            }
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! Finds the shortest sequence of switches that takes an object to its wanted values. No IO.
+
+use crate::declaration::{Attribute, Switch, Switched};
+use crate::value::{View, declared, equal, from_text, is_zero};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk::Value;
+
+/// Values by the dotted addresses of their attributes.
+pub(in crate::resource) type Values = BTreeMap<&'static str, Value>;
+
+/// Bounds the search in a declaration whose switches tie many attributes together.
+const MAX_STATES: usize = 2000;
+
+/// The switches that one lifecycle step may send. Of equally short routes, that with the earlier ones wins.
+pub(super) struct Routes {
+    pub attributes: &'static [Attribute],
+    pub switches: Vec<&'static Switch>,
+}
+
+impl Routes {
+    /// The value that `effect` stands for; null for [`Switched::Configured`].
+    pub(super) fn constant(&self, address: &str, effect: Switched) -> Value {
+        match (effect, declared(self.attributes, address)) {
+            (Switched::To(text), Some(attribute)) => from_text(&attribute.kind, text),
+            _ => Value::Null,
+        }
+    }
+
+    pub(super) fn is_read(&self, address: &str) -> bool {
+        declared(self.attributes, address).is_some_and(|attribute| attribute.returned)
+    }
+
+    /// Whether both mean the same. Responses omit `false`, and have `""` or 0 for a missing reference.
+    pub(super) fn is_same(&self, address: &str, left: &Value, right: &Value) -> bool {
+        let Some(attribute) = declared(self.attributes, address) else {
+            return false;
+        };
+        if left.is_null() || right.is_null() {
+            return left == right || attribute.returned && is_zero(left) && is_zero(right);
+        }
+        equal(
+            &attribute.kind,
+            attribute.sameness(),
+            left,
+            right,
+            View::Configured,
+        )
+    }
+
+    /// Whether `values` has `value` at `address`.
+    pub(super) fn has(&self, values: &Values, address: &str, value: &Value) -> bool {
+        self.is_same(address, value, values.get(address).unwrap_or(&Value::Null))
+    }
+
+    /// The first switch that gives `address` the `wanted` value.
+    pub(super) fn leading_to(&self, address: &str, wanted: &Value) -> Option<&'static Switch> {
+        let mut switches = self.switches.iter().copied();
+        switches.find(|switch| match switch.effect_on(address) {
+            None => false,
+            Some(Switched::Configured) => !wanted.is_null(),
+            Some(Switched::To(_)) if wanted.is_null() => false,
+            Some(effect) => self.is_same(address, wanted, &self.constant(address, effect)),
+        })
+    }
+
+    pub(super) fn setting(&self, address: &str) -> impl Iterator<Item = &'static Switch> {
+        let switches = self.switches.iter().copied();
+        switches.filter(move |switch| switch.effect_on(address).is_some())
+    }
+
+    /// The addresses of `switch`, and all that a route to them may depend on or change.
+    pub(super) fn involved(&self, switch: &Switch) -> BTreeSet<&'static str> {
+        let (mut found, mut open) = (BTreeSet::new(), Vec::from_iter(switch.addresses()));
+        while let Some(address) = open.pop() {
+            if found.insert(address) {
+                for other in self.setting(address) {
+                    open.extend(other.sets.iter().chain(other.requires).map(|(own, _)| *own));
+                }
+            }
+        }
+        found
+    }
+
+    /// The values that `switch` sets on the way to `goal`.
+    pub(super) fn effects(&self, switch: &Switch, goal: &Values) -> Values {
+        let effects = switch
+            .sets
+            .iter()
+            .filter_map(|&(address, effect)| match effect {
+                Switched::Configured => {
+                    let sent = goal.get(address).filter(|value| !value.is_null())?;
+                    Some((address, sent.clone()))
+                }
+                constant => Some((address, self.constant(address, constant))),
+            });
+        effects.collect()
+    }
+
+    /// `None` if there is no route. It has no switch that only sets attributes outside of `goal`.
+    pub(super) fn find(&self, current: &Values, goal: &Values) -> Option<Vec<&'static Switch>> {
+        let mut usable = self.switches.clone();
+        usable.retain(|switch| serves(switch, goal));
+        let mut reached = vec![(current.clone(), Vec::new())];
+        for index in 0..MAX_STATES {
+            let (values, route) = reached.get(index)?.clone();
+            if goal
+                .iter()
+                .all(|(address, wanted)| self.has(&values, address, wanted))
+            {
+                return Some(route);
+            }
+            for switch in usable.iter().filter(|switch| self.allows(switch, &values)) {
+                let mut next = values.clone();
+                next.extend(self.effects(switch, goal));
+                if reached.iter().all(|(known, _)| *known != next) {
+                    reached.push((next, [route.as_slice(), &[*switch]].concat()));
+                }
+            }
+        }
+        None
+    }
+
+    /// Whether `values` meet the requirements of `switch`. The server judges those that neither a read nor the state has.
+    fn allows(&self, switch: &Switch, values: &Values) -> bool {
+        switch.requires.iter().all(|(address, _)| {
+            let is_unknown = !self.is_read(address) && self.has(values, address, &Value::Null);
+            let mut allowed = switch.requires.iter().filter(|(own, _)| own == address);
+            is_unknown
+                || allowed
+                    .any(|(_, value)| self.has(values, address, &self.constant(address, *value)))
+        })
+    }
+}
+
+/// Whether `switch` sets an attribute of `goal`, and has a value to send if it needs one.
+fn serves(switch: &Switch, goal: &Values) -> bool {
+    let is_sent = |address: &&str| switch.effect_on(address) == Some(Switched::Configured);
+    let sent = Vec::from_iter(switch.addresses().filter(is_sent));
+    if sent.is_empty() {
+        return switch.addresses().any(|address| goal.contains_key(address));
+    }
+    let mut values = sent.iter().filter_map(|address| goal.get(address));
+    values.any(|value| !value.is_null())
+}
