@@ -33,6 +33,7 @@ mod repairs;
 mod replacing;
 mod resets;
 mod respellings;
+mod responses;
 mod scopes;
 mod secret_writes;
 pub(crate) mod sequences;

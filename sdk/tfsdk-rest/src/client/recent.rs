@@ -54,6 +54,10 @@ impl Recent {
         last.is_some_and(|last| last.elapsed() < duration)
     }
 
+    pub(crate) fn contains(&self, object: &str) -> bool {
+        self.lock().by_object.contains_key(object)
+    }
+
     /// Removes an object, and returns its create.
     pub(crate) fn take(&self, object: impl FnOnce() -> String) -> Option<Created> {
         let mut creates = self.lock();

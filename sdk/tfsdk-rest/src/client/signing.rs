@@ -97,15 +97,14 @@ impl Client {
                 choice.lacking
             ));
         }
-        if response.status != 401 {
-            return failure;
-        }
         let ways = authenticator.describe_options();
         let origins = choice.origins.iter().cloned();
         let origins = Vec::from_iter(origins.chain(authenticator.hook.origins())).join(" and ");
         match (origins.is_empty(), choice.tokens.is_empty()) {
             (true, _) if ways.is_empty() => failure,
             (true, _) => failure.advise(&format!("No credentials are configured: set {ways}.")),
+            // A 403 for known credentials is about their permissions.
+            (false, _) if response.status != 401 => failure,
             (false, true) => failure.advise(&format!(
                 "The request used {origins}. Check that the credentials are correct and still \
                  valid."

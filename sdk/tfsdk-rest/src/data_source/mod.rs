@@ -286,7 +286,7 @@ impl RestDataSource {
                     .and_then(|resource| further_reads::reader(resource, exchange));
                 let exchange = reader.as_deref().unwrap_or(exchange);
                 let mut decoded = exchange.decoded(declaration.attributes, object, &base)?;
-                if is_error_body(declaration.attributes, &decoded, &accepted.response.body) {
+                if is_error_body(declaration.attributes, &decoded, &accepted.response) {
                     return Err(exchange.error_in_success(&accepted, "the object"));
                 }
                 if let Some(resource) = self.resource {

@@ -65,7 +65,7 @@ impl Exchange<'_> {
         if !self.is_read(read) {
             return failure;
         }
-        match parse_quietly(&response.body) {
+        match parse_quietly(response.report()) {
             None => failure.advise(REMOVE).with_empty_response(response.status),
             Some(json) if reports_error(&json) => {
                 let said = self

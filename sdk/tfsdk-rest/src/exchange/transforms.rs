@@ -37,6 +37,14 @@ impl<'a> Exchange<'a> {
         exchange
     }
 
+    /// A copy that omits the attributes that it cannot convert, so that it still finds the id of a new object.
+    pub(crate) fn lenient(&self) -> Box<Self> {
+        Box::new(Self {
+            transforms: self.transforms.map(Transforms::lenient),
+            ..self.clone()
+        })
+    }
+
     /// Builds a request that is about to be sent, and notes the values that its transforms have dropped.
     pub(super) fn build_to_send(&self, draft: Draft<'_>) -> Result<Request, Failure> {
         let request = draft.build(self.transforms)?;
@@ -68,6 +76,7 @@ impl<'a> Exchange<'a> {
             return;
         };
         let has_error = response::reports_error(&json);
+        response.unconverted = Some(std::mem::take(&mut response.body));
         match transforms.response(operation, json) {
             Ok(json) => response.body = json.to_string().into(),
             Err(failure) => {
@@ -76,7 +85,6 @@ impl<'a> Exchange<'a> {
                     note += &format!(", which reports: {message}");
                 }
                 response.unreadable = Some(failure.and(&(note + ".")));
-                response.body.clear();
             }
         }
     }

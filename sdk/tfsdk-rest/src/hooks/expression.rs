@@ -14,7 +14,6 @@ pub(super) const CURRENT: &str = "$current";
 pub(super) struct Expression {
     /// Where the mapping has it, such as `update.to`.
     pub key: &'static str,
-    #[cfg_attr(not(feature = "jq"), expect(dead_code))]
     pub source: &'static str,
 }
 
@@ -38,6 +37,15 @@ pub(super) struct Evaluated {
 impl Expression {
     pub fn is_pure_function(self) -> bool {
         ![PLAN, PRIOR, CURRENT].iter().any(|name| self.names(name))
+    }
+
+    /// Whether its text has the name of `property` as a whole word.
+    pub fn mentions(self, property: &str) -> bool {
+        let is_in_word = |sign: char| sign.is_alphanumeric() || sign == '_';
+        self.source.match_indices(property).any(|(start, _)| {
+            !self.source[..start].ends_with(is_in_word)
+                && !self.source[start + property.len()..].starts_with(is_in_word)
+        })
     }
 
     pub fn evaluate(self, input: &Json, variables: Variables<'_>) -> Result<Evaluated, Failure> {

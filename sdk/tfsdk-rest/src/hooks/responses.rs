@@ -8,14 +8,22 @@ use crate::declaration::{Attribute, Operation, Wire};
 use crate::failure::Failure;
 use crate::value::places;
 use crate::wire::request::{encoded, is_further_read};
-use crate::wire::response::{reports_error, unwrap};
+use crate::wire::response::{is_notice, is_only_error, reports_error, unwrap};
 use std::collections::BTreeSet;
+use tfsdk_conventions::PropertyPath;
 
 impl Transforms<'_> {
     /// Whether an expression takes the whole response to `operation`.
     pub(crate) fn takes_response(self, operation: &Operation) -> bool {
         let role = self.owner.role(operation);
         role.is_some_and(|role| self.of_operation(role, Direction::From).is_some())
+    }
+
+    /// Whether that expression has the name of `property`.
+    pub(crate) fn response_mentions(self, operation: &Operation, property: &str) -> bool {
+        let role = self.owner.role(operation);
+        let expression = role.and_then(|role| self.of_operation(role, Direction::From));
+        expression.is_some_and(|expression| expression.mentions(property))
     }
 
     /// The whole response to `operation` after its expression.
@@ -29,19 +37,28 @@ impl Transforms<'_> {
             return Ok(response);
         };
         let result = expression.evaluate(&response, self.variables());
+        let has_error = reports_error(&response);
         let is_read = matches!(role, Some(Role::Read | Role::List | Role::Find))
             || is_further_read(operation);
-        let has_nothing = |json: &Json| is_empty(json, operation);
-        match result {
-            Ok(result) if !has_nothing(&result.json) => Ok(result.json),
-            // The caller reports the API's error.
-            _ if !is_read && reports_error(&response) => Ok(response),
-            Ok(result) if !is_read || result.has_found_collection && !reports_error(&response) => {
-                Ok(result.json)
+        if !is_read {
+            let has_object =
+                (result.as_ref()).is_ok_and(|result| !is_empty(&result.json, operation));
+            if is_only_error(&response) || has_error && !has_object {
+                // The caller reports the API's error.
+                return Ok(response);
             }
-            Ok(_) => Err(found_nothing(expression)),
-            Err(failure) => Err(failure),
+            return Ok(result?.json);
         }
+        let result = result?;
+        let is_empty = is_empty(&result.json, operation);
+        let has_null_collection = (response.as_object().into_iter().flatten())
+            .any(|(name, value)| value.is_null() && expression.mentions(name));
+        let is_report = has_error || is_notice(&response) && !has_null_collection;
+        let hides_report = is_report && (is_empty || has_no_scalar(&result.json));
+        if hides_report || is_empty && !result.has_found_collection {
+            return Err(found_nothing(expression));
+        }
+        Ok(result.json)
     }
 
     /// An object of a response as the attributes describe it.
@@ -55,15 +72,38 @@ impl Transforms<'_> {
             })?;
         }
         if let Some(expression) = self.of_object(Direction::From) {
-            let (input, result) = (object.noun(), expression.apply(&object, self.variables())?);
-            if result.as_object().is_none() && result.noun() != input {
-                let why = format!("its result is {}, and not an object", result.noun());
-                return Err(expression.failure(&why));
-            }
-            object = result;
+            object = match self.converted_object(expression, &object) {
+                Err(failure) if self.is_lenient => {
+                    self.without_mentioned(expression, object).ok_or(failure)?
+                }
+                converted => converted?,
+            };
         }
         self.decode(&mut object, &|_| true)?;
         Ok(object)
+    }
+
+    fn converted_object(self, expression: Expression, object: &Json) -> Result<Json, Failure> {
+        let result = expression.apply(object, self.variables())?;
+        if result.as_object().is_none() && result.noun() != object.noun() {
+            let why = format!("its result is {}, and not an object", result.noun());
+            return Err(expression.failure(&why));
+        }
+        Ok(result)
+    }
+
+    /// `object` without the attributes that the failed `expression` may convert. `None` if it has none of them, because
+    /// it may then be an envelope, whose `id` is not the object's.
+    fn without_mentioned(self, expression: Expression, mut object: Json) -> Option<Json> {
+        let mut has_mentioned = false;
+        for place in self.attributes().iter().map(places::in_response) {
+            let property = PropertyPath::new(&place).steps().next_back();
+            if property.is_some_and(|property| expression.mentions(&property)) {
+                has_mentioned |= object.pointer(&place).is_some();
+                places::set(&mut object, &place, None);
+            }
+        }
+        has_mentioned.then_some(object)
     }
 
     /// Converts the values in and below the top-level attributes that are `wanted`.
@@ -90,6 +130,7 @@ impl Transforms<'_> {
                 let value = match candidates.find(|[_, sent]| Some(sent) == found.as_ref()) {
                     _ if done.contains(&place) => continue,
                     Some([known, _]) => Some(known.clone()),
+                    None if self.is_lenient => self.decoded(address, found).unwrap_or_default(),
                     None => self.decoded(address, found)?,
                 };
                 places::set(object, &place, value);
@@ -175,13 +216,22 @@ impl Transforms<'_> {
 /// Whether `json` has no object, or an empty collection, where `operation` expects its result.
 fn is_empty(json: &Json, operation: &Operation) -> bool {
     // Only the caller can resolve a step such as `*`.
-    let steps = operation.unwraps.split('/');
-    let plain = steps.take_while(|step| *step != "*" && !step.starts_with('{'));
-    match unwrap(json, &Vec::from_iter(plain).join("/")) {
+    let (plain, _) = PropertyPath::new(operation.unwraps)
+        .split_before(|step| step == "*" || step.starts_with('{'));
+    match unwrap(json, plain) {
         None => true,
         Some(Json::Array(elements)) => elements.iter().all(Json::is_null),
         Some(Json::Object(members)) => members.is_empty(),
         Some(_) => false,
+    }
+}
+
+/// As in `{"name": null, "tags": []}`, which an expression builds from any response.
+fn has_no_scalar(json: &Json) -> bool {
+    match json {
+        Json::Array(elements) => elements.iter().all(has_no_scalar),
+        Json::Object(members) => members.values().all(has_no_scalar),
+        other => other.is_null(),
     }
 }
 

@@ -105,6 +105,8 @@ pub(crate) struct Transforms<'a> {
     pub(super) is_for_parts: bool,
     /// `None` if the declaration does not show them.
     pub(super) points: Option<HookPoints>,
+    /// Whether an attribute of a response is omitted if its conversion fails.
+    pub(super) is_lenient: bool,
 }
 
 impl<'a> Transforms<'a> {
@@ -121,6 +123,7 @@ impl<'a> Transforms<'a> {
             known,
             is_for_parts: false,
             points: None,
+            is_lenient: false,
         })
     }
 
@@ -136,11 +139,17 @@ impl<'a> Transforms<'a> {
             known,
             is_for_parts: self.is_for_parts,
             points: self.points,
+            is_lenient: self.is_lenient,
         }
     }
 
     pub(crate) fn without_hooks(mut self) -> Self {
         self.hooks = &NO_HOOKS;
+        self
+    }
+
+    pub(crate) fn lenient(mut self) -> Self {
+        self.is_lenient = true;
         self
     }
 

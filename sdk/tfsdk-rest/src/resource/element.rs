@@ -11,7 +11,7 @@ use crate::wire::edit::{Edit, Matcher};
 use crate::wire::request::{
     Content, Masks, Phase, Request, argument, is_merge_patch, unseen_secrets,
 };
-use crate::wire::response::parse_quietly;
+use crate::wire::response::{parent_omits_collection, parse_quietly, unwrap};
 use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -126,6 +126,15 @@ impl RestResource {
         accepted: &Accepted,
     ) -> Result<Json, Failure> {
         let json = (write.exchange).json(read, accepted, self.declaration.attributes)?;
+        let is_notice = |json: &Json| {
+            unwrap(json, read.unwraps).is_none() && !parent_omits_collection(read, json)
+        };
+        if json.as_ref().is_some_and(is_notice) {
+            let failure = write
+                .exchange
+                .error_in_success(accepted, "the parent object");
+            return Err(failure.and("Nothing was changed."));
+        }
         let parent = json.and_then(|mut json| {
             let found = json.pointer_mut(&pointer::of(element.parent))?;
             Some(std::mem::take(found))

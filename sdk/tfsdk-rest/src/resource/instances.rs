@@ -70,6 +70,11 @@ impl RestResource {
         self.private.get().unread_since = Some(time);
     }
 
+    /// Whether an instance has created or adopted `object` in this run.
+    pub(super) fn is_created_in_this_run(&self, client: &Client, object: &Value) -> bool {
+        client.recent.contains(&self.object_key(object))
+    }
+
     /// A refresh begins a new plan, so the writes of this process so far belong to an earlier run.
     pub(super) fn note_new_plan(&self, state: &Value) {
         if let Some(client) = &self.client {

@@ -279,7 +279,7 @@ impl RestResource {
         }
         match object? {
             // An error in a 2xx response would decode as an object without values, and be planned for replacement.
-            Some(decoded) if is_error_body(attributes, &decoded, &accepted.response.body) => {
+            Some(decoded) if is_error_body(attributes, &decoded, &accepted.response) => {
                 Err(exchange.error_in_success(&accepted, "the object"))
             }
             Some(decoded) => Ok(Lookup::Found(decoded)),

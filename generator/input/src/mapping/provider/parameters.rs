@@ -57,7 +57,15 @@ impl ProviderMapping {
             .keys()
             .filter(|key| self.places(key).contains(&place));
         let mut attributes = keys.filter_map(|key| crate::naming::attribute(key).ok());
-        attributes.find(|one| crate::naming::attribute(name).is_ok_and(|name| name == *one))
+        let is_exact =
+            |attribute: &String| crate::naming::attribute(name).is_ok_and(|own| own == *attribute);
+        let exact = attributes.clone().find(is_exact);
+        if exact.is_some() || place != ParameterPlace::Header {
+            return exact;
+        }
+        // `X-TeamId` and `x-teamid` are one header, although their words differ.
+        let folded = crate::naming::fold(&crate::naming::attribute(name).ok()?);
+        attributes.find(|attribute| crate::naming::fold(attribute) == folded)
     }
 }
 

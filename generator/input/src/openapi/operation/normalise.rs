@@ -72,9 +72,12 @@ pub fn operation(
             list: written.pointer.parent(),
             place: place.clone(),
         };
+        let is_same = |known: &str| {
+            known == name || location == "header" && known.eq_ignore_ascii_case(&name)
+        };
         if let Some((.., first)) = seen
             .iter()
-            .find(|(known, at, _)| *known == name && *at == location)
+            .find(|(known, at, _)| is_same(known) && *at == location)
         {
             if let Some(warning) = first.conflict_with(api, &declaration, &name) {
                 sink.push(warning);

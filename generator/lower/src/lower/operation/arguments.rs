@@ -48,10 +48,10 @@ impl<'a> Parameters<'a> {
         let in_path = call.path_parameters.clone();
         for parameter in &operation.parameters {
             let wanted = self.wants(parameter);
+            let supplied = parameter::given(call, parameter).is_some();
             let Some(arguments) = parameter::arguments(call, parameter) else {
                 continue;
             };
-            let supplied = arguments.contains_key(&parameter.name);
             if supplied || !self.is_needed(parameter) {
                 continue;
             }
@@ -144,7 +144,7 @@ impl<'a> Parameters<'a> {
         });
         let named = needed.filter_map(|parameter| {
             let stated = extensions::parameter(self.api, &parameter.position);
-            let called = stated.as_deref().unwrap_or(&parameter.name);
+            let called = stated.as_deref().unwrap_or(self.spelling(parameter, used));
             let Ok(root) = naming::root_property(called, self.noun) else {
                 sink.push(undescribed::parameter(parameter)?);
                 return None;
@@ -153,6 +153,21 @@ impl<'a> Parameters<'a> {
         });
         let around = (self.api, used, self.noun);
         Names::of(Owner::Resource, around, named.collect(), attributes, sink)
+    }
+
+    /// Of the spellings that an optional header has in the `used` operations, the one that names the provider's default.
+    fn spelling<'p>(&self, parameter: &'p Parameter, used: &[&'p openapi::Operation]) -> &'p str {
+        if parameter.location != Location::Header || parameter.required {
+            return &parameter.name;
+        }
+        let place = crate::mapping::ParameterPlace::Header;
+        let default = self.mapping.provider.default_for(&parameter.name, place);
+        let mut all = used.iter().flat_map(|operation| &operation.parameters);
+        let found = all.find(|other| {
+            parameter::is_named(parameter, &other.name)
+                && naming::attribute(&other.name).ok() == default
+        });
+        &found.unwrap_or(parameter).name
     }
 
     /// Whether the mapping wants an attribute for it.
@@ -236,13 +251,8 @@ fn report_unmatched(
     }
 }
 
-/// Header names are case-insensitive.
 fn is_named(entry: &Placed<String>, parameter: &Parameter) -> bool {
-    match parameter.location {
-        Location::Header => entry.value.eq_ignore_ascii_case(&parameter.name),
-        Location::Query | Location::Cookie => entry.value == parameter.name,
-        Location::Path => false,
-    }
+    parameter.location != Location::Path && parameter::is_named(parameter, &entry.value)
 }
 
 fn is_parameter(attribute: &Attribute) -> bool {

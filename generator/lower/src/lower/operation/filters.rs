@@ -59,11 +59,12 @@ pub fn add(
     let names = Names::of(Owner::DataSource, around, named.collect(), arguments, sink);
     let in_path = call.path_parameters.clone();
     for (parameter, _, is_constant) in wanted {
+        let given = parameter::given(call, parameter).cloned();
         let Some(filled) = parameter::arguments(call, parameter) else {
             continue;
         };
         // Before version 4, a query parameter with a constant is still an argument, with the constant as its default.
-        let given_constant = match filled.get(&parameter.name) {
+        let given_constant = match &given {
             Some(Argument::Constant(text))
                 if !mapping.follows(Rule::StatedRequests) && !is_constant =>
             {

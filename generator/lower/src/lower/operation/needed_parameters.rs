@@ -3,6 +3,7 @@
 //! `arguments` has given them their attributes, from the main operations. This is the one place that passes them on: to
 //! finds, further reads, `then`, `members` and the polls of tasks, whether inference, the mapping or the lock made those.
 
+use super::parameter::given;
 use super::{conditional_headers, parameter};
 use crate::infer;
 use crate::lower::attribute::address;
@@ -95,20 +96,6 @@ fn reads_task(operation: &openapi::Operation) -> bool {
     operation.method == Method::Get
         && segments.next().is_some_and(|item| item.starts_with('{'))
         && segments.next().is_some_and(is_collection)
-}
-
-/// The value that `call` has for `parameter`.
-fn given<'a>(call: &'a Operation, parameter: &Parameter) -> Option<&'a Argument> {
-    match parameter.location {
-        Location::Query => call.query.get(&parameter.name),
-        Location::Cookie => call.cookies.get(&parameter.name),
-        Location::Header => {
-            let mut headers = call.headers.iter();
-            let found = headers.find(|(name, _)| name.eq_ignore_ascii_case(&parameter.name));
-            found.map(|(_, argument)| argument)
-        }
-        Location::Path => None,
-    }
 }
 
 impl Sources<'_> {

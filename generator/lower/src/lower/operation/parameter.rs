@@ -40,6 +40,26 @@ pub fn arguments<'a>(
     }
 }
 
+/// Whether `name` means the parameter. Header names ignore case.
+pub fn is_named(parameter: &Parameter, name: &str) -> bool {
+    match parameter.location {
+        Location::Header => parameter.name.eq_ignore_ascii_case(name),
+        _ => parameter.name == name,
+    }
+}
+
+/// The value that `call` has for `parameter`; `None` for a path parameter.
+pub fn given<'a>(call: &'a Operation, parameter: &Parameter) -> Option<&'a Argument> {
+    let arguments = match parameter.location {
+        Location::Query => &call.query,
+        Location::Header => &call.headers,
+        Location::Cookie => &call.cookies,
+        Location::Path => return None,
+    };
+    let found = arguments.iter().find(|(name, _)| is_named(parameter, name));
+    found.map(|(_, argument)| argument)
+}
+
 /// Whether the runtime or the authentication fills the parameter.
 pub fn is_ours(api: &Api, parameter: &Parameter) -> bool {
     let lower = parameter.name.to_ascii_lowercase();

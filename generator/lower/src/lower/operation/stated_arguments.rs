@@ -110,7 +110,8 @@ fn argument(
     (location, parameter): (Location, &str),
     name: &str,
 ) -> Attribute {
-    let declared = create.parameter_in(location, parameter);
+    let declared = (create.parameters_in(location))
+        .find(|declared| super::parameter::is_named(declared, parameter));
     let is_key = is_key(subject, name);
     let presence = match is_key || declared.is_some_and(|one| one.required) {
         true => Presence::Required,

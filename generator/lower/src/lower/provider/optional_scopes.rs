@@ -7,6 +7,7 @@ use crate::mapping::{Mapping, ParameterPlace, ProviderMapping};
 use crate::model::{Attribute, Fact, Presence, Provider, Resource, Returned, Sent, Topic};
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Parameter, SecurityScheme, Shape};
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tfsdk_conventions::is_listed;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
@@ -29,8 +30,10 @@ pub fn infer(api: &Api, mapping: &mut Mapping, locked: Option<&Provider>) {
             }
             None => is_scope,
         };
+        let is_locked = locked.is_some_and(|model| has_scope(model, &name));
         if applies
             && !is_mapped(mapping, parameter)
+            && (is_locked || !has_stated_default(&mapping.provider, parameter))
             && !is_taken(api, &mapping.provider, &name)
             && let Some(place) = place(parameter)
         {
@@ -55,7 +58,31 @@ fn optional_parameters(api: &Api) -> BTreeMap<String, Vec<(Method, &Parameter)>>
             }
         }
     }
+    join_spellings(api, &mut uses);
     uses
+}
+
+/// Header names ignore case, so the uses of a rare spelling count for the most frequent one.
+fn join_spellings(api: &Api, uses: &mut BTreeMap<String, Vec<(Method, &Parameter)>>) {
+    let mut spellings = BTreeMap::<String, Vec<String>>::new();
+    for (name, own) in uses.iter() {
+        if own
+            .iter()
+            .all(|(_, parameter)| parameter.location == Location::Header)
+        {
+            let header = own[0].1.name.to_ascii_lowercase();
+            spellings.entry(header).or_default().push(name.clone());
+        }
+    }
+    for mut names in spellings.into_values() {
+        names.sort_by_key(|name| Reverse((is_common(api, &uses[name]), uses[name].len())));
+        for rare in &names[1..] {
+            if !is_common(api, &uses[rare]) {
+                let joined = uses.remove(rare).unwrap_or_default();
+                uses.entry(names[0].clone()).or_default().extend(joined);
+            }
+        }
+    }
 }
 
 /// Whether a third of the operations take it. Unlike a filter, a scope is also in writes and deletes.
@@ -105,6 +132,12 @@ fn is_mapped(mapping: &Mapping, parameter: &Parameter) -> bool {
     let mut names = listed.chain(mapping.provider.headers.keys());
     mapping.provider.mentions_parameter(&parameter.name)
         || names.any(|name| name.eq_ignore_ascii_case(&parameter.name))
+}
+
+/// Whether the user has written an entry for the parameter, perhaps in another spelling.
+fn has_stated_default(mapping: &ProviderMapping, parameter: &Parameter) -> bool {
+    let default = place(parameter).and_then(|place| mapping.default_for(&parameter.name, place));
+    default.is_some_and(|name| !mapping.inferred_scopes().contains(&name))
 }
 
 /// Whether the provider block may have another attribute of this name.

@@ -107,19 +107,24 @@ pub fn bind(
     pagination::decide(api, version, list, own_list, &mut call, &mut ignored);
     for wanted in &list.parameters {
         let pages = call.pages_by(&wanted.name) || infer::is_page_parameter(api, list, wanted);
-        let is_given = parameter::arguments(&mut call, wanted)
-            .is_some_and(|given| given.contains_key(&wanted.name));
+        let is_given = parameter::given(&call, wanted).is_some();
         if wanted.location == Location::Path || pages || is_given || parameter::is_ours(api, wanted)
         {
             continue;
         }
         let name = naming::root_property(&wanted.name, noun).ok()?.name;
-        let name = renaming::renamed(entry, &name);
+        let header_of_read = match &resource.operations.read {
+            Some(read) if wanted.location == Location::Header => parameter::given(read, wanted),
+            _ => None,
+        };
+        let name = match header_of_read.and_then(Argument::attribute) {
+            Some(filling) if naming::fold(filling) == naming::fold(&name) => filling,
+            _ => renaming::renamed(entry, &name),
+        };
         let attribute = resource.attributes.get(name);
         let filters = wanted.location == Location::Query && attribute.is_some_and(is_plain);
-        let is_read_with = |read: &model::Operation| read.headers.contains_key(&wanted.name);
-        let is_header_scope = attribute.is_some_and(|one| one.is(Fact::OptionalDefault))
-            && resource.operations.read.as_ref().is_some_and(is_read_with);
+        let is_header_scope =
+            attribute.is_some_and(|one| one.is(Fact::OptionalDefault)) && header_of_read.is_some();
         let is_scope = (wanted.location == Location::Query || is_header_scope)
             && path_defaults::scope(resource).any(|(own, _)| own == name);
         let constant = parameter::constant(api, wanted).filter(|_| wanted.required && !is_scope);

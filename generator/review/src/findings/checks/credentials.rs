@@ -32,7 +32,8 @@ fn in_header(subject: &Subject<'_>) -> Option<Finding> {
     headers.find_map(|header| {
         let name = &header.name;
         let is_anonymous = read.call.anonymous || provider.authentication.is_empty();
-        let fault = match read.call.headers.get(name).map(|value| value.attribute()) {
+        let sent = (read.call.headers.iter()).find(|(sent, _)| sent.eq_ignore_ascii_case(name));
+        let fault = match sent.map(|(_, value)| value.attribute()) {
             Some(Some(address)) => {
                 format!("is the argument `{address}`, so states and import IDs hold it")
             }

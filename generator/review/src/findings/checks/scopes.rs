@@ -37,10 +37,11 @@ fn is_unset_scope(subject: &Subject<'_>, parameter: &Parameter) -> bool {
             Location::Cookie => &step.call.cookies,
             Location::Path => return false,
         };
-        step.documented
-            .parameter_in(parameter.location, name)
-            .is_some()
-            && !sent.contains_key(name)
+        let is_header = parameter.location == Location::Header;
+        let is_same =
+            |other: &String| other == name || is_header && other.eq_ignore_ascii_case(name);
+        let mut declared = step.documented.parameters_in(parameter.location);
+        declared.any(|other| is_same(&other.name)) && !sent.keys().any(is_same)
     };
     let is_credential = subject.api.security_schemes.values().any(|scheme| {
         matches!(scheme, SecurityScheme::ApiKey { name: own, .. } if own.eq_ignore_ascii_case(name))

@@ -4,8 +4,7 @@ use super::{Elements, is_out_of_range, with};
 use crate::exchange::{Accepted, Reply};
 use crate::failure::Failure;
 use crate::wire::request::Request;
-use crate::wire::response::Response;
-use tfsdk::value::json::Json;
+use crate::wire::response::{Page, Response, is_notice, parse_quietly, reports_error};
 
 impl Elements<'_> {
     /// After the first page was rejected, starts over with the other number if the server accepts it.
@@ -17,7 +16,7 @@ impl Elements<'_> {
             return Ok(None);
         };
         // An empty page 0 proves nothing, and would turn a real error into an empty list.
-        let has_elements = |(_, page): (Json, Vec<Json>)| !page.is_empty();
+        let has_elements = |page: Page| !page.was_empty();
         if walk.starts_at_zero() && !self.parse(&accepted).is_ok_and(has_elements) {
             return Ok(None);
         }
@@ -32,12 +31,21 @@ impl Elements<'_> {
         if let (None, Some(walk)) = (&found, self.walk.renumbered()) {
             found = self.probe(&with(&self.base, walk.first())).await?;
         }
-        // Without a page number, some APIs respond in another, unpaginated shape.
-        let Some(Ok((json, mut items))) = found.map(|page| self.parse(&page)) else {
+        let Some(accepted) = found else {
             return Ok(());
         };
-        self.walk.prepend(&mut items);
-        let mut elements = self.paged_in(&json).elements(items);
+        let is_unavailable = || {
+            parse_quietly(accepted.response.report())
+                .is_some_and(|json| is_notice(&json) && !reports_error(&json))
+        };
+        let mut page = match self.parse(&accepted) {
+            Ok(page) => page,
+            Err(failure) if is_unavailable() => return Err(failure),
+            // Without a page number, some APIs respond in another shape, or demand the number.
+            Err(_) => return Ok(()),
+        };
+        self.walk.prepend_page(&mut page);
+        let mut elements = self.paged_in(&page.envelope).elements(page.items);
         elements.extend(&mut self.page);
         (self.page, self.index) = (elements.into_iter(), 0);
         Ok(())

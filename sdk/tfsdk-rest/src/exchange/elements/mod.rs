@@ -2,16 +2,17 @@
 
 mod first_page;
 mod groups;
+mod page;
 mod position;
 
 pub(crate) use position::Position;
 
-use super::{Accepted, Exchange, Reply};
+use super::{Exchange, Reply};
 use crate::declaration::Operation;
 use crate::failure::Failure;
 use crate::value::pointer;
 use crate::wire::request::{Content, Request};
-use crate::wire::response::{Next, Response, Walk, reports_error, sign_of_more, unwrap};
+use crate::wire::response::{Next, Response, Walk, sign_of_more};
 use groups::Paged;
 use std::fmt::Display;
 use tfsdk::Value;
@@ -214,20 +215,20 @@ impl<'a> Elements<'a> {
             Reply::Gone(failure) if page == 1 => return Ok(Some(failure)),
             reply => reply.accepted().map_err(located)?,
         };
-        let (json, mut elements) = self.parse(&accepted).map_err(located)?;
-        let next = self.walk.after(&accepted.response, &json, &mut elements);
+        let mut parsed = self.parse(&accepted).map_err(located)?;
+        let next = self.walk.after_page(&accepted.response, &mut parsed);
         let next = next.map_err(|stuck| incomplete(page, &accepted.call, &stuck.0))?;
         self.next = self.next_request(request, next)?;
         if self.next.is_none() && self.operation.pages.is_none() {
             let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
-            self.unread =
-                sign_of_more(&accepted.response, &json, read).map(|sign| self.incomplete(&sign));
+            self.unread = sign_of_more(&accepted.response, &parsed.envelope, read)
+                .map(|sign| self.incomplete(&sign));
         }
         self.may_have_page_zero = self.walk.may_have_page_zero();
         self.index = 0;
-        let paged = self.paged_in(&json);
+        let paged = self.paged_in(&parsed.envelope);
         self.paged = Some(paged);
-        self.page = paged.elements(elements).into_iter();
+        self.page = paged.elements(parsed.items).into_iter();
         Ok(None)
     }
 
@@ -241,32 +242,6 @@ impl<'a> Elements<'a> {
         let is_blank = response.status == 200 && response.body.is_empty();
         self.walk.may_overrun() && response.status == 416
             || self.walk.is_probing() && (is_out_of_range(response) || is_blank)
-    }
-
-    /// Splits a page into its envelope and its elements, or their groups.
-    fn parse(&self, accepted: &Accepted) -> Result<(Json, Vec<Json>), Failure> {
-        if accepted.response.status == 204 {
-            return Ok((Json::Null, Vec::new()));
-        }
-        let attributes = self.exchange.attributes;
-        let Some(mut json) = self.exchange.json(self.operation, accepted, attributes)? else {
-            return Err(Failure::new(format!(
-                "{} returned an empty response instead of a list. If this persists, report it to \
-                 the provider's maintainer.",
-                accepted.call
-            )));
-        };
-        crate::value::entries::as_list(&mut json, self.operation);
-        let grouped = self.paged_in(&json).items(&json, self.operation.unwraps);
-        let is_empty = match &grouped {
-            Some(items) if !items.is_empty() || json.as_array().is_some() => items.is_empty(),
-            _ => array(&json, self.operation, accepted)?.is_empty(),
-        };
-        if is_empty && reports_error(&json) {
-            return Err(self.exchange.error_in_success(accepted, "a list"));
-        }
-        let elements = grouped.unwrap_or_else(|| take_elements(&mut json, self.operation));
-        Ok((json, elements))
     }
 
     fn next_request(&self, request: &Request, next: Next) -> Result<Option<Request>, Failure> {
@@ -305,31 +280,6 @@ fn incomplete(page: impl Display, call: &str, problem: &str) -> Failure {
 /// Whether the status is one that servers use for a page that does not exist.
 fn is_out_of_range(response: &Response) -> bool {
     matches!(response.status, 400 | 404 | 416 | 422)
-}
-
-fn array<'j>(
-    json: &'j Json,
-    operation: &Operation,
-    accepted: &Accepted,
-) -> Result<&'j [Json], Failure> {
-    match unwrap(json, operation.unwraps) {
-        Some(Json::Array(elements)) => Ok(elements),
-        // Some APIs leave an empty list out.
-        None if matches!(json, Json::Object(_) | Json::Null) => Ok(&[]),
-        other => Err(Failure::new(format!(
-            "{} returned {} where the provider expects an array. Report this to the provider's \
-             maintainer.",
-            accepted.call,
-            other.map_or(json.noun(), Json::noun)
-        ))),
-    }
-}
-
-fn take_elements(json: &mut Json, operation: &Operation) -> Vec<Json> {
-    match json.pointer_mut(&pointer::of(operation.unwraps)) {
-        Some(Json::Array(elements)) => std::mem::take(elements),
-        _ => Vec::new(),
-    }
 }
 
 #[cfg(test)]

@@ -326,7 +326,7 @@ impl RestResource {
         known: &Value,
     ) -> Result<(), Failure> {
         let is_refused =
-            parse_quietly(&accepted.response.body).is_some_and(|body| reports_error(&body));
+            parse_quietly(accepted.response.report()).is_some_and(|body| reports_error(&body));
         if !is_refused
             || accepted.response.status == 202
             || !self.is_keyed()

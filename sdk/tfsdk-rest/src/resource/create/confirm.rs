@@ -41,7 +41,9 @@ impl RestResource {
                 evidence.add_link(&url, &format!("header:{header}"));
             }
         }
-        if let Some(json) = parse_quietly(&response.body) {
+        // If the expression has failed, a read can still confirm an id of its input.
+        let unconverted = || parse_quietly(response.unconverted.as_ref()?);
+        if let Some(json) = parse_quietly(&response.body).or_else(unconverted) {
             let is_task = response.status == 202;
             let root = if is_task { Source::Hint } else { Source::Id };
             evidence.add_body(&json, creation.operation.unwraps, root);
@@ -165,12 +167,17 @@ impl RestResource {
             .iter()
             .any(|one| one.source <= Source::Id)
             || self.declaration.binding.find.is_none();
+        let lenient = creation.exchange.lenient();
         while !evidence.candidates.is_empty() {
             if let Some(found) = self
-                .first_confirmed(creation.exchange, evidence, &object.state, &expected)
+                .first_confirmed(&lenient, evidence, &object.state, &expected)
                 .await
             {
-                (object.state, object.read) = (found.state, Some(found.read));
+                object.state = found.state;
+                // Otherwise the object is read again once its id is stored, and a failed conversion is reported.
+                if lenient.transforms.is_none() {
+                    object.read = Some(found.read);
+                }
                 return;
             }
             if !is_promising || !retries.pause().await {

@@ -49,6 +49,11 @@ impl RestResource {
         let (exchange, plan) = (creation.exchange, creation.request.plan);
         let mut evidence = self.evidence_of(creation);
         let (mut object, unusable) = self.decode_created(creation, evidence.as_ref());
+        if let (Some(failure), Some(_)) = (&unusable.body, &object.returned) {
+            let type_name = self.declaration.type_name;
+            let summary = format!("A value of the new {type_name} could not be converted");
+            response.diagnostics.warning(summary, failure.to_string());
+        }
         if !self.missing_identity(&object.state).is_empty() {
             self.discover_id(creation, &mut evidence, &mut object, response)
                 .await?;
@@ -107,8 +112,10 @@ impl RestResource {
             true => Ok(None),
             false => self.object_in_response(exchange, operation, accepted, plan),
         };
-        let (mut returned, body) =
-            decoded.map_or_else(|why| (None, Some(why)), |found| (found, None));
+        let (mut returned, body) = match decoded {
+            Ok(returned) => (returned, None),
+            Err(failure) => (self.convertible_part(creation), Some(failure)),
+        };
         returned.take_if(|one| {
             evidence.is_some_and(|id| self.is_task_response(id, &underway, plan, &one.value))
         });
@@ -131,6 +138,21 @@ impl RestResource {
             underway,
         };
         (object, Unusable { body, ids })
+    }
+
+    /// The object in a response on which a hook or an expression has failed, without the values that it converts.
+    fn convertible_part(&self, creation: &Creation<'_>) -> Option<Decoded> {
+        let (lenient, plan) = (creation.exchange.lenient(), creation.request.plan);
+        let part = self.object_in_response(&lenient, creation.operation, &creation.accepted, plan);
+        let mut part = part.ok()??;
+        // Any attribute may lack a nested value, so the object must be read back.
+        part.lacks = Vec::from_iter(
+            self.declaration
+                .attributes
+                .iter()
+                .map(|attribute| attribute.name),
+        );
+        Some(part)
     }
 
     /// Whether the response describes an asynchronous task, whose `id` would address an unrelated object.
@@ -185,7 +207,9 @@ impl RestResource {
                 list,
                 except: creation.before.namesake(),
             };
-            let found = self.find_with_retries(exchange, sought, plan).await;
+            let found = self
+                .find_with_retries(&exchange.lenient(), sought, plan)
+                .await;
             if let Some(found) = found.map_err(|why| search_failure(&creation.accepted, &why))? {
                 fill(&mut object.state, &self.identity(), &found.value);
             } else if let Before::Namesake(other) = &creation.before {

@@ -8,6 +8,7 @@ mod find;
 mod identify;
 mod observations;
 mod origin;
+mod orphans;
 mod other_type;
 mod response;
 mod send;

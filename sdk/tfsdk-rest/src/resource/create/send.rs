@@ -10,7 +10,6 @@ use crate::resource::evidence::Likeness;
 use crate::resource::update::Fallbacks;
 use crate::resource::{RestResource, element::Intent, write::Write};
 use crate::value::fill;
-use crate::value::time::{CreationTime, creation_time};
 use crate::wire::request::Decision;
 use tfsdk::Value;
 
@@ -115,18 +114,10 @@ impl RestResource {
         // After a timeout, the API may still be creating the object.
         let can_look = self.collection().is_some() || self.missing_identity(plan).is_empty();
         let may_come = can_look && matches!(failure.status(), None | Some(504));
-        let is_old = |object: &Value| {
-            creation_time(plan).is_none() && creation_time(object).is_some_and(CreationTime::is_old)
-        };
         let mut retries = Retries::new(exchange, None);
         loop {
             let mut found = self.objects_like(exchange, plan).await;
-            found.retain(|one| {
-                !is_old(one)
-                    && !before
-                        .namesake()
-                        .is_some_and(|other| self.has_same_id(other, one))
-            });
+            found.retain(|object| self.may_be_orphan(exchange, plan, before, object));
             if !found.is_empty() {
                 let count = match found.len() {
                     1 => "an object".to_owned(),

@@ -58,7 +58,7 @@ impl RestResource {
 
     /// The body, if it reports an error by other properties than the attributes of the object that it is.
     fn error_report(&self, accepted: &Accepted) -> Option<Json> {
-        let mut body = parse_quietly(&accepted.response.body)?;
+        let mut body = parse_quietly(accepted.response.report())?;
         if accepted.response.status == 202 || reports_success(&body) || !reports_error(&body) {
             return None;
         }
@@ -87,7 +87,7 @@ impl RestResource {
         let Ok(Reply::Accepted(accepted)) = exchange.call(read, known, None).await else {
             return false;
         };
-        let body = parse_quietly(&accepted.response.body).unwrap_or_default();
+        let body = parse_quietly(accepted.response.report()).unwrap_or_default();
         for object in unwrap(&body, read.unwraps).into_iter().chain([&body]) {
             let names = object.as_object().into_iter().flat_map(|all| all.keys());
             for place in names.map(|name| format!("/{}", pointer::escape(name))) {

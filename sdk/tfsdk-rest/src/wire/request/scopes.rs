@@ -50,8 +50,13 @@ impl Scopes {
     }
 
     fn is_shared(&self, header: &Parameter) -> bool {
-        let is_in_both =
-            |both: [&Operation; 2]| both.iter().all(|one| one.headers.contains(header));
+        let is_same = |(name, argument): &Parameter| {
+            name.eq_ignore_ascii_case(header.0) && *argument == header.1
+        };
+        let is_in_both = |both: [&Operation; 2]| {
+            both.iter()
+                .all(|operation| operation.headers.iter().any(is_same))
+        };
         self.create_and_read.is_some_and(is_in_both) && !header.0.eq_ignore_ascii_case("accept")
     }
 }

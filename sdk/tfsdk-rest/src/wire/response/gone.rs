@@ -47,8 +47,9 @@ pub(crate) fn lacks_object(read: &Operation, status: u16, json: &Json) -> bool {
         gone.status == status
             && Json::parse(gone.body).is_ok_and(|wanted| has_or_omits(json, &wanted))
     };
-    !super::reports_error(json)
-        && (has_no_element(json, read.unwraps) || read.gone.iter().any(is_omitted))
+    let lacks_element = has_no_element(json, read.unwraps) && super::omits_collection(read, json);
+    let is_mapped = read.gone.iter().any(is_omitted) && !super::is_notice(json);
+    !super::reports_error(json) && (lacks_element || is_mapped)
 }
 
 /// Whether a successful response has null or an empty list in place of the object, or of its envelope.
@@ -62,7 +63,7 @@ pub(crate) fn has_nothing(read: &Operation, json: &Json) -> bool {
 }
 
 /// Whether a step of `unwraps` selects one of any number of objects.
-fn selects(step: &str) -> bool {
+pub(super) fn selects(step: &str) -> bool {
     matches!(step, "0" | "*") || placeholder::address(step).is_some()
 }
 

@@ -2,6 +2,7 @@
 
 mod deletion;
 mod gone;
+mod notice;
 mod paging;
 pub(crate) mod rate_limit;
 mod received;
@@ -12,13 +13,14 @@ pub(crate) use gone::{
     deletion_mark, has_nothing, is_deleted, is_empty_for_null, lacks_object, may_lack_object,
     read_has, says_gone,
 };
+pub(crate) use notice::{is_notice, is_only_error, omits_collection, parent_omits_collection};
 pub(crate) use paging::sign_of_more;
 pub(crate) use received::Response;
-pub(crate) use walk::{Next, Walk};
+pub(crate) use walk::{Next, Page, Walk};
 
-use crate::declaration::Attribute;
+use crate::declaration::{Attribute, Presence};
 use crate::value::secrets::{Secrets, Shown};
-use crate::value::{Misfit, Weight, decode, pointer, projection, variant};
+use crate::value::{Misfit, Weight, decode, member, pointer, projection, variant};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
 use tfsdk_conventions::envelope::is_generic;
@@ -93,14 +95,35 @@ pub(crate) fn reports_success(json: &Json) -> bool {
     (SUCCESS_FLAGS.iter()).any(|name| json.get(name) == Some(&Json::Bool(true)))
 }
 
-/// Whether `body` has an error and none of the attributes that were `decoded` from it.
-pub(crate) fn is_error_body(attributes: &[Attribute], decoded: &Decoded, body: &[u8]) -> bool {
-    let mut named = attributes
-        .iter()
-        .filter(|one| one.returned && !one.write_only && one.is_shown() && !one.inline);
-    !decoded.lacks.is_empty()
-        && named.all(|one| decoded.lacks.contains(&one.name))
-        && parse_quietly(body).is_some_and(|json| reports_error(&json))
+/// Whether `response` has an error or a notice in place of the object that was `decoded` from it.
+pub(crate) fn is_error_body(
+    attributes: &[Attribute],
+    decoded: &Decoded,
+    response: &Response,
+) -> bool {
+    let Some(json) = parse_quietly(response.report()) else {
+        return false;
+    };
+    let is_expected = |attribute: &&Attribute| {
+        attribute.returned && !attribute.write_only && attribute.is_shown() && !attribute.inline
+    };
+    let expected = Vec::from_iter(attributes.iter().filter(is_expected));
+    let is_omitted = |attribute: &&Attribute| decoded.lacks.contains(&attribute.name);
+    if !decoded.lacks.is_empty() && expected.iter().all(is_omitted) && reports_error(&json) {
+        return true;
+    }
+    if expected.is_empty() || !is_notice(&json) {
+        return false;
+    }
+    // Expressions fill in defaults, and the `status` of a notice may be taken for the object's.
+    let is_unsent = |attribute: &&Attribute| projection::read(attribute, &json).is_none();
+    let is_null = |attribute: &&Attribute| member(&decoded.value, attribute.name).is_null();
+    let is_optional = |attribute: &&Attribute| attribute.presence != Presence::Required;
+    let lacks_required = !expected.iter().all(is_optional)
+        && (expected.iter()).all(|attribute| is_null(attribute) || !attribute.is_argument());
+    lacks_required
+        || expected.iter().all(is_omitted)
+        || reports_error(&json) && expected.iter().all(is_unsent)
 }
 
 /// The object at `unwraps`; `None` when there is nothing or null.

@@ -1,8 +1,9 @@
 //! Finds the signs in a response that a list has more pages: links, cursors, flags and totals, under their usual names.
 
 use super::Response;
-use crate::declaration::Paging;
+use crate::declaration::{Pages, Paging};
 use tfsdk::value::json::Json;
+use tfsdk_conventions::{PropertyPath, fold, folds_to};
 
 /// Properties by which APIs point to the next page.
 const POINTERS: &[&str] = &[
@@ -146,6 +147,18 @@ impl Metadata {
             last_page: count(LAST_PAGES),
         }
     }
+}
+
+/// Whether the top-level property `name` is about pagination, by the declaration or by its usual meaning.
+pub(super) fn is_metadata(paging: Option<&Paging>, name: &str) -> bool {
+    let mut declared = paging.into_iter().flat_map(|paging| match paging.pages {
+        Pages::Cursor { next, .. } | Pages::Url(next) => [paging.more, paging.total, next],
+        _ => [paging.more, paging.total, ""],
+    });
+    let usual = [POINTERS, MORE, TOTALS, PAGE_COUNTS, LAST_PAGES, HOLDERS].concat();
+    let folded = fold(name);
+    declared.any(|path| PropertyPath::new(path).steps().next().as_deref() == Some(name))
+        || usual.iter().any(|usual| folds_to(usual, &folded))
 }
 
 /// Describes a sign that the list has more than the `read` elements; `None` if the response has none.

@@ -1,6 +1,6 @@
 //! An HTTP response of any status, with its body.
 
-use super::rate_limit;
+use super::{is_notice, parse_quietly, rate_limit, reports_error};
 use crate::value::secrets::{Ending, Secrets, Shown};
 use http::HeaderMap;
 use http::header::{self, AsHeaderName};
@@ -16,6 +16,8 @@ pub(crate) struct Response {
     /// All headers.
     pub headers: HeaderMap,
     pub body: Vec<u8>,
+    /// The body that the server has sent, if an expression has replaced it.
+    pub unconverted: Option<Vec<u8>>,
     /// The `X-Total-Count` header.
     pub total: Option<String>,
     /// Why the body is truncated. The truncated body of a successful write is dropped.
@@ -97,14 +99,31 @@ impl Response {
         }
     }
 
+    /// The body in which to look for an error. An expression can bring one to light, but cannot hide one.
+    pub(crate) fn report(&self) -> &[u8] {
+        let is_report = |json| reports_error(&json) || is_notice(&json);
+        let has_error = |body| parse_quietly(body).is_some_and(|json| reports_error(&json));
+        match &self.unconverted {
+            Some(sent) if parse_quietly(sent).is_some_and(is_report) && !has_error(&self.body) => {
+                sent
+            }
+            _ => &self.body,
+        }
+    }
+
     /// The server's message in an error response.
     pub(crate) fn message(&self, secrets: &Secrets) -> Option<Shown> {
-        crate::wire::message::of_server(&self.content_type, &self.body, self.ending(), secrets)
+        crate::wire::message::of_server(&self.content_type, self.report(), self.ending(), secrets)
     }
 
     /// The message with its details. Errors show this, but only the message decides what a response means.
     pub(crate) fn explanation(&self, secrets: &Secrets) -> Option<Shown> {
-        crate::wire::message::with_details(&self.content_type, &self.body, self.ending(), secrets)
+        crate::wire::message::with_details(
+            &self.content_type,
+            self.report(),
+            self.ending(),
+            secrets,
+        )
     }
 
     fn ending(&self) -> Ending {

@@ -5,7 +5,7 @@ use crate::lower::locked::body::Body;
 use crate::lower::locked::request::{accepts, parameters};
 use crate::lower::locked::spelling::paths;
 use crate::lower::locked::{Locked, Previous};
-use crate::lower::operation::parameter::is_ours;
+use crate::lower::operation::parameter::{given, is_named, is_ours};
 use crate::model::{Kind, Operation, Presence};
 use crate::openapi;
 
@@ -43,7 +43,7 @@ impl Check<'_> {
         for (location, arguments) in parameters(call) {
             for (name, value) in arguments {
                 let declared = (documented.parameters.iter())
-                    .find(|one| one.location == location && one.name == *name);
+                    .find(|one| one.location == location && is_named(one, name));
                 let schema = Body::parameter(self.api, documented, name);
                 // A parameter's value is text, so any scalar is a string, and one value is a list of one.
                 let has_type = |kind: &Kind| {
@@ -69,13 +69,13 @@ impl Check<'_> {
     }
 
     fn required_parameters(&mut self, call: &Operation, documented: &openapi::Operation) {
-        for (location, arguments) in parameters(call) {
+        for (location, _) in parameters(call) {
             for wanted in documented
                 .parameters_in(location)
                 .filter(|one| one.required)
             {
                 let is_paging = call.pages_by(&wanted.name);
-                match arguments.get(&wanted.name).map(|value| value.attribute()) {
+                match given(call, wanted).map(|value| value.attribute()) {
                     None if !is_paging && !is_ours(self.api, wanted) => {
                         self.add(Fault::Call, "", &wanted.name)
                     }

@@ -1,6 +1,9 @@
 //! Pagination: decides how to request the next page, and when the list ends.
 
+mod converted;
 mod seen;
+
+pub(crate) use converted::Page;
 
 use super::Response;
 use super::paging::{Metadata, address_in, link, next_address};
@@ -27,6 +30,8 @@ const SMALLEST_LIMIT: u64 = 10;
 pub(crate) struct Walk {
     paging: Option<&'static Paging>,
     seen: Seen,
+    /// The same after the list's expression.
+    seen_converted: Seen,
     /// Digests of the cursors and URLs that were followed, and the latest one.
     places: HashSet<u64>,
     place: Option<u64>,
@@ -146,7 +151,7 @@ impl Walk {
     }
 
     /// Counts the server's default page as page 0, or clears it if it is page 1 again.
-    pub(crate) fn prepend(&mut self, elements: &mut Vec<Json>) {
+    fn prepend(&mut self, elements: &mut Vec<Json>) {
         if self.seen.overlaps(elements) {
             elements.clear();
         }
@@ -183,7 +188,7 @@ impl Walk {
     }
 
     /// Records a page, removes repetitions from its `elements`, and finds the next page.
-    pub(crate) fn after(
+    fn after(
         &mut self,
         response: &Response,
         json: &Json,
