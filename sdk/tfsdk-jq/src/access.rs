@@ -186,6 +186,7 @@ impl Val {
                 _ => Collection::default(),
             };
             let old = object.items.get_mut(key).map(std::mem::take);
+            let old = old.inspect(Self::note_if_input_array);
             match update(old.unwrap_or_default())? {
                 Some(new) => object.insert(key.clone(), new),
                 None => {
@@ -210,7 +211,7 @@ impl Val {
                 array.set(at, new);
             }
             None if at < array.items.len() => {
-                budget::spend_on_elements(array.items.len() - at);
+                budget::spend_on_bytes(array.items.len() - at);
                 array.items.remove(at);
             }
             None => {}

@@ -59,7 +59,7 @@ impl Mul for Val {
                 let Ok(count) = usize::try_from(number::index(&count)) else {
                     return Ok(Self::Null);
                 };
-                budget::spend_on_bytes(text.len().saturating_mul(count));
+                budget::spend_on_text(text.len().saturating_mul(count));
                 Ok(Self::String(text.repeat(count).into()))
             }
             (left @ Self::Object(_), right @ Self::Object(_)) => Ok(merged(left, &right)),

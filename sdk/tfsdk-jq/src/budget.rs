@@ -1,7 +1,8 @@
 //! Limits a run. jaq has no limits of its own, and `try` would catch an error, so an exhausted budget unwinds the
 //! run's thread.
 //!
-//! Each term that is evaluated costs a step, and so does each small amount of memory that is allocated or visited.
+//! Each term that is evaluated costs a step, and so does each small amount of memory that is allocated or visited. Steps
+//! are too plentiful to bound memory, so the items that exist at one time and the bytes of all new texts have limits too.
 
 use crate::value::Val;
 use jaq_core::data::HasLut;
@@ -9,10 +10,47 @@ use jaq_core::{DataT, Lut};
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::mpsc;
-use std::time::Duration;
+use std::thread::LocalKey;
+use std::time::{Duration, Instant};
 
-const STEPS: usize = 1_000_000;
-const STEPS_PER_INPUT_BYTE: usize = 4;
+/// What every run gets, and what each byte of its input adds.
+struct Allowance {
+    base: usize,
+    per_byte: usize,
+}
+
+impl Allowance {
+    fn for_input(&self, bytes: usize) -> usize {
+        self.base
+            .saturating_add(bytes.saturating_mul(self.per_byte))
+    }
+}
+
+const STEPS: Allowance = Allowance {
+    base: 1_000_000,
+    per_byte: 64,
+};
+const ITEMS: Allowance = Allowance {
+    base: 4_000_000,
+    per_byte: 4,
+};
+const TEXT_BYTES: Allowance = Allowance {
+    base: 128_000_000,
+    per_byte: 512,
+};
+/// How often regular expressions may look at their texts.
+const LOOKS: Allowance = Allowance {
+    base: 10_000_000,
+    per_byte: 64,
+};
+/// For the work that nothing counts, such as the scan that follows one look.
+const MICROSECONDS: Allowance = Allowance {
+    base: 30_000_000,
+    per_byte: 30,
+};
+
+/// The clock is read once in so many steps or looks.
+const CLOCK_INTERVAL: usize = 256;
 const ELEMENTS_PER_STEP: usize = 4;
 const BYTES_PER_STEP: usize = 128;
 
@@ -23,11 +61,12 @@ const STACK: usize = 128 << 20;
 /// A path can grow without end only by steps into null and by slices, and jaq frees it recursively.
 const ENDLESS_PATH_STEPS: usize = 200_000;
 
-/// For the work that no step counts: a regular expression that backtracks.
-const TIME: Duration = Duration::from_secs(30);
-
 thread_local! {
-    static STEPS_LEFT: Cell<usize> = const { Cell::new(STEPS) };
+    static STEPS_LEFT: Cell<usize> = const { Cell::new(0) };
+    static ITEMS_LEFT: Cell<usize> = const { Cell::new(0) };
+    static TEXT_BYTES_LEFT: Cell<usize> = const { Cell::new(0) };
+    static LOOKS_LEFT: Cell<usize> = const { Cell::new(0) };
+    static DEADLINE: Cell<Option<Instant>> = const { Cell::new(None) };
     static PATH_STEPS_LEFT: Cell<usize> = const { Cell::new(ENDLESS_PATH_STEPS) };
     static STACK_START: Cell<usize> = const { Cell::new(0) };
     static HAS_FOUND_COLLECTION: Cell<bool> = const { Cell::new(false) };
@@ -37,15 +76,24 @@ thread_local! {
 /// The payload with which a run is unwound.
 struct Exhausted(&'static str);
 
-const TOO_MUCH_WORK: &str = "it takes too many steps or too much memory, and may never end";
+const TOO_LONG: &str = "it takes too long, and may never end";
+pub(crate) const TOO_MUCH_WORK: &str =
+    "it takes too many steps or too much memory, and may never end";
 
-/// Runs `work` on a thread of its own, with a fresh budget.
+/// Runs `work` on a thread of its own, with a fresh budget for an input of this size.
 pub(crate) fn isolated<T: Send + 'static>(
+    input_bytes: usize,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, String> {
+    let time = Duration::from_micros(MICROSECONDS.for_input(input_bytes) as u64);
     let (sender, receiver) = mpsc::channel();
     let thread = std::thread::Builder::new().stack_size(STACK);
     let started = thread.spawn(move || {
+        STEPS_LEFT.set(STEPS.for_input(input_bytes));
+        ITEMS_LEFT.set(ITEMS.for_input(input_bytes));
+        TEXT_BYTES_LEFT.set(TEXT_BYTES.for_input(input_bytes));
+        LOOKS_LEFT.set(LOOKS.for_input(input_bytes));
+        DEADLINE.set(Instant::now().checked_add(time));
         STACK_START.set(stack_position());
         let outcome = catch_unwind(AssertUnwindSafe(work)).map_err(|payload| {
             let exhausted = payload.downcast_ref::<Exhausted>();
@@ -55,8 +103,8 @@ pub(crate) fn isolated<T: Send + 'static>(
         let _ = sender.send(outcome);
     });
     started.map_err(|error| format!("its thread cannot be started: {error}"))?;
-    let outcome = receiver.recv_timeout(TIME);
-    let outcome = outcome.unwrap_or(Err("it takes too long, and may never end"));
+    let outcome = receiver.recv_timeout(time);
+    let outcome = outcome.unwrap_or(Err(TOO_LONG));
     outcome.map_err(str::to_owned)
 }
 
@@ -70,15 +118,68 @@ pub(crate) fn stop(why: &'static str) -> ! {
     resume_unwind(Box::new(Exhausted(why)))
 }
 
-/// Raises the budget for an input of this size.
-pub(crate) fn allow_for(bytes: usize) {
-    STEPS_LEFT.set(STEPS.saturating_add(bytes.saturating_mul(STEPS_PER_INPUT_BYTE)));
+/// Ends a run for which nobody waits any more.
+pub(crate) fn check_time() {
+    if DEADLINE
+        .get()
+        .is_some_and(|deadline| Instant::now() >= deadline)
+    {
+        stop(TOO_LONG);
+    }
+}
+
+/// Takes `amount` from an account, and returns the rest.
+fn withdraw(account: &'static LocalKey<Cell<usize>>, amount: usize) -> usize {
+    account.with(|account| {
+        let Some(left) = account.get().checked_sub(amount) else {
+            stop(TOO_MUCH_WORK);
+        };
+        account.set(left);
+        left
+    })
 }
 
 pub(crate) fn spend(steps: usize) {
-    match STEPS_LEFT.get().checked_sub(steps) {
-        Some(left) => STEPS_LEFT.set(left),
-        None => stop(TOO_MUCH_WORK),
+    if withdraw(&STEPS_LEFT, steps) % CLOCK_INTERVAL < steps {
+        check_time();
+    }
+}
+
+pub(crate) fn spend_on_matching() {
+    if withdraw(&LOOKS_LEFT, 1).is_multiple_of(CLOCK_INTERVAL) {
+        check_time();
+    }
+}
+
+/// Charges for a new string or number of this size.
+pub(crate) fn spend_on_text(bytes: usize) {
+    withdraw(&TEXT_BYTES_LEFT, bytes);
+    spend_on_bytes(bytes);
+}
+
+/// The items of one collection, which count until it is freed.
+#[derive(Default)]
+pub(crate) struct HeldItems(usize);
+
+impl HeldItems {
+    pub(crate) fn grow_to(&mut self, count: usize) {
+        if count > self.0 {
+            withdraw(&ITEMS_LEFT, count - self.0);
+            self.0 = count;
+        }
+    }
+}
+
+impl Clone for HeldItems {
+    fn clone(&self) -> Self {
+        withdraw(&ITEMS_LEFT, self.0);
+        Self(self.0)
+    }
+}
+
+impl Drop for HeldItems {
+    fn drop(&mut self) {
+        ITEMS_LEFT.set(ITEMS_LEFT.get().saturating_add(self.0));
     }
 }
 
@@ -91,10 +192,12 @@ pub(crate) fn spend_on_bytes(count: usize) {
 }
 
 pub(crate) fn spend_on_endless_path() {
-    match PATH_STEPS_LEFT.get().checked_sub(1) {
-        Some(left) => PATH_STEPS_LEFT.set(left),
-        None => stop(TOO_MUCH_WORK),
-    }
+    withdraw(&PATH_STEPS_LEFT, 1);
+}
+
+/// For an expression that cannot build an endless path.
+pub(crate) fn lift_path_limit() {
+    PATH_STEPS_LEFT.set(usize::MAX);
 }
 
 pub(crate) fn note_found_collection() {
@@ -128,5 +231,38 @@ impl<'a> HasLut<'a, Machine> for Metered<'a> {
             stop("its recursion is too deep, and may never end");
         }
         self.0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::pattern::Pattern;
+
+    #[test]
+    fn a_search_ends_its_own_thread_after_the_deadline() {
+        let outcome = isolated(0, || {
+            let pattern = Pattern::compile(r"^(a|aa)+\1b", "", "").unwrap();
+            DEADLINE.set(Some(Instant::now()));
+            pattern.find(&"a".repeat(20)).count()
+        });
+        assert_eq!(outcome, Err(TOO_LONG.to_owned()));
+    }
+
+    #[test]
+    fn only_items_that_still_exist_count() {
+        let outcome = |keeps_all: bool| {
+            isolated(0, move || {
+                ITEMS_LEFT.set(10);
+                let arrays = (0..20).map(|_| Val::from_iter([Val::Null]));
+                if keeps_all {
+                    drop(Val::from_iter(arrays))
+                } else {
+                    arrays.for_each(drop)
+                }
+            })
+        };
+        assert_eq!(outcome(false), Ok(()));
+        assert_eq!(outcome(true), Err(TOO_MUCH_WORK.to_owned()));
     }
 }

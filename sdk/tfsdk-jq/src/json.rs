@@ -81,6 +81,6 @@ fn write(value: &Val, out: &mut String) {
 
 fn write_string(text: &str, out: &mut String) {
     let quoted = quoted(text);
-    budget::spend_on_bytes(quoted.len());
+    budget::spend_on_text(quoted.len());
     out.push_str(&quoted);
 }

@@ -9,7 +9,8 @@
 //! | `number`, `value`, `json` | Exact values, and their JSON text |
 //! | `access`, `arithmetic` | Indexing, updates and operators |
 //! | `library` | The functions that expressions can call |
-//! | `source` | Compiles an expression, and explains its mistakes |
+//! | `pattern` | Regular expressions |
+//! | `source`, `literals` | Compile an expression, and explain its mistakes |
 //!
 //! Only `gen` and `tfsdk-rest` use this crate, so its items are no stable API.
 #![doc(hidden)]
@@ -19,7 +20,9 @@ mod arithmetic;
 mod budget;
 mod json;
 mod library;
+mod literals;
 mod number;
+mod pattern;
 mod source;
 #[cfg(test)]
 mod tests;
@@ -62,7 +65,7 @@ impl Program {
             return Ok(known.clone());
         }
         let text = source.to_owned();
-        let program = budget::isolated(move || {
+        let program = budget::isolated(0, move || {
             let (filter, outline) = source::compile(&text)?;
             Ok(Arc::new(Self {
                 source: text,
@@ -91,12 +94,15 @@ impl Program {
     /// A clause such as "it has no result". It never has a value, which might be a secret.
     pub fn run(self: &Arc<Self>, input: String, variables: [String; 3]) -> Result<Output, String> {
         let program = Arc::clone(self);
-        budget::isolated(move || program.evaluate(&input, &variables))?
+        let bytes = input.len() + variables.iter().map(String::len).sum::<usize>();
+        budget::isolated(bytes, move || program.evaluate(&input, &variables))?
     }
 
     fn evaluate(&self, input: &str, variables: &[String; 3]) -> Result<Output, String> {
         const INVALID: &str = "its input is not valid JSON";
-        budget::allow_for(input.len() + variables.iter().map(String::len).sum::<usize>());
+        if !self.outline.may_build_endless_path() {
+            budget::lift_path_limit();
+        }
         let variables = variables.iter().map(|text| json::parse(text));
         let variables = variables.collect::<Option<Vec<_>>>().ok_or(INVALID)?;
         let input = json::parse_input(input).ok_or(INVALID)?;

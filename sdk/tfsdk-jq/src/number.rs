@@ -23,7 +23,10 @@ pub(crate) fn charge(number: &BigDecimal) {
     if digits > MOST_DIGITS {
         budget::stop("it has a number with too many digits");
     }
-    budget::spend(digits as usize / 16);
+    if digits >= 16 {
+        budget::spend_on_text(digits as usize);
+        budget::spend(digits as usize / 16 - 1);
+    }
 }
 
 /// Without an exponent or trailing zeros.

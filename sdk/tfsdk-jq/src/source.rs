@@ -1,7 +1,7 @@
 //! Compiles the text of an expression, and explains its mistakes.
 
 use crate::budget::Machine;
-use crate::{VARIABLES, library};
+use crate::{VARIABLES, library, literals};
 use jaq_core::compile::Undefined;
 use jaq_core::load::lex::{StrPart, Tok, Token};
 use jaq_core::load::{self, Arena, File, Lexer, Loader};
@@ -95,11 +95,34 @@ impl Mistake {
 pub(crate) struct Outline {
     pub variables: BTreeSet<String>,
     pub has_default: bool,
+    words: BTreeSet<String>,
+    /// The words in the heads of definitions, which may hide functions of the library.
+    defined: BTreeSet<String>,
+    /// What is wrong with the first call that has an invalid literal.
+    invalid_call: Option<String>,
     /// The offsets at which the bodies of definitions begin and end, with the text that encloses them.
     enclosures: Vec<(usize, &'static str)>,
 }
 
 impl Outline {
+    /// Whether it both records paths and has a loop.
+    pub(crate) fn may_build_endless_path(&self) -> bool {
+        let has_any = |names: &str| names.split(' ').any(|name| self.words.contains(name));
+        has_any("path path_value del pick")
+            && has_any("def recurse repeat while until reduce foreach getpath")
+    }
+
+    fn add_word(&mut self, word: &str, next: Option<&Token<&str>>) {
+        self.words.insert(word.to_owned());
+        if let Some(Token(text, Tok::Block(block))) = next
+            && text.starts_with('(')
+            && !self.defined.contains(word)
+            && self.invalid_call.is_none()
+        {
+            self.invalid_call = literals::check_call(word, block).err();
+        }
+    }
+
     fn add(&mut self, tokens: &[Token<&str>], source: &str) {
         let (mut open_definitions, mut is_in_head) = (0_usize, false);
         for (index, Token(text, kind)) in tokens.iter().enumerate() {
@@ -107,8 +130,11 @@ impl Outline {
                 (Tok::Var, _) => drop(self.variables.insert((*text).to_owned())),
                 // Before a sign, it is the key of an object.
                 (Tok::Word, "def") => {
+                    self.add_word(text, None);
                     is_in_head = !matches!(tokens.get(index + 1), Some(Token(_, Tok::Sym)));
                 }
+                (Tok::Word, _) if is_in_head => drop(self.defined.insert((*text).to_owned())),
+                (Tok::Word, _) => self.add_word(text, tokens.get(index + 1)),
                 (Tok::Sym, ":") if is_in_head => {
                     (open_definitions, is_in_head) = (open_definitions + 1, false);
                     self.enclosures.push((load::span(source, text).end, " ("));
@@ -157,6 +183,9 @@ pub(crate) fn compile(source: &str) -> Result<(Filter<Machine>, Outline), Mistak
         ..Outline::default()
     };
     outline.add(&tokens, source);
+    if let Some(problem) = &outline.invalid_call {
+        return Err(Mistake::general(problem));
+    }
     if !outline.enclosures.is_empty() {
         filter = self::filter(&outline.without_tail_calls(source))?;
     }

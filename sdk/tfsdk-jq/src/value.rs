@@ -28,6 +28,7 @@ pub(crate) enum Val {
 #[derive(Clone, Default)]
 pub(crate) struct Collection<T> {
     pub items: T,
+    held: budget::HeldItems,
     /// At least the depth of its deepest item.
     inner_depth: usize,
     /// Whether it is a part of the run's input.
@@ -57,6 +58,7 @@ impl Collection<Vec<Val>> {
         budget::spend(1);
         self.admit(&item);
         self.items.push(item);
+        self.held.grow_to(self.items.len());
     }
 
     pub(crate) fn set(&mut self, index: usize, item: Val) {
@@ -78,12 +80,13 @@ impl Collection<Members> {
         budget::spend_on_bytes(key.len());
         self.admit(&item);
         self.items.insert(key, item);
+        self.held.grow_to(self.items.len());
     }
 }
 
 impl Val {
     pub(crate) fn string(text: &str) -> Self {
-        budget::spend_on_bytes(text.len());
+        budget::spend_on_text(text.len());
         Self::String(text.into())
     }
 
@@ -113,6 +116,15 @@ impl Val {
             }
             _ => Err(self.misused("a string")),
         }
+    }
+
+    /// Like `as_str`, for a text that becomes a part of a new one.
+    pub(crate) fn to_copy(&self) -> ValR<&str, Self> {
+        let Self::String(text) = self else {
+            return Err(self.misused("a string"));
+        };
+        budget::spend_on_text(text.len());
+        Ok(text)
     }
 
     pub(crate) fn as_number(&self) -> ValR<&BigDecimal, Self> {

@@ -2,7 +2,7 @@
 
 use crate::value::Val;
 use crate::{budget, json, number};
-use jaq_core::{Error, ValR};
+use jaq_core::{Error, ValR, ValT};
 
 pub(super) fn length(input: &Val) -> ValR<Val> {
     Ok(match input {
@@ -102,13 +102,51 @@ pub(super) fn join(input: &Val, separator: &Val) -> ValR<Val> {
     let mut text = String::new();
     for (index, element) in input.as_array()?.iter().enumerate() {
         if index > 0 {
-            text.push_str(separator.as_str()?);
+            text.push_str(separator.to_copy()?);
         }
         match element {
             Val::Null => {}
             Val::Bool(_) | Val::Number(_) => text.push_str(&json::text(element)),
-            _ => text.push_str(element.as_str()?),
+            _ => text.push_str(element.to_copy()?),
         }
     }
-    Ok(text.into())
+    Ok(Val::String(text.into()))
+}
+
+/// Unlike a `reduce`, this does not copy the sum for each element.
+pub(super) fn add(input: &Val) -> ValR<Val> {
+    let elements = input.as_array()?;
+    let is_string = |element: &Val| matches!(element, Val::String(_));
+    let is_joinable = |element: &Val| matches!(element, Val::String(_) | Val::Null);
+    if elements.iter().any(is_string) && elements.iter().all(is_joinable) {
+        return join(input, &Val::string(""));
+    }
+    elements
+        .iter()
+        .try_fold(Val::Null, |sum, element| sum + element.clone())
+}
+
+pub(super) fn from_entries(input: &Val) -> ValR<Val> {
+    let entries = input.as_array()?.iter().map(key_and_value);
+    Val::from_map(entries.collect::<Result<Vec<_>, _>>()?)
+}
+
+fn key_and_value(entry: &Val) -> ValR<(Val, Val), Val> {
+    let Val::Object(object) = entry else {
+        return Err(entry.misused("an entry, which is an object"));
+    };
+    let member = |name: &str| object.items.get(name).cloned();
+    let key = match member("key") {
+        None | Some(Val::Null) => {
+            let mut others = ["k", "name", "Name", "K"].into_iter().filter_map(member);
+            others.find(Val::as_bool).or_else(|| member("Key"))
+        }
+        key => key,
+    };
+    let key = match key.unwrap_or_default() {
+        scalar @ (Val::Number(_) | Val::Bool(_)) => scalar.into_string(),
+        other => other,
+    };
+    let value = ["value", "v", "Value"].into_iter().find_map(member);
+    Ok((key, value.unwrap_or_default()))
 }

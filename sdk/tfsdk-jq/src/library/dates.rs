@@ -1,47 +1,114 @@
-//! Converts between seconds since 1970 and the timestamps of RFC 3339.
+//! Converts between seconds since 1970, texts, and jq's *broken-down times*: arrays of the year, the month from 0, the day,
+//! hours, minutes, seconds, the weekday from Sunday, and the day of the year from 0. All are in UTC.
 
 use crate::number;
 use crate::value::Val;
+use chrono::format::{self, Parsed, StrftimeItems};
+use chrono::{DateTime, Datelike, NaiveDate, NaiveTime, Timelike, Utc};
 use jaq_core::ValR;
 
 const DAY: i64 = 86_400;
 
-fn is_leap(year: i64) -> bool {
-    year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)
+pub(crate) fn is_time_format(format: &str) -> bool {
+    StrftimeItems::new(format).parse().is_ok()
 }
 
-/// The days from 1970 to the start of `year`.
-fn start_of(year: i64) -> i64 {
-    let since_year_one = |year: i64| {
-        let past = year - 1;
-        past * 365 + past / 4 - past / 100 + past / 400
+/// The time of a number of seconds or a broken-down time, without its fraction.
+fn time_of(input: &Val) -> ValR<DateTime<Utc>, Val> {
+    let seconds = match input {
+        Val::Array(parts) => seconds_of_parts(&parts.items),
+        _ => Some(number::index(input.as_number()?)),
     };
-    since_year_one(year) - since_year_one(1970)
+    let time = seconds.and_then(|seconds| DateTime::from_timestamp(seconds, 0));
+    time.filter(|time| (1..=9999).contains(&time.year()))
+        .ok_or_else(|| input.misused("a time between the years 1 and 9999"))
 }
 
-fn month_lengths(year: i64) -> [i64; 12] {
-    let february = 28 + i64::from(is_leap(year));
-    [31, february, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
+/// A part beyond its range carries over, so an expression can add days or months.
+fn seconds_of_parts(parts: &[Val]) -> Option<i64> {
+    let part = |index: usize| {
+        let whole = number::index(parts.get(index)?.as_number().ok()?);
+        i32::try_from(whole).ok().map(i64::from)
+    };
+    let months = part(0)? * 12 + part(1)?;
+    let start = midnight(months.div_euclid(12), months.rem_euclid(12) + 1, 1)?;
+    Some(start + (part(2)? - 1) * DAY + part(3)? * 3600 + part(4)? * 60 + part(5)?)
 }
 
-pub(super) fn to_date(input: &Val) -> ValR<Val> {
-    let seconds = number::index(input.as_number()?);
-    let (days, time) = (seconds.div_euclid(DAY), seconds.rem_euclid(DAY));
-    if !(start_of(1)..start_of(10_000)).contains(&days) {
-        return Err(input.misused("a time between the years 1 and 9999"));
+fn midnight(year: i64, month: i64, day: i64) -> Option<i64> {
+    let date = NaiveDate::from_ymd_opt(
+        year.try_into().ok()?,
+        month.try_into().ok()?,
+        day.try_into().ok()?,
+    )?;
+    Some(date.and_time(NaiveTime::MIN).and_utc().timestamp())
+}
+
+fn broken_down(time: DateTime<Utc>, seconds: Val) -> Val {
+    Val::from_iter([
+        Val::number(time.year()),
+        Val::number(time.month0()),
+        Val::number(time.day()),
+        Val::number(time.hour()),
+        Val::number(time.minute()),
+        seconds,
+        Val::number(time.weekday().num_days_from_sunday()),
+        Val::number(time.ordinal0()),
+    ])
+}
+
+pub(super) fn gmtime(input: &Val) -> ValR<Val> {
+    let (exact, time) = (input.as_number()?, time_of(input)?);
+    let start_of_minute = time.timestamp() - i64::from(time.second());
+    Ok(broken_down(time, Val::number(exact - start_of_minute)))
+}
+
+pub(super) fn mktime(input: &Val) -> ValR<Val> {
+    input.as_array()?;
+    Ok(Val::number(time_of(input)?.timestamp()))
+}
+
+pub(super) fn strftime(input: &Val, format: &Val) -> ValR<Val> {
+    let mut text = String::new();
+    let written = time_of(input)?.format(format.as_str()?).write_to(&mut text);
+    written.map_err(|_| format.misused("a time format"))?;
+    Ok(text.into())
+}
+
+pub(super) fn strptime(input: &Val, format: &Val) -> ValR<Val> {
+    let time = parse(input.as_str()?, format.as_str()?);
+    let time = time.ok_or_else(|| input.misused("a time in the given format"))?;
+    Ok(broken_down(time, Val::number(time.second())))
+}
+
+/// As in jq, `%z` also accepts `Z`, and the offset is not applied. A missing part has its first value.
+fn parse(text: &str, format: &str) -> Option<DateTime<Utc>> {
+    let pieces = format.split("%%").map(|piece| piece.replace("%z", "%#z"));
+    let format = Vec::from_iter(pieces).join("%%");
+    let mut parsed = Parsed::new();
+    format::parse(&mut parsed, text, StrftimeItems::new(&format)).ok()?;
+    if let Some(seconds) = parsed.timestamp() {
+        return DateTime::from_timestamp(seconds, 0);
     }
-    let mut year = (days - start_of(1)) / 366 + 1;
-    while start_of(year + 1) <= days {
-        year += 1;
+    if parsed.to_naive_date().is_err() {
+        if parsed.year().or(parsed.year_mod_100()).is_none() {
+            parsed.set_year(1900).ok()?;
+        }
+        parsed.set_month(parsed.month().unwrap_or(1).into()).ok()?;
+        parsed.set_day(parsed.day().unwrap_or(1).into()).ok()?;
     }
-    let (mut month, mut day) = (0, days - start_of(year));
-    while day >= month_lengths(year)[month] {
-        day -= month_lengths(year)[month];
-        month += 1;
-    }
-    let (hour, minute, second) = (time / 3600, time / 60 % 60, time % 60);
-    let (month, day) = (month + 1, day + 1);
-    Ok(format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}Z").into())
+    let [half, hour, minute, second] = [
+        parsed.hour_div_12(),
+        parsed.hour_mod_12(),
+        parsed.minute(),
+        parsed.second(),
+    ]
+    .map(Option::unwrap_or_default);
+    let date = parsed.to_naive_date().ok()?;
+    Some(
+        date.and_hms_opt(half * 12 + hour, minute, second)?
+            .and_utc(),
+    )
 }
 
 /// A fraction of a second is dropped.
@@ -63,11 +130,8 @@ fn seconds(text: &str) -> Option<i64> {
             (hours * 3600 + minutes * 60) * if sign == "-" { -1 } else { 1 }
         }
     };
-    let (lengths, month) = (month_lengths(year), usize::try_from(month - 1).ok()?);
-    let is_valid = year > 0 && (1..=*lengths.get(month)?).contains(&day);
-    let days = start_of(year) + lengths[..month].iter().sum::<i64>() + day - 1;
-    (is_valid && hour < 24 && minute < 60 && second <= 60)
-        .then_some(days * DAY + hour * 3600 + minute * 60 + second - offset)
+    let is_valid = year > 0 && hour < 24 && minute < 60 && second <= 60;
+    is_valid.then_some(midnight(year, month, day)? + hour * 3600 + minute * 60 + second - offset)
 }
 
 fn fields<const N: usize>(text: &str, separator: char) -> Option<[i64; N]> {

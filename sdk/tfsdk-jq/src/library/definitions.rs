@@ -13,7 +13,7 @@ def scalars: select(type | . != "array" and . != "object");
 
 def abs: if . < 0 then -. else . end;
 
-def add(f): reduce f as $item (null; . + $item);
+def add(f): [f] | _add;
 def add: add(.[]);
 def sort_by(f): _sort_by(map([f]));
 def sort: _sort_by(.);
@@ -37,10 +37,7 @@ def IN(source; candidates): any(source; IN(candidates));
 def INDEX(source; key): reduce source as $row ({}; .[$row | key | tostring] = $row);
 def INDEX(key): INDEX(.[]; key);
 
-def _key: if type == "number" or type == "boolean" then tostring else . end;
-def from_entries: reduce .[] as $entry ({};
-  .[$entry | if .key == null then .k // .name // .Name // .K // .Key else .key end | _key] =
-    ($entry | if has("value") then .value elif has("v") then .v else .Value end));
+def from_entries: [.[]] | _from_entries;
 def with_entries(f): to_entries | map(f) | from_entries;
 def delpaths($paths): reduce ($paths | unique | reverse[]) as $path (.;
   if getpath($path[:-1]) == null then . else getpath($path) |= empty end);
@@ -55,29 +52,23 @@ def rtrimstr($ending): if type == "string" and endswith($ending) then .[:length 
 def trim: ltrim | rtrim;
 def @text: tostring;
 def @json: tojson;
+def todate: strftime("%Y-%m-%dT%H:%M:%SZ");
 def todateiso8601: todate;
 def fromdateiso8601: fromdate;
 
-def _named: [.captures[] | select(.name != null) | {(.name): .string}] | add // {};
 def match($pattern; $flags): _matches($pattern; $flags)[];
 def match($pattern): match($pattern; null);
-def test($pattern; $flags): _matches($pattern; $flags) | length > 0;
 def test($pattern): test($pattern; null);
-def capture($pattern; $flags): match($pattern; $flags) | _named;
+def capture($pattern; $flags): _cut($pattern; $flags)[1][];
 def capture($pattern): capture($pattern; null);
 def scan($pattern; $flags):
   match($pattern; "g" + $flags) | if .captures == [] then .string else [.captures[].string] end;
 def scan($pattern): scan($pattern; null);
-def split($pattern; $flags):
-  . as $text | [0, (match($pattern; "g" + $flags) | .offset, .offset + .length), length] as $cuts
-  | [range(0; $cuts | length; 2) as $at | $text[$cuts[$at]:$cuts[$at + 1]]];
+def split($pattern; $flags): _cut($pattern; "g" + $flags)[0];
 def splits($pattern; $flags): split($pattern; $flags)[];
 def splits($pattern): splits($pattern; null);
 def sub($pattern; replacement; $flags):
-  . as $text | reduce match($pattern; $flags) as $found ({done: "", from: 0};
-    {done: (.done + $text[.from:$found.offset] + ($found | _named | replacement)),
-     from: ($found.offset + $found.length)})
-  | .done + $text[.from:];
+  _cut($pattern; $flags) as [$gaps, $groups] | [$groups[] | [replacement]] | _splice($gaps)[];
 def sub($pattern; replacement): sub($pattern; replacement; null);
 def gsub($pattern; replacement; $flags): sub($pattern; replacement; "g" + $flags);
 def gsub($pattern; replacement): sub($pattern; replacement; "g");

@@ -4,7 +4,10 @@ mod collections;
 mod dates;
 mod definitions;
 mod patterns;
+mod rows;
 mod scalars;
+
+pub(crate) use dates::is_time_format;
 
 use crate::budget::Machine;
 use crate::value::Val;
@@ -45,6 +48,8 @@ pub(crate) fn natives() -> impl Iterator<Item = Fun<Machine>> {
         native!("reverse", collections::reverse),
         native!("_sort_by", collections::sort_by, 1),
         native!("_group_by", collections::group_by, 1),
+        native!("_add", collections::add),
+        native!("_from_entries", collections::from_entries),
         native!("_join", collections::join, 1),
         native!("floor", scalars::floor),
         native!("ceil", scalars::ceil),
@@ -75,8 +80,16 @@ pub(crate) fn natives() -> impl Iterator<Item = Fun<Machine>> {
             &input.clone().into_string()
         )),
         native!("@urid", scalars::decode_uri),
+        native!("@csv", rows::csv),
+        native!("@tsv", rows::tsv),
         native!("_matches", patterns::matches, 2),
-        native!("todate", dates::to_date),
+        native!("test", patterns::test, 2),
+        native!("_cut", patterns::cut, 2),
+        native!("_splice", patterns::splice, 1),
+        native!("gmtime", dates::gmtime),
+        native!("mktime", dates::mktime),
+        native!("strftime", dates::strftime, 1),
+        native!("strptime", dates::strptime, 1),
         native!("fromdate", dates::from_date),
     ])
 }

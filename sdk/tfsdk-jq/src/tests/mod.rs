@@ -1,5 +1,7 @@
 //! Expressions give jq's results, and no expression escapes its limits or shows a value.
 
+mod library;
+
 use super::*;
 use proptest::prelude::*;
 
@@ -40,11 +42,20 @@ null ; .a.b[1] = 1 => {"a":{"b":[null,1]}}
 
 #[test]
 fn results_are_those_of_jq() {
-    for line in RESULTS.lines().filter(|line| !line.is_empty()) {
+    assert_results(RESULTS);
+}
+
+fn assert_results(table: &str) {
+    let mut wrong = Vec::new();
+    for line in table.lines().filter(|line| !line.is_empty()) {
         let (input, rest) = line.split_once(" ; ").unwrap();
-        let (source, result) = rest.split_once(" => ").unwrap();
-        assert_eq!(run(source, input).as_deref(), Ok(result), "{source}");
+        let (source, expected) = rest.split_once(" => ").unwrap();
+        let result = run(source, input);
+        if result.as_deref() != Ok(expected) {
+            wrong.push(format!("{line}, but got {result:?}"));
+        }
     }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
@@ -141,6 +152,8 @@ fn an_empty_result_shows_whether_its_input_had_a_collection() {
         ("[.items[]?, .other[]]", r#"{"other":[]}"#, false),
         (r#"if has("items") then .items else [] end"#, "{}", true),
         ("map(.a)", "[]", true),
+        (".items |= map(.a)", r#"{"items":[]}"#, true),
+        (".items |= (. // [])", "{}", false),
     ] {
         let found = output(source, input).unwrap().has_found_collection;
         assert_eq!(found, is_found, "{source} on {input}");
