@@ -9,6 +9,7 @@ use crate::model::{
 };
 use crate::{mock_steps, mock_waivers};
 use serde_json::{Map, Value, json};
+use tfsdk_conventions::PropertyPath;
 
 const KEY: &str = "x-mock-moves";
 
@@ -147,7 +148,7 @@ fn is_paired(attribute: &Attribute) -> bool {
 
 /// A JSON Pointer without the steps that only describe the shape of a request.
 fn pointer(wire: &str) -> String {
-    if !wire.starts_with('/') {
+    if !PropertyPath::new(wire).is_pointer() {
         return crate::source::Pointer::root().child(wire).to_string();
     }
     let steps = wire

@@ -6,6 +6,7 @@
 use crate::model::{Body, Fact, Operation, Provider, Resource};
 use crate::source::Pointer;
 use serde_json::{Map, Value, json};
+use tfsdk_conventions::PropertyPath;
 
 pub const KEY: &str = "x-mock-steps";
 
@@ -65,10 +66,7 @@ fn of_resource(resource: &Resource, is_described: &dyn Fn(Fact) -> bool) -> Vec<
 }
 
 pub fn pointer(place: &str) -> String {
-    match place.is_empty() || place.starts_with('/') {
-        true => place.to_owned(),
-        false => Pointer::root().child(place).to_string(),
-    }
+    PropertyPath::new(place).to_pointer()
 }
 
 /// The pointer to the object in the request.

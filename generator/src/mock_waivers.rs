@@ -1,8 +1,8 @@
 //! Lists for the mock the properties that a request's schema requires only because responses or a create share it.
 
 use crate::model::{AttributeMap, Fact, Presence, Provider, Resource, Sign};
-use crate::source::Pointer;
 use serde_json::{Map, Value, json};
+use tfsdk_conventions::PropertyPath;
 
 pub const KEY: &str = "x-mock-waivers";
 
@@ -67,10 +67,7 @@ fn of_object(attributes: &AttributeMap, outer: &[String]) -> Vec<Value> {
 
 /// The property names in a name or a JSON Pointer.
 fn steps(place: &str) -> Vec<String> {
-    let mut steps = match place.starts_with('/') {
-        true => Pointer::parse(place).segments().collect(),
-        false => vec![place.to_owned()],
-    };
+    let mut steps = PropertyPath::new(place).to_steps();
     steps.retain(|step| !step.is_empty() && !step.starts_with(['*', '{']));
     steps
 }

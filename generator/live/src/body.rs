@@ -1,8 +1,10 @@
 //! Inspects and compares raw JSON bodies for the live test, without using the provider's schema.
 
+pub use crate::walk::each;
 use gen_search::tree;
 pub use gen_search::tree::{mentions, text};
 use serde_json::Value as Json;
+use tfsdk_conventions::PropertyPath;
 pub use tfsdk_conventions::fold as normalised;
 
 const MAX_DEPTH: usize = 6;
@@ -60,30 +62,6 @@ pub fn elements(body: &Json) -> Vec<&Json> {
                 .filter_map(|one| one.value.as_array());
             arrays.flatten().collect()
         }
-    }
-}
-
-/// The values at `pointer`, as the provider finds them in a list: `*` is each element or member, a name below an array
-/// is that of each element, and an array at the end stands for its elements.
-pub fn each<'a>(json: &'a Json, pointer: &str) -> Vec<&'a Json> {
-    let Some(steps) = pointer.strip_prefix('/') else {
-        return match json {
-            Json::Array(all) => all.iter().collect(),
-            Json::Null => Vec::new(),
-            _ => vec![json],
-        };
-    };
-    let (step, rest) = pointer.split_at(steps.find('/').map_or(pointer.len(), |at| at + 1));
-    match (json.pointer(step), json) {
-        (Some(inner), _) => each(inner, rest),
-        (None, Json::Array(all)) if step == "/*" => {
-            all.iter().flat_map(|one| each(one, rest)).collect()
-        }
-        (None, Json::Array(all)) => all.iter().flat_map(|one| each(one, pointer)).collect(),
-        (None, Json::Object(all)) if step == "/*" => {
-            all.values().flat_map(|one| each(one, rest)).collect()
-        }
-        _ => Vec::new(),
     }
 }
 
@@ -253,10 +231,7 @@ pub fn set(object: &mut Json, path: &str, value: Json) {
 
 /// Converts an operation's envelope to a JSON pointer. The runtime also accepts a bare property name.
 pub fn as_pointer(unwraps: &str) -> String {
-    match unwraps.is_empty() || unwraps.starts_with('/') {
-        true => unwraps.to_owned(),
-        false => tree::pointer(&[unwraps]),
-    }
+    PropertyPath::new(unwraps).to_pointer()
 }
 
 /// Whether an envelope leads through a list or the object's own name, where the test does not look for values.

@@ -42,6 +42,7 @@ mod search;
 mod searches;
 mod server;
 mod table;
+mod walk;
 
 pub use draft::{Draft, Files, OVERLAY, Rebuild};
 pub use forecast::Forecast;

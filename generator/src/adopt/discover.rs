@@ -6,6 +6,7 @@ use crate::model::{Literal, Resource, Validator};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::address::Address;
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 use tfsdk_testing::{Core, Listed, Objects, Value};
 
@@ -338,10 +339,9 @@ fn import_id(resource: &Resource, keys: &Keys) -> Option<String> {
         // A singleton accepts any import ID.
         return Some("this".to_owned());
     };
-    let mut parts = format.split('{');
-    let mut id = parts.next()?.to_owned();
-    for part in parts {
-        let (name, separator) = part.split_once('}')?;
+    let template = Template::new(format);
+    let mut id = template.prefix().to_owned();
+    for (name, separator) in template.parameters().zip(template.literals().skip(1)) {
         id += keys
             .get(name)
             .filter(|value| separator.is_empty() || !value.contains(separator))?;

@@ -4,6 +4,7 @@ use crate::files::Problem;
 use crate::model::{Fact, Operation, Provider, Resource};
 use crate::view::{Ancestor, Parents, Prefix};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::Template;
 
 /// A copy of the model in which a list that only serves to read or find an object also counts as the type's list.
 pub fn with_all_lists(model: &Provider) -> Provider {
@@ -48,7 +49,7 @@ fn mark_parents_in_query(resource: &mut Resource) {
 }
 
 fn ends_in_parameter(operation: &Operation) -> bool {
-    operation.path.trim_end_matches('/').ends_with('}')
+    Template::new(&operation.path).ends_in_parameter()
 }
 
 /// The operation that finds the type's objects: its list, or a read whose path does not end in an id.

@@ -15,6 +15,7 @@ use crate::{mock_moves, mock_steps};
 use openapi_mock::description::{self, State};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::placeholder;
 
 /// The descriptions, by type name.
@@ -121,7 +122,7 @@ fn placeholders(resource: &Resource) -> BTreeMap<String, String> {
             Sign::Path(path) => Some(path),
             _ => None,
         });
-    let in_paths = paths.flat_map(|path| path.split(['{', '}']).skip(1).step_by(2));
+    let in_paths = paths.flat_map(|path| Template::new(path).parameters());
     in_envelopes
         .chain(in_paths)
         .filter(|address| resource.attributes.find(address).is_some())

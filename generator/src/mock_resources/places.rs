@@ -5,10 +5,11 @@ use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource, Returned, 
 use openapi_mock::description::{Case, Move};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use tfsdk_conventions::property_path::constant_member;
 
 /// A JSON Pointer without the steps `{}` and `{name=value}`, which only describe the shape of a request.
 pub fn pointer(place: &str) -> String {
-    let is_shape = |step: &&str| *step == "{}" || step.starts_with('{') && step.contains('=');
+    let is_shape = |step: &&str| constant_member(step).is_some();
     let pointer = mock_steps::pointer(place);
     Vec::from_iter(pointer.split('/').filter(|step| !is_shape(step))).join("/")
 }

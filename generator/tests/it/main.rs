@@ -13,3 +13,7 @@ mod mutation;
 mod numbers;
 mod order;
 mod remote;
+mod walkers;
+
+// For the walker of the runtime, which `walkers` compiles.
+use tfsdk_rest::declaration;

@@ -28,6 +28,7 @@ mod route;
 mod routes;
 mod sample;
 mod schema;
+mod select;
 mod server;
 mod stated;
 mod statement;

@@ -7,9 +7,9 @@
 
 use crate::request::Request;
 use crate::schema::elements;
+use crate::select::select;
 use crate::store::Entry;
 use serde_json::{Value, json};
-use tfsdk_conventions::pointer::unescape;
 
 /// Records on a stored object the operation that created it, and that operation's moves.
 pub fn attach(request: &Request, entry: &mut Entry) {
@@ -63,18 +63,7 @@ pub fn apply(object: &mut Value, moves: &[Value]) {
 }
 
 fn steps(pointer: &Value) -> Vec<String> {
-    let steps = pointer.as_str().unwrap_or_default().split('/').skip(1);
-    steps.map(|step| unescape(step).into_owned()).collect()
-}
-
-fn select(value: &Value, steps: &[String]) -> Option<Value> {
-    match (steps, value) {
-        ([], _) => Some(value.clone()),
-        ([step, rest @ ..], Value::Array(all)) if step == "*" => {
-            all.iter().map(|one| select(one, rest)).collect()
-        }
-        ([step, rest @ ..], _) => select(value.get(step)?, rest),
-    }
+    crate::pointer::steps(pointer.as_str().unwrap_or_default())
 }
 
 fn place(target: &mut Value, steps: &[String], value: Value) {

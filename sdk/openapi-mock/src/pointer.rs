@@ -2,23 +2,15 @@
 
 use crate::codec;
 use crate::schema::Schema;
+pub use crate::select::index;
+use crate::select::select;
 use serde_json::{Value, json};
-use tfsdk_conventions::placeholder;
 use tfsdk_conventions::pointer::unescape;
-
-/// The step into each element of an array, or each value of a map.
-pub const EACH: &str = "*";
-
-/// A greater number is a member's name, so that no pointer makes a huge array.
-const LAST_INDEX: usize = 100;
+pub use tfsdk_conventions::property_path::EACH;
 
 pub fn steps(pointer: &str) -> Vec<String> {
     let steps = pointer.split('/').skip(1);
     steps.map(|step| unescape(step).into_owned()).collect()
-}
-
-pub fn index(step: &str) -> Option<usize> {
-    step.parse().ok().filter(|index| *index <= LAST_INDEX)
 }
 
 /// The value at `pointer`. Below null, everything is null. A step in braces is an object's only member.
@@ -29,25 +21,6 @@ pub fn get(value: &Value, pointer: &str) -> Option<Value> {
 /// Like [`get`], where null is no value.
 pub fn get_set(value: &Value, pointer: &str) -> Option<Value> {
     get(value, pointer).filter(|found| !found.is_null())
-}
-
-fn select(value: &Value, steps: &[String]) -> Option<Value> {
-    let [step, rest @ ..] = steps else {
-        return Some(value.clone());
-    };
-    match value {
-        Value::Null => Some(Value::Null),
-        Value::Array(all) if step == EACH => all.iter().map(|one| select(one, rest)).collect(),
-        Value::Array(all) => select(all.get(index(step)?)?, rest),
-        Value::Object(all) if step == EACH => {
-            let entries = all.iter().map(|(key, one)| Some((key, select(one, rest)?)));
-            entries.collect()
-        }
-        Value::Object(all) if placeholder::address(step).is_some() => {
-            select(all.values().next().filter(|_| all.len() == 1)?, rest)
-        }
-        _ => select(value.get(step)?, rest),
-    }
 }
 
 /// Puts `value` at `pointer`, and adds the objects and arrays on the way.

@@ -49,7 +49,7 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
     (
         "generator/live/src/",
         &[
-            &["body"],
+            &["body", "walk"],
             &["marks", "instance"],
             &["plan", "draft"],
             &["server", "table", "searches"],

@@ -16,6 +16,7 @@ use super::{Api, extension, reference};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::source::{Position, Tree};
 use openapiv3::{ParameterData, ParameterSchemaOrContent, ReferenceOr, StatusCode};
+use tfsdk_conventions::Template;
 
 const METHODS: [(&str, Method); 5] = [
     ("get", Method::Get),
@@ -53,7 +54,7 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
             }
             continue;
         }
-        if !has_whole_parameters(path) {
+        if !Template::new(path).is_well_formed() {
             sink.push(
                 Diagnostic::warning(
                     Code::Malformed,
@@ -167,20 +168,6 @@ fn report_uppercase_methods(item: &Position, node: &Tree, sink: &mut Sink) {
     }
 }
 
-/// Whether each brace of a path opens or closes a parameter that has a name.
-fn has_whole_parameters(path: &str) -> bool {
-    let mut name: Option<usize> = None;
-    for character in path.chars() {
-        name = match (character, name) {
-            ('{', None) => Some(0),
-            ('}', Some(length)) if length > 0 => None,
-            ('{' | '}', _) => return false,
-            (_, length) => length.map(|length| length + 1),
-        };
-    }
-    name.is_none()
-}
-
 fn declared(operation: &Operation) -> impl Iterator<Item = &str> {
     let parameters = operation.parameters_in(Location::Path);
     parameters.map(|parameter| parameter.name.as_str())
@@ -189,11 +176,8 @@ fn declared(operation: &Operation) -> impl Iterator<Item = &str> {
 /// Reports parameters that the path has and the operation does not declare.
 fn report_undeclared(operation: &Operation, place: &Position, sink: &mut Sink) {
     let declared: Vec<&str> = declared(operation).collect();
-    let named: Vec<&str> = operation
-        .path
-        .split('{')
-        .skip(1)
-        .filter_map(|part| part.split('}').next())
+    let named: Vec<&str> = Template::new(&operation.path)
+        .parameters()
         // `{path+}` is the parameter `path`, slashes and all.
         .map(|name| name.strip_suffix('+').unwrap_or(name))
         .collect();

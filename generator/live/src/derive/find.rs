@@ -8,6 +8,7 @@ use crate::table::trace::Tracer;
 use gen_model::model::{Argument, Attribute, Kind, Presence};
 use gen_search::tree;
 use serde_json::Value as Json;
+use tfsdk_conventions::Template;
 
 /// Adds to a `find` in the fix each scalar that all configurations have, and that the list returns exactly as sent.
 pub fn with_full_find(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix {
@@ -44,9 +45,9 @@ pub fn with_full_find(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix 
 /// The parents in the create's path that a list with a shorter path spans.
 fn parents_beyond(list: &str, test_plan: &TestPlan) -> Vec<String> {
     let create = &test_plan.resource.operations.create;
-    let parameters = create.path.split(['{', '}']).skip(1).step_by(2);
+    let parameters = Template::new(&create.path).parameters();
     parameters
-        .skip(list.matches('{').count())
+        .skip(Template::new(list).parameters().count())
         .filter_map(|parameter| create.path_parameters.get(parameter).cloned())
         .collect()
 }
@@ -56,7 +57,7 @@ fn add_query_of_list(find: &mut Json, test_plan: &TestPlan) {
     let operations = &test_plan.resource.operations;
     let mut lists = operations.read.iter().chain(&operations.list);
     // The entry may name the path's parameters differently.
-    let literals = |call: &str| String::from_iter(call.split(['{', '}']).step_by(2));
+    let literals = |call: &str| String::from_iter(Template::new(call).literals());
     let own = literals(find["list"].as_str().unwrap_or_default());
     let Some(list) = lists.find(|list| literals(&list.call()) == own) else {
         return;

@@ -38,6 +38,7 @@ use gen_search::tree::Steps;
 use references::referring;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::Template;
 use tfsdk_rest::observe::Codec;
 
 const MOST_DECODED: usize = 8;
@@ -278,7 +279,7 @@ impl TestPlan {
         matches!(self.resource.on_destroy, OnDestroy::Reset(_))
             || is_in_place
                 && self.resource.element.is_none()
-                && !operations.create.path.trim_end_matches('/').ends_with('}')
+                && !Template::new(&operations.create.path).ends_in_parameter()
     }
 
     pub fn can_delete(&self) -> bool {

@@ -8,6 +8,7 @@ use gen_emit::view::{Evidence, Parents, References, id_member, key_attribute};
 use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Provider, Resource};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
+use tfsdk_conventions::Template;
 
 /// The attribute of another resource that an argument refers to.
 #[derive(Clone, Debug)]
@@ -253,10 +254,7 @@ pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Refe
             let text = value
                 .as_str()
                 .or(value[0].as_str().filter(|_| value[1].is_null()))?;
-            let inside = text
-                .strip_prefix('{')?
-                .strip_suffix('}')
-                .filter(|one| !one.contains('}'))?;
+            let inside = Template::new(text).as_parameter()?;
             Some((name.clone(), reference(inside)?))
         });
     let text = overrides.to_string();

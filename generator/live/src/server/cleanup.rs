@@ -6,6 +6,7 @@ use super::{Lookup, Object, Server, Stage};
 use crate::body::{self, members};
 use serde_json::Value as Json;
 use std::time::Duration;
+use tfsdk_conventions::Template;
 use tokio::time::{Instant, sleep};
 
 const POLL: Duration = Duration::from_millis(200);
@@ -44,7 +45,7 @@ impl Object {
             return Vec::new();
         }
         let deletes = self.delete.iter().filter(|route| {
-            route.path.trim_end_matches('/').ends_with('}') && route.path != self.create.path
+            Template::new(&route.path).ends_in_parameter() && route.path != self.create.path
         });
         let paths = deletes.filter_map(|route| route.path_of(self.ids.last()?));
         self.paths().chain(paths).collect()

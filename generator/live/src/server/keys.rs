@@ -7,6 +7,7 @@ use gen_search::tree::{self, pointer};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::Template;
 
 /// An attribute in a request body.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -37,7 +38,7 @@ pub fn identity(resource: &Resource) -> Vec<String> {
             .collect(),
     };
     let formats = state.import_formats.iter();
-    let in_formats = formats.flat_map(|format| format.split(['{', '}']).skip(1).step_by(2));
+    let in_formats = formats.flat_map(|format| Template::new(format).parameters());
     let mut all: Vec<_> = addressing
         .into_iter()
         .chain(state.identity.clone())

@@ -16,6 +16,7 @@ use crate::marks::{has_mark, is_mark, is_marked};
 use gen_model::model::{Gone, Method, OnDestroy, Resource, SoftDelete, Told, When};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
+use tfsdk_conventions::Template;
 use tfsdk_rest::observe::matches_gone;
 
 /// How far the create request got.
@@ -231,8 +232,8 @@ impl Object {
     /// Whether its URL has no id of its own, so that a delete only resets it.
     pub fn is_singleton(&self) -> bool {
         let has_id = |read: &Route| {
-            let in_path = read.path.matches('{').count();
-            read.path.trim_end_matches('/').ends_with('}') || read.attributes().len() > in_path
+            let in_path = Template::new(&read.path).parameters().count();
+            Template::new(&read.path).ends_in_parameter() || read.attributes().len() > in_path
         };
         self.is_created_in_place() && !self.read.as_ref().is_some_and(has_id)
     }

@@ -6,6 +6,7 @@ use super::locate::{has_content, is_absence};
 use super::{Exchange, Lookup, Object, Parameters, Server, Stage};
 use crate::body::{self, members};
 use crate::marks::is_marked;
+use tfsdk_conventions::Template;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
 
@@ -310,7 +311,10 @@ impl Object {
 
     /// The id in the start of `path` that is the URL of such an object, and the number of its segments.
     fn on_path(&self, path: &str) -> Option<(Parameters, usize)> {
-        let read = self.read.as_ref().filter(|read| read.path.contains('{'))?;
+        let read = self
+            .read
+            .as_ref()
+            .filter(|read| Template::new(&read.path).has_parameters())?;
         let segments: Vec<_> = path.trim_matches('/').split('/').collect();
         let (found, depth) = (1..=segments.len())
             .rev()

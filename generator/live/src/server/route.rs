@@ -13,6 +13,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::placeholder::Side;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
@@ -63,16 +64,13 @@ impl Route {
             .path
             .split_once('?')
             .unwrap_or((&operation.path, ""));
-        let pieces = path.split(['{', '}']).enumerate().map(|(index, piece)| {
+        let path = Template::new(path).fill(|piece| {
             let name = piece.trim_end_matches('+');
             let attribute = operation
                 .path_parameters
                 .get(name)
                 .map_or(name, String::as_str);
-            match index % 2 {
-                0 => piece.to_owned(),
-                _ => format!("{{{attribute}{}}}", &piece[name.len()..]),
-            }
+            format!("{{{attribute}{}}}", &piece[name.len()..])
         });
         let mut query = operation.query.clone();
         query.retain(|_, one| one.attribute().is_none_or(|name| identity.contains(name)));
@@ -89,7 +87,7 @@ impl Route {
             });
         Self {
             method: operation.method,
-            path: pieces.collect(),
+            path,
             query,
             template: keys::template(operation),
             body_keys: BTreeMap::new(),
@@ -190,11 +188,11 @@ impl Route {
             let value = value.get(0).unwrap_or(value);
             tree::text(value).unwrap_or_else(|| value.to_string())
         };
-        let pieces = operation.path.split(['{', '}']).enumerate();
-        let pieces = pieces.map(|(index, piece)| match index % 2 {
-            0 => piece.to_owned(),
-            _ if is_key(PATH, piece) => format!("{{{key}}}"),
-            _ => encoded(&text(&request[PATH][piece])),
+        let path = Template::new(&operation.path).fill(|name| {
+            if is_key(PATH, name) {
+                return format!("{{{key}}}");
+            }
+            encoded(&text(&request[PATH][name]))
         });
         let query = request[QUERY].as_object().into_iter().flatten();
         let query = query.map(|(name, value)| match is_key(QUERY, name) {
@@ -213,7 +211,7 @@ impl Route {
         let media_type = media_type.map(|name| ("content-type".to_owned(), name));
         Self {
             method: gen_lower::lower::method(operation.method),
-            path: pieces.collect(),
+            path,
             query: query.collect(),
             template: request[BODY].clone(),
             body_keys: in_body.into_iter().collect(),
@@ -256,7 +254,7 @@ impl Route {
 
     /// The attributes that it needs.
     pub fn attributes(&self) -> Vec<&str> {
-        let in_path = self.path.split(['{', '}']).skip(1).step_by(2);
+        let in_path = Template::new(&self.path).parameters();
         let in_query = self.query.values().filter_map(Argument::attribute);
         let in_body = self.body_keys.values().map(|key| &key.attribute);
         let others = in_query
@@ -339,24 +337,17 @@ impl Route {
         {
             return None;
         }
-        let pieces = self
-            .path
-            .split(['{', '}'])
-            .enumerate()
-            .map(|(index, piece)| {
-                if index % 2 == 0 {
-                    return Some(piece.to_owned());
-                }
-                let value = parameters.get(piece.trim_end_matches('+'))?;
-                let segments: Vec<_> = match piece.ends_with('+') {
-                    true => value.trim_matches('/').split('/').map(encoded).collect(),
-                    false => vec![encoded(value)],
-                };
-                let is_safe = segments
-                    .iter()
-                    .all(|one| !matches!(one.as_str(), "" | "." | ".."));
-                is_safe.then(|| segments.join("/"))
-            });
+        let path = Template::new(&self.path).try_fill(|piece| {
+            let value = parameters.get(piece.trim_end_matches('+'))?;
+            let segments: Vec<_> = match piece.ends_with('+') {
+                true => value.trim_matches('/').split('/').map(encoded).collect(),
+                false => vec![encoded(value)],
+            };
+            let is_safe = segments
+                .iter()
+                .all(|one| !matches!(one.as_str(), "" | "." | ".."));
+            is_safe.then(|| segments.join("/"))
+        });
         let query = self.query.iter().filter_map(|(name, argument)| {
             let value = match argument {
                 Argument::Constant(value) => value,
@@ -370,7 +361,7 @@ impl Route {
         };
         let mut request = HttpRequest {
             method: method(self.method),
-            path: pieces.collect::<Option<_>>()?,
+            path: path?,
             is_from_host: false,
             query: query.collect(),
             headers: self.headers.clone(),
@@ -431,10 +422,9 @@ fn constant_differs(own: &str, sent: &str) -> bool {
 
 /// Matches `path` against `template`, and returns the values of its parameters.
 fn bind(template: &str, path: &str) -> Option<Parameters> {
-    let Some((literal, rest)) = template.split_once('{') else {
+    let Some((literal, name, rest)) = Template::new(template).split_first() else {
         return (decoded(template) == decoded(path)).then(Parameters::new);
     };
-    let (name, rest) = rest.split_once('}')?;
     let path = path.strip_prefix(literal)?;
     let slash = path.find('/').filter(|_| !name.ends_with('+'));
     (1..=slash.unwrap_or(path.len())).find_map(|end| {

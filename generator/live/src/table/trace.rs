@@ -3,11 +3,10 @@
 use crate::body::{self, covers, members, normalised};
 use crate::plan::TestPlan;
 use crate::table::Write;
+pub use crate::walk::select;
 use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
-
-/// The step of a path that stands for each element of an array.
-pub const EACH: &str = "*";
+pub use tfsdk_conventions::property_path::EACH;
 
 /// Where a response has a value that was sent.
 #[derive(Clone, Debug, PartialEq)]
@@ -189,18 +188,6 @@ fn paths(object: &Json) -> Vec<Steps> {
         }
     }
     all
-}
-
-/// The value at a path of [`paths`]; null if there is none.
-pub fn select(object: &Json, keys: &[String]) -> Json {
-    match (keys.split_first(), object) {
-        (None, _) => object.clone(),
-        (Some((key, rest)), Json::Array(all)) if key == EACH => {
-            all.iter().map(|one| select(one, rest)).collect()
-        }
-        (Some(_), Json::Array(all)) if all.len() == 1 => select(&all[0], keys),
-        (Some((key, rest)), _) => object.get(key).map_or(Json::Null, |one| select(one, rest)),
-    }
 }
 
 /// Whether `stored` is the value itself, and not an object around it.

@@ -7,6 +7,7 @@ use crate::model::{self, Attribute, AttributeMap, Fact, Presence, Provider, Reso
 use crate::openapi::{Api, MediaType, Operation};
 use crate::source::{Pointer, Position, Tree};
 use std::collections::{BTreeMap, HashSet};
+use tfsdk_conventions::PropertyPath;
 
 /// What the audits of all resources share.
 pub struct Audit<'a> {
@@ -258,10 +259,7 @@ impl<'a> Subject<'a> {
 
 /// A property name or a JSON pointer, as a pointer.
 pub fn pointer(place: &str) -> Pointer {
-    match place.is_empty() || place.starts_with('/') {
-        true => Pointer::parse(place),
-        false => Pointer::root().child(place),
-    }
+    Pointer::parse(&PropertyPath::new(place).to_pointer())
 }
 
 /// Level by level, and each shared object once: fully expanded, large documents have millions of attributes.

@@ -4,6 +4,7 @@
 use super::findings::{Findings, type_words};
 use super::placeholder_path::{Unresolved, selected};
 use crate::model::{Argument, AttributeMap, Body, Kind, Operation, set_of_element};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 /// Adds to `findings` each reference of `operation` that does not resolve in `attributes`. `owner` is the type's name,
@@ -165,19 +166,10 @@ fn require_attribute(
 
 /// The parameters of a path; `None` if its braces do not match.
 fn parameters(path: &str) -> Option<Vec<&str>> {
-    let mut found = Vec::new();
-    let mut rest = path;
-    loop {
-        let Some(open) = rest.find('{') else {
-            return (!rest.contains('}')).then_some(found);
-        };
-        let close = open + rest[open..].find('}')?;
-        let name = &rest[open + 1..close];
-        if name.is_empty() || name.contains('{') || rest[..open].contains('}') {
-            return None;
-        }
-        // `{name+}` may span several segments.
-        found.push(name.strip_suffix('+').unwrap_or(name));
-        rest = &rest[close + 1..];
-    }
+    let template = Template::new(path);
+    // `{name+}` may span several segments.
+    let names = template
+        .parameters()
+        .map(|name| name.strip_suffix('+').unwrap_or(name));
+    template.is_well_formed().then(|| names.collect())
 }

@@ -4,6 +4,7 @@ use super::findings::Findings;
 use crate::model::{AttributeMap, Presence, Sent};
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
+use tfsdk_conventions::PropertyPath;
 
 pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findings) {
     let sent = || {
@@ -20,8 +21,8 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findi
         }
         all
     });
-    for (name, moved) in
-        sent().filter(|(_, one)| one.wire.starts_with('/') || !one.sent_at.is_empty())
+    for (name, moved) in sent()
+        .filter(|(_, one)| PropertyPath::new(&one.wire).is_pointer() || !one.sent_at.is_empty())
     {
         let path = moved.request_path();
         let is_in_other_request = |sent| {

@@ -6,6 +6,7 @@ use crate::openapi::{self, Additional, Api, Envelope, Schema, Shape};
 use crate::source::{Pointer, Tree};
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::placeholder;
 
 /// Levels of unions within unions that are searched.
@@ -90,7 +91,7 @@ impl Body {
         if place.is_empty() {
             return body;
         }
-        let steps = match place.starts_with('/') {
+        let steps = match PropertyPath::new(place).is_pointer() {
             true => Pointer::parse(place),
             false => Pointer::root().child(place),
         };

@@ -4,6 +4,7 @@ use crate::infer;
 use crate::model;
 use crate::openapi::{self, Api, Location, Operation, Written};
 use std::collections::BTreeMap;
+use tfsdk_conventions::Template;
 
 /// Indexes into [`Api::operations`].
 #[derive(Default)]
@@ -59,24 +60,18 @@ pub fn spelled(operation: &Operation) -> (model::Method, String) {
 
 /// The path template for the runtime: parameter styles are written out, and `{name+}` may span several segments.
 pub fn path(operation: &Operation) -> String {
-    let mut path = String::new();
-    let mut rest = operation.path.split('#').next().unwrap_or_default();
-    while let Some((before, after)) = rest.split_once('{')
-        && let Some((written, after)) = after.split_once('}')
-    {
+    let path = operation.path.split('#').next().unwrap_or_default();
+    Template::new(path).fill(|written| {
         let (name, slashes) = openapi::catch_all(written);
         let declared = operation.parameter_in(Location::Path, name);
-        path.push_str(before);
-        path.push_str(&match declared.map(|parameter| parameter.written) {
+        match declared.map(|parameter| parameter.written) {
             _ if slashes => format!("{{{name}+}}"),
             Some(Written::Slashes) => format!("{{{name}+}}"),
             Some(Written::Label) => format!(".{{{name}}}"),
             Some(Written::Matrix) => format!(";{name}={{{name}}}"),
             Some(Written::Plain) | None => format!("{{{name}}}"),
-        });
-        rest = after;
-    }
-    path + rest
+        }
+    })
 }
 
 pub fn method(method: openapi::Method) -> model::Method {

@@ -4,6 +4,7 @@ use super::fixed_segments;
 use crate::naming;
 use crate::openapi::{Api, Method, Shape};
 use std::collections::BTreeMap;
+use tfsdk_conventions::Template;
 
 /// Names the actions among the `unused` operations, sorted by name. A name starts as the last two words of the path,
 /// and grows until it is unique.
@@ -49,7 +50,7 @@ fn is_post_at_verb(api: &Api, index: usize) -> bool {
     let operation = &api.operations[index];
     let object = super::flat_request(api, operation)
         .is_none_or(|body| matches!(body.shape, Shape::Object(_)));
-    let at_verb = !operation.path.trim_end_matches('/').ends_with('}');
+    let at_verb = !Template::new(&operation.path).ends_in_parameter();
     operation.method == Method::Post && at_verb && object
 }
 

@@ -2,6 +2,7 @@
 
 use crate::openapi::catch_all;
 use std::borrow::Cow;
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 
 /// The path with its parameters blanked, so that `/a/{id}/` and `/a/{a_id}` have the same key.
@@ -23,15 +24,9 @@ pub fn key(path: &str) -> String {
 
 /// The parameters of a path, in order.
 pub fn parameters(path: &str) -> Vec<String> {
-    let mut rest = path.split('#').next().unwrap_or(path);
-    let mut names = Vec::new();
-    while let Some((_, after)) = rest.split_once('{')
-        && let Some((name, tail)) = after.split_once('}')
-    {
-        names.push(catch_all(name).0.to_owned());
-        rest = tail;
-    }
-    names
+    let template = Template::new(path.split('#').next().unwrap_or(path));
+    let names = template.parameters().map(|written| catch_all(written).0);
+    names.map(str::to_owned).collect()
 }
 
 /// The segments that are not parameters.
@@ -50,7 +45,7 @@ pub fn shared_parameters(one: &str, other: &str) -> usize {
         .zip(other.split('/'))
         .take_while(|(a, b)| a == b);
     shared
-        .map(|(segment, _)| segment.matches('{').count())
+        .map(|(segment, _)| Template::new(segment).parameters().count())
         .sum()
 }
 

@@ -6,6 +6,7 @@ use super::wording::has_status;
 use crate::model::{Sign, Wait};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::{id, status::TASK_NOUNS};
 
 /// The wait for the task whose id `call` returns, and the reason for it. `object` is the read's schema, and settings
@@ -81,7 +82,7 @@ fn task_id(
 fn has_own_status(api: &Api, call: &Operation) -> bool {
     let path = key(&call.path);
     let own = [format!("{path}/status"), format!("{path}/{{}}/status")];
-    let fixed = call.path.split('{').next().unwrap_or_default();
+    let fixed = Template::new(&call.path).prefix();
     starting_with(api, fixed)
         .iter()
         .any(|one| own.contains(&key(&one.path)))
@@ -91,7 +92,7 @@ fn has_own_status(api: &Api, call: &Operation) -> bool {
 fn poll_of<'a>(api: &'a Api, call: &Operation, noun: &str) -> Option<&'a Operation> {
     let start = key(&call.path);
     // Look only before the first path parameter: a poll below a parent would need values from attributes.
-    let fixed = start.split('{').next().unwrap_or_default();
+    let fixed = Template::new(&start).prefix();
     let bases = fixed.rmatch_indices('/').map(|(end, _)| &fixed[..end]);
     let collections = bases.flat_map(|base| ["s", ""].map(|end| format!("{base}/{noun}{end}")));
     collections

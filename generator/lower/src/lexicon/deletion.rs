@@ -4,6 +4,7 @@ use super::{first_sentence, sentences, split};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
 use crate::source::Tree;
+use tfsdk_conventions::Template;
 use tfsdk_conventions::is_listed;
 
 /// Folded names of the time of deletion. Since version 2 (`InferredSoftDelete`).
@@ -120,7 +121,8 @@ impl Actions {
     /// Takes `POST /engines/{id}/start`, `POST /StartEngine`, and `POST /engines/{id}/actions` with `{type: start}`.
     pub fn beside(api: &Api, delete: &Operation) -> Self {
         const MOST_WORDS: usize = 2;
-        let parameters = |operation: &Operation| operation.path.matches('{').count();
+        let parameters =
+            |operation: &Operation| Template::new(&operation.path).parameters().count();
         let mut nouns = path_words(&delete.path).into_iter().rev();
         let noun = nouns.find(|word| !is_listed(word, "delete destroy remove terminate"));
         let mut all = Vec::new();
@@ -167,7 +169,7 @@ impl Actions {
 
 /// The singular words of the fixed parts of a path.
 pub fn path_words(path: &str) -> Vec<String> {
-    let fixed = path.split(['{', '}']).step_by(2).flat_map(split);
+    let fixed = Template::new(path).literals().flat_map(split);
     fixed.map(|word| naming::singular(&word)).collect()
 }
 

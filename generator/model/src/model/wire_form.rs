@@ -4,6 +4,7 @@ use super::Attribute;
 use crate::source::Pointer;
 use serde_json::Value;
 use std::fmt;
+use tfsdk_conventions::PropertyPath;
 
 /// The encoding in requests or in responses.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +40,7 @@ impl Attribute {
         }
         let place = |wire: &str, form: Option<&str>| match form {
             None => wire.to_owned(),
-            Some(form) if wire.starts_with('/') => {
+            Some(form) if PropertyPath::new(wire).is_pointer() => {
                 format!("{wire}/{{as {}}}", Pointer::escape(form))
             }
             Some(form) => Pointer::root()

@@ -5,6 +5,7 @@ use crate::row::{Label, Row};
 use crate::spelling::{self, word, words};
 use gen_model::model::{Argument, Body, IfMatch, Method, Operation, Pages, Told};
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::{fold, secret};
 
 /// `extra` has further decisions that the row states.
@@ -29,14 +30,11 @@ pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) ->
 
 /// The path with the names of attributes, which do not change when the document renames a parameter.
 pub fn filled_path(call: &Operation) -> String {
-    let mut parts = call.path.split('{');
-    let mut path = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let (name, rest) = part.split_at(part.find(['+', '}']).unwrap_or(0));
+    Template::new(&call.path).fill(|written| {
+        let (name, suffix) = written.split_at(written.find('+').unwrap_or(written.len()));
         let attribute = call.path_parameters.get(name).map_or(name, String::as_str);
-        path += &format!("{{{attribute}{rest}");
-    }
-    path
+        format!("{{{attribute}{suffix}}}")
+    })
 }
 
 fn decision(call: &Operation) -> Json {

@@ -11,6 +11,7 @@ use gen_model::model::{self, Attribute, AttributeMap};
 use gen_model::source::Pointer;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::placeholder::ElementEdit;
 use tfsdk_conventions::{is_listed, status};
 
@@ -320,7 +321,7 @@ pub fn first_steps<'a>(
     for attribute in attributes.values() {
         match (attribute.kind.object(), place(attribute)) {
             (Some(members), _) if attribute.inline => names.extend(first_steps(members, place)),
-            (_, Some(place)) if place.starts_with('/') => {
+            (_, Some(place)) if PropertyPath::new(place).is_pointer() => {
                 names.extend(Pointer::parse(place).segments().next())
             }
             (_, place) => names.extend(place.map(str::to_owned)),

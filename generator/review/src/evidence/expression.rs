@@ -7,6 +7,7 @@ use gen_model::diagnostic::harmless;
 use gen_model::model::{Expressions, Kind, Literal, Operation, Resource};
 use gen_model::source::{Pointer, Position, Tree};
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::PropertyPath;
 use tfsdk_jq::Program;
 
 /// The most characters of a value.
@@ -194,7 +195,9 @@ fn steps(place: &str) -> Vec<Json> {
     };
     match place {
         "" => Vec::new(),
-        _ if place.starts_with('/') => Pointer::parse(place).segments().map(step).collect(),
+        _ if PropertyPath::new(place).is_pointer() => {
+            Pointer::parse(place).segments().map(step).collect()
+        }
         name => vec![name.into()],
     }
 }

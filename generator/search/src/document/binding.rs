@@ -4,6 +4,7 @@
 use super::{BODY, Family, Input, Operation, PATH};
 use gen_model::naming::Verb;
 use std::collections::BTreeSet;
+use tfsdk_conventions::Template;
 
 impl Family {
     /// Finds the create's input whose value `input` repeats: the path parameter at the same position, or else an input
@@ -16,7 +17,7 @@ impl Family {
             let (start, _) = operation
                 .path
                 .split_once(&format!("{{{}}}", one.steps[1]))?;
-            Some(String::from_iter(start.split(['{', '}']).step_by(2)))
+            Some(String::from_iter(Template::new(start).literals()))
         };
         let aligned = path_before(operation, input).and_then(|place| {
             let mut all = self.create.inputs.iter();

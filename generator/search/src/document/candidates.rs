@@ -8,6 +8,7 @@ use super::{Family, Input, Operation};
 use crate::tree;
 use gen_input::openapi::Method;
 use gen_model::naming::Verb;
+use tfsdk_conventions::Template;
 
 /// An operation with an unknown verb may be an update only if it takes this many of the create's arguments besides a key.
 const MIN_SHARED_ARGUMENTS: usize = 3;
@@ -193,7 +194,7 @@ impl Family {
 
     /// Whether an extra word names something below an object, as in `/pets/{id}/photos`.
     fn is_below_object(&self, operation: &Operation) -> bool {
-        let count = |one: &Operation| one.path.matches('{').count();
+        let count = |one: &Operation| Template::new(&one.path).parameters().count();
         let scope = count(&self.create) - usize::from(self.own_parameter().is_some());
         let rest = operation.path.splitn(scope + 2, '}').nth(scope + 1);
         rest.is_some_and(|rest| {

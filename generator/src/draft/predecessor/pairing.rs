@@ -5,6 +5,7 @@ use super::shape::{self, Shape};
 use super::words::{self, Likeness, Name};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::provider_schema::{self, Member, Members};
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::id;
 
 /// How deep inside other objects a flattened attribute is looked for.
@@ -52,7 +53,10 @@ impl<'a> Target<'a> {
     /// Adds the nested attributes that the mapping's `from` can reach.
     fn collect_inner(&self, all: &mut Vec<Self>) {
         let is_plain = |one: &Attribute| {
-            !one.wire.starts_with('/') && one.sent_at.is_empty() && !one.inline && !one.whole
+            !PropertyPath::new(&one.wire).is_pointer()
+                && one.sent_at.is_empty()
+                && !one.inline
+                && !one.whole
         };
         let Kind::Object(members) = &self.attribute.kind else {
             return;

@@ -4,9 +4,10 @@ use crate::draft::node::Node;
 use crate::model::{AttributeMap, Operation, Resource};
 use crate::openapi::{Api, Schema, Shape};
 use crate::report::Analysis;
+use crate::source::Position;
 use crate::source::quote::flow;
-use crate::source::{Pointer, Position};
 use std::rc::Rc;
+use tfsdk_conventions::PropertyPath;
 
 /// Schemas may be recursive.
 const DEEPEST: usize = 6;
@@ -106,10 +107,7 @@ impl Offer<'_> {
 
     /// The schema at a property name or a JSON pointer.
     fn property(self, schema: &Rc<Schema>, place: &str) -> Option<Rc<Schema>> {
-        let steps = match place.is_empty() || place.starts_with('/') {
-            true => Pointer::parse(place).segments().collect(),
-            false => vec![place.to_owned()],
-        };
+        let steps = PropertyPath::new(place).to_steps();
         steps.iter().try_fold(schema.clone(), |schema, name| {
             Some(self.api.schema(&schema.property(name)?.schema))
         })

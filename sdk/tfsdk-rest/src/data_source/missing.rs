@@ -9,6 +9,7 @@ use crate::wire::request::{Content, Request};
 use std::borrow::Cow;
 use tfsdk::schema::{Attribute, AttributeKind, Presence};
 use tfsdk::{Type, Value};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::control::{EXISTS, IGNORE_NOT_FOUND};
 
 /// Whether `source` gets the two attributes: it looks up one object, and has no attribute of either name.
@@ -57,7 +58,7 @@ impl RestDataSource {
         let read = &self.declaration.read;
         let list = self.declaration.search.map(|search| &search.list);
         // A list without parents cannot be missing because its parent is.
-        let has_witness = list.is_some_and(|list| !list.path.contains('{'));
+        let has_witness = list.is_some_and(|list| !Template::new(list.path).has_parameters());
         if !has_witness && exchange.is_like_an_api(&missing) {
             return Ok(());
         }

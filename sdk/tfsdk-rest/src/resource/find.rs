@@ -13,6 +13,7 @@ use crate::wire::response::{self, Decoded};
 use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::PropertyPath;
 
 /// The most elements that an error message names.
 const MAX_NAMED: usize = 5;
@@ -138,7 +139,7 @@ impl RestResource {
             };
             // One object may be in several groups.
             let is_repeated = || {
-                selection::split_at_each(list.unwraps).is_some()
+                PropertyPath::new(list.unwraps).split_at_each().is_some()
                     && found
                         .iter()
                         .any(|other: &Element| other.json == element.json)

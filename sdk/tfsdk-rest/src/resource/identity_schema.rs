@@ -2,15 +2,15 @@
 
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
 use crate::value::{declared, look_up, member, put_into};
-use crate::wire::request::path::next_parameter;
 use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::identity::{IdentityAttribute, IdentitySchema};
+use tfsdk_conventions::Template;
 
 /// The attributes that a template names.
 pub(super) fn names_in(template: &str) -> impl Iterator<Item = &str> {
-    std::iter::successors(next_parameter(template), |(_, _, rest)| {
-        next_parameter(rest)
+    std::iter::successors(Template::new(template).split_first(), |(_, _, rest)| {
+        Template::new(rest).split_first()
     })
     .map(|(_, name, _)| name)
 }

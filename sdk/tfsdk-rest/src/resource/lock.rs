@@ -6,10 +6,10 @@ use crate::client::why;
 use crate::failure::Failure;
 use crate::value::look_up;
 use crate::wire::request::argument;
-use crate::wire::request::path::next_parameter;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use tfsdk::{Context, Value};
+use tfsdk_conventions::Template;
 use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard};
 
 static ALL: Mutex<BTreeMap<String, Weak<AsyncMutex<()>>>> = Mutex::new(BTreeMap::new());
@@ -73,7 +73,7 @@ impl RestResource {
 fn key(template: &str, object: &Value) -> String {
     let mut key = String::new();
     let mut rest = template;
-    while let Some((before, name, after)) = next_parameter(rest) {
+    while let Some((before, name, after)) = Template::new(rest).split_first() {
         key.push_str(before);
         // Escaping keeps a value from looking like a part of the template.
         let value = look_up(object, name).and_then(argument).unwrap_or_default();

@@ -2,15 +2,12 @@
 
 use crate::declaration::{Attribute, Wire};
 use tfsdk::value::json::Json;
+use tfsdk_conventions::PropertyPath;
 pub(crate) use tfsdk_conventions::pointer::escape;
 
 /// The pointer for `wire`, a property name or already a pointer; empty for the whole object.
 pub(crate) fn of(wire: &str) -> String {
-    if wire.is_empty() || wire.starts_with('/') {
-        wire.to_owned()
-    } else {
-        ["/", &escape(wire)].concat()
-    }
+    PropertyPath::new(wire).to_pointer()
 }
 
 pub(crate) fn unescape(token: &str) -> String {
@@ -31,7 +28,12 @@ pub(crate) fn of_attribute(attribute: &Attribute) -> String {
 /// A document that has nothing but `json`, at `wire`. In a pointer, `0` is the only element of a list.
 pub(crate) fn wrap(wire: &str, json: Json) -> Json {
     let mut outer = Json::Null;
-    insert(&mut outer, &of(wire), json, wire.starts_with('/'));
+    insert(
+        &mut outer,
+        &of(wire),
+        json,
+        PropertyPath::new(wire).is_pointer(),
+    );
     outer
 }
 
@@ -80,25 +82,9 @@ pub(crate) fn in_request(attribute: &Attribute) -> String {
     }
 }
 
-pub(super) const EACH: &str = "*";
-
 /// Splits `wire` before its first projection step, `*` or `{}` (see [`super::projection`]).
 pub(crate) fn split_projection(wire: &str) -> (&str, &str) {
-    let converts = |(at, _): &(usize, &str)| {
-        let step = wire[at + 1..].split('/').next().unwrap_or_default();
-        step == EACH || members_of(step).is_some()
-    };
-    let first = wire.match_indices('/').find(converts);
-    match first.filter(|_| wire.starts_with('/')) {
-        Some((at, _)) => wire.split_at(at),
-        None => (wire, ""),
-    }
-}
-
-/// What is between the braces of `{}` or `{name=value}`.
-pub(super) fn members_of(step: &str) -> Option<&str> {
-    let inner = step.strip_prefix('{')?.strip_suffix('}')?;
-    (inner.is_empty() || inner.contains('=')).then_some(inner)
+    PropertyPath::new(wire).split_projection()
 }
 
 /// The pointer without its last step `{as FORM}`, and that form.

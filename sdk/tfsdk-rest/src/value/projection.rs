@@ -3,15 +3,12 @@
 //! Beyond RFC 6901, a step can be `*`, each element of an array or value of a map: `/roles/*/id`. In requests it can also be `{}` or
 //! `{type=people}`: an object that exists only with a value, and may have one constant member.
 
-use super::pointer::{self, EACH, members_of, split_projection};
-use crate::declaration::{Attribute, Kind, Wire};
+use super::pointer::{self, split_projection};
+use super::selection::{next, select};
+use crate::declaration::{Attribute, Wire};
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
-
-fn next(steps: &str) -> Option<(&str, &str)> {
-    let rest = steps.strip_prefix('/')?;
-    Some(rest.split_at(rest.find('/').unwrap_or(rest.len())))
-}
+use tfsdk_conventions::property_path::{EACH, constant_member};
 
 /// Whether `json` can be the object: a JSON object, or the array that an attribute is all of.
 pub(crate) fn is_object(attributes: &[Attribute], json: &Json) -> bool {
@@ -30,33 +27,6 @@ pub(crate) fn read<'a>(attribute: &Attribute, object: &'a Json) -> Option<Cow<'a
     }
     select(object, &place, &attribute.kind)
         .or_else(|| unexpanded(attribute, &place, object).map(Cow::Borrowed))
-}
-
-fn select<'a>(json: &'a Json, steps: &str, kind: &Kind) -> Option<Cow<'a, Json>> {
-    let Some((step, rest)) = next(steps) else {
-        return Some(Cow::Borrowed(json));
-    };
-    let each = |element: &Json| match element {
-        Json::Object(_) | Json::Array(_) => {
-            select(element, rest, kind.element().unwrap_or(kind)).map(Cow::into_owned)
-        }
-        id => Some(id.clone()),
-    };
-    let selected = match (json, kind) {
-        (Json::Null, _) => return Some(Cow::Borrowed(json)),
-        _ if step != EACH => return select(json.pointer(&steps[..=step.len()])?, rest, kind),
-        (Json::Array(elements), _) => {
-            Json::Array(elements.iter().map(each).collect::<Option<_>>()?)
-        }
-        (Json::Object(members), Kind::Map(_)) => {
-            let entries = members.iter().map(|(key, one)| Some((key, each(one)?)));
-            entries.collect::<Option<Json>>()?
-        }
-        // Documents confuse a reference to many with a reference to one.
-        (Json::Object(_), _) if !rest.is_empty() => Json::Array(vec![each(json)?]),
-        _ => return None,
-    };
-    Some(Cow::Owned(selected))
 }
 
 /// The response to a write often has the shape of the request, with an id where a read has the object.
@@ -88,7 +58,7 @@ fn build(value: Json, steps: &str) -> Json {
     let Some((step, rest)) = next(steps).filter(|_| !value.is_null()) else {
         return value;
     };
-    match (value, members_of(step)) {
+    match (value, constant_member(step)) {
         (Json::Array(elements), _) if step == EACH => {
             Json::Array(elements.into_iter().map(|one| build(one, rest)).collect())
         }
@@ -106,7 +76,7 @@ fn build(value: Json, steps: &str) -> Json {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::declaration::string;
+    use crate::declaration::{Kind, string};
 
     fn json(text: &str) -> Json {
         Json::parse(text).unwrap()

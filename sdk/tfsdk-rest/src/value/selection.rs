@@ -1,73 +1,56 @@
-//! Selects all values at a pointer that steps through lists, such as `/holders/*/card`.
+//! Follows a pointer that steps through lists, such as `/holders/*/card`.
+//! `generator/tests/it/walkers.rs` compares it with the other walkers.
 
-use super::pointer::{EACH, unescape};
+use crate::declaration::Kind;
+use std::borrow::Cow;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::property_path::{EACH, PropertyPath, Walker};
 
-/// The values at `pointer`. The step `*` is each element of an array or value of a map. A name below an array is that
-/// member of each element.
+pub(crate) const WALKER: Walker<Json> = Walker {
+    elements: Json::as_array,
+    member: |json, name| json.get(name),
+    members: |json| Some(json.as_object()?.values().collect()),
+};
+
+/// All values at `pointer`, in one flat list.
 pub(crate) fn each<'a>(json: &'a Json, pointer: &str) -> Vec<&'a Json> {
-    let steps = pointer.split('/').skip(1);
-    steps.fold(vec![json], |found, step| {
-        let step = unescape(step);
-        let inner = found.into_iter().flat_map(|json| below(json, &step));
-        inner.collect()
-    })
+    WALKER.each(json, PropertyPath::new(pointer).steps())
 }
 
-fn below<'a>(json: &'a Json, step: &str) -> Vec<&'a Json> {
-    match (json, step.parse::<usize>()) {
-        (Json::Array(elements), _) if step == EACH => elements.iter().collect(),
-        (Json::Array(elements), Ok(index)) => Vec::from_iter(elements.get(index)),
-        (Json::Array(elements), Err(_)) => {
-            let inner = elements.iter().flat_map(|element| below(element, step));
-            inner.collect()
+/// The first step of a pointer, and the pointer after it.
+pub(super) fn next(steps: &str) -> Option<(&str, &str)> {
+    let rest = steps.strip_prefix('/')?;
+    Some(rest.split_at(rest.find('/').unwrap_or(rest.len())))
+}
+
+/// The value of an attribute of this `kind`, in which each `*` keeps its array or map.
+pub(super) fn select<'a>(json: &'a Json, steps: &str, kind: &Kind) -> Option<Cow<'a, Json>> {
+    let Some((step, rest)) = next(steps) else {
+        return Some(Cow::Borrowed(json));
+    };
+    let element_kind = match kind {
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => *element,
+        other => other,
+    };
+    let each = |element: &Json| match element {
+        Json::Object(_) | Json::Array(_) => {
+            select(element, rest, element_kind).map(Cow::into_owned)
         }
-        (Json::Object(members), _) => match members.get(step) {
-            Some(member) => vec![member],
-            None if step == EACH => members.values().collect(),
-            None => Vec::new(),
-        },
-        _ => Vec::new(),
-    }
-}
-
-/// The parts of `pointer` before and after its first `*`.
-pub(crate) fn split_at_each(pointer: &str) -> Option<(&str, &str)> {
-    let mut parts = pointer.match_indices("/*");
-    parts.find_map(|(at, step)| {
-        let rest = &pointer[at + step.len()..];
-        (rest.is_empty() || rest.starts_with('/')).then_some((&pointer[..at], rest))
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pointers_step_through_arrays_and_maps() {
-        let text =
-            r#"{"a":[{"b":1},{},{"b":[2]},null],"m":{"x":{"b":3},"y":{"b":4}},"s":{"*":5,"t":6}}"#;
-        let json = Json::parse(text).unwrap();
-        for (pointer, expected) in [
-            ("/a/*/b", "1 [2]"),
-            ("/a/b", "1 [2]"),
-            ("/a/*/b/*", "2"),
-            ("/a/2/b/0", "2"),
-            ("/a/9", ""),
-            ("/m/*/b", "3 4"),
-            ("/m/b", ""),
-            ("/s/*", "5"),
-        ] {
-            let found = each(&json, pointer).into_iter().map(Json::to_string);
-            assert_eq!(Vec::from_iter(found).join(" "), expected, "{pointer}");
+        id => Some(id.clone()),
+    };
+    let selected = match (json, kind) {
+        (Json::Null, _) => return Some(Cow::Borrowed(json)),
+        _ if step != EACH => return select(json.pointer(&steps[..=step.len()])?, rest, kind),
+        (Json::Array(elements), _) => {
+            Json::Array(elements.iter().map(each).collect::<Option<_>>()?)
         }
-    }
-
-    #[test]
-    fn only_a_whole_step_splits_a_pointer() {
-        assert_eq!(split_at_each("/a/*/b/*"), Some(("/a", "/b/*")));
-        assert_eq!(split_at_each("/*x/*"), Some(("/*x", "")));
-        assert_eq!(split_at_each("/a/*x"), None);
-    }
+        (Json::Object(members), Kind::Map(_)) => {
+            let entries = members.iter().map(|(key, one)| Some((key, each(one)?)));
+            entries.collect::<Option<Json>>()?
+        }
+        // Documents confuse a reference to many with a reference to one.
+        (Json::Object(_), _) if !rest.is_empty() => Json::Array(vec![each(json)?]),
+        _ => return None,
+    };
+    Some(Cow::Owned(selected))
 }

@@ -4,6 +4,7 @@
 use crate::value::pointer;
 use std::sync::Arc;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::PropertyPath;
 
 /// Recognises one element of a list.
 pub(crate) type Matcher = Arc<dyn Fn(&Json) -> bool + Send + Sync>;
@@ -55,10 +56,7 @@ impl Edit {
                         .any(|one| is_own(one))
             }
             (Some(_), None) => false,
-            (None, _) => {
-                let rest = earlier.pointer.strip_prefix(&self.pointer);
-                rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-            }
+            (None, _) => PropertyPath::new(&earlier.pointer).is_within(&self.pointer),
         }
     }
 

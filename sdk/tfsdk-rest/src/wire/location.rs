@@ -1,7 +1,8 @@
 //! Extracts path parameters from a URL, such as the `Location` header of a create.
 
-use super::request::path::{next_parameter, segments};
+use super::request::path::segments;
 use percent_encoding::percent_decode_str;
+use tfsdk_conventions::Template;
 
 /// The parameters of `template` that `location` has. It may be absolute, relative to the
 /// collection, or hold the id alone; servers do all of this.
@@ -20,7 +21,7 @@ pub(crate) fn parameters(template: &str, location: &str) -> Vec<(String, String)
     }
     let mut found = Vec::new();
     for (wanted, given) in wanted.iter().rev().zip(given.iter().rev()) {
-        match next_parameter(wanted) {
+        match Template::new(wanted).split_first() {
             // How many segments it has is not known.
             Some((_, parameter, _)) if parameter.ends_with('+') => return Vec::new(),
             Some(("", parameter, "")) => {

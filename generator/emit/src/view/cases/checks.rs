@@ -12,6 +12,7 @@ use crate::view::references::parents::{Parents, Subject};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use tfsdk_cases::{Case, Cases, Checks, Live, Lookup, ResourceChecks, Values, attribute};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 
 /// The checks of the resources that have one of `cases`.
@@ -197,7 +198,7 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
     let in_path = |name: &str| create.path_parameters.values().any(|own| own == name);
     // The last parameter of a singleton's path is its parent.
     let has_own_key = (operations.read.iter().chain(&operations.delete))
-        .any(|call| call.path.trim_end_matches('/').ends_with('}') || !call.among.is_empty());
+        .any(|call| Template::new(&call.path).ends_in_parameter() || !call.among.is_empty());
     let id = resource
         .import
         .last()

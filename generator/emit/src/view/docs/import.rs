@@ -7,6 +7,7 @@ use crate::model::Provider;
 use crate::model::{Attribute, Kind, Resource, import_names};
 use crate::view::examples::hcl::{self, quoted};
 use crate::view::{IdentityView, ImportView};
+use tfsdk_conventions::Template;
 
 struct Part<'a> {
     name: String,
@@ -64,11 +65,8 @@ fn lookup(provider: &Provider, type_name: &str, resource: &Resource) -> Option<[
         _ => format!("{name}:<{name}>"),
     });
     let terms = terms.reduce(|all, one| format!("{all},{one}"))?;
-    let parents = list
-        .path
-        .split(['{', '}'])
-        .skip(1)
-        .step_by(2)
+    let parents = Template::new(&list.path)
+        .parameters()
         .filter_map(|one| list.path_parameters.get(one.trim_end_matches('+')));
     let id = plain(&(String::from_iter(parents.map(|name| format!("<{name}>/"))) + &terms));
     Some([

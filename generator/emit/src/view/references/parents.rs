@@ -6,6 +6,7 @@ use crate::model::{
     Resource,
 };
 use std::collections::BTreeMap;
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 
 /// A resource's type name and one of its attributes.
@@ -75,8 +76,8 @@ impl<'a> Prefix<'a> {
     /// The prefixes of the operation's path, one for each parameter, shortest first.
     pub fn all(operation: &'a Operation) -> Vec<Self> {
         let (mut all, mut prefix) = (Vec::new(), Self::default());
-        let parts = operation.path.split('}');
-        for (fixed, parameter) in parts.filter_map(|part| part.split_once('{')) {
+        let parts = Template::new(&operation.path).parts();
+        for (fixed, parameter) in parts.filter_map(|(fixed, parameter)| Some((fixed, parameter?))) {
             let attribute = operation
                 .path_parameters
                 .get(parameter.trim_end_matches('+'));
@@ -109,7 +110,7 @@ impl<'a> Prefix<'a> {
 }
 
 fn ends_in_parameter(operation: &Operation) -> bool {
-    operation.path.trim_end_matches('/').ends_with('}')
+    Template::new(&operation.path).ends_in_parameter()
 }
 
 /// A resource whose path is the start of another's.

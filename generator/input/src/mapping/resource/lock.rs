@@ -3,6 +3,7 @@
 use crate::mapping::Placed;
 use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};
+use tfsdk_conventions::Template;
 
 impl Reader<'_> {
     /// `lock: "stand/{stand}"`
@@ -20,13 +21,7 @@ impl Reader<'_> {
 }
 
 fn is_template(text: &str) -> bool {
-    let mut parts = text.split('{');
-    let is_closed = |part: &str| {
-        part.split_once('}')
-            .is_some_and(|(name, rest)| !name.is_empty() && !rest.contains('}'))
-    };
-    let is_open = parts.next().is_some_and(|first| !first.contains('}'));
-    !text.is_empty() && is_open && parts.all(is_closed)
+    !text.is_empty() && Template::new(text).is_well_formed()
 }
 
 #[cfg(test)]

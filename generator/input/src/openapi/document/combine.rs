@@ -6,6 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::openapi::{Api, Server};
 use std::collections::BTreeMap;
 use std::ops::Range;
+use tfsdk_conventions::Template;
 
 /// The top-level settings of one document.
 #[derive(Debug)]
@@ -58,7 +59,7 @@ pub fn finish(api: &mut Api, documents: &[Document], sink: &mut Sink) {
 fn note_identical_paths(api: &Api, sink: &mut Sink) {
     let mut seen = BTreeMap::new();
     for operation in &api.operations {
-        let literals: Vec<&str> = operation.path.split(['{', '}']).step_by(2).collect();
+        let literals: Vec<&str> = Template::new(&operation.path).literals().collect();
         let first = *seen
             .entry((operation.method, literals))
             .or_insert(operation);

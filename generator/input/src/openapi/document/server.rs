@@ -3,6 +3,7 @@
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::openapi::{Api, Dialect};
 use crate::source::{Position, Tree};
+use tfsdk_conventions::Template;
 use url::Url;
 
 /// A base URL, which may contain variables.
@@ -32,11 +33,7 @@ impl Server {
         };
         let url = url.trim().trim_end_matches('/').to_owned();
         let mut variables: Vec<ServerVariable> = Vec::new();
-        let mut rest = url.as_str();
-        while let Some((_, after)) = rest.split_once('{')
-            && let Some((name, after)) = after.split_once('}')
-        {
-            rest = after;
+        for name in Template::new(&url).parameters() {
             if variables.iter().any(|variable| variable.name == name) {
                 continue;
             }

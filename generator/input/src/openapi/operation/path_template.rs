@@ -5,6 +5,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::naming;
 use crate::openapi::api::{Location, Operation};
 use crate::source::Position;
+use tfsdk_conventions::Template;
 
 /// A path in which no two parameters have one name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -73,8 +74,9 @@ impl UniquePath {
 
 /// The names of the parameters in a part of a path.
 fn names(path: &str) -> impl Iterator<Item = &str> {
-    let after = path.split('{').skip(1);
-    after.filter_map(|part| Some(catch_all(part.split_once('}')?.0).0))
+    Template::new(path)
+        .parameters()
+        .map(|written| catch_all(written).0)
 }
 
 fn new_name(noun: &str, name: &str, path: &str, known: &UniquePath) -> String {

@@ -6,6 +6,7 @@ use crate::fit::Role;
 use crate::lexicon::{last_word, writes};
 use crate::model::{Method, OnConflict};
 use crate::openapi::{self, Location, Operation};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -87,7 +88,8 @@ fn exists_elsewhere(subject: &Subject<'_>) -> bool {
         .filter(|one| one.method == openapi::Method::Get);
     reads.any(|one| {
         last_parameter(&one.path) == last_parameter(path)
-            && one.path.matches('{').count() < path.matches('{').count()
+            && Template::new(&one.path).parameters().count()
+                < Template::new(path).parameters().count()
             && one.path.rsplit('/').nth(1) == path.rsplit('/').nth(1)
     })
 }

@@ -3,6 +3,7 @@
 use serde::Serialize;
 use serde_json::{Map, Value};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::Template;
 
 /// New attribute paths by old ones.
 pub(super) type Renames = BTreeMap<String, String>;
@@ -117,14 +118,10 @@ fn normalize_operation(operation: &mut Map<String, Value>) {
 
 /// Replaces the name in each `{name}` and `{name+}`.
 fn substitute(template: &str, replace: impl Fn(&str) -> String) -> String {
-    let parts = template
-        .split('{')
-        .enumerate()
-        .map(|(index, part)| match part.find(['}', '+']) {
-            Some(end) if index > 0 => replace(&part[..end]) + &part[end..],
-            _ => part.to_owned(),
-        });
-    parts.collect::<Vec<_>>().join("{")
+    Template::new(template).fill(|written| {
+        let (name, suffix) = written.split_at(written.find('+').unwrap_or(written.len()));
+        format!("{{{}{suffix}}}", replace(name))
+    })
 }
 
 fn renamed(path: &str, renames: &Renames) -> String {

@@ -6,6 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::json_pointer;
 use crate::mapping::{AttributeMapping, ResourceMapping};
 use crate::source::Position;
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::suggestion::Suggestion;
 
 /// A property that claims an attribute name: its name in the API, and its source location.
@@ -34,7 +35,9 @@ pub fn report(collisions: Vec<Collision>, resource: Option<&str>, sink: &mut Sin
     {
         let help = match resource {
             Some(resource) => {
-                let path = match dropped.wire.contains('.') && !dropped.wire.starts_with('/') {
+                let path = match dropped.wire.contains('.')
+                    && !PropertyPath::new(&dropped.wire).is_pointer()
+                {
                     true => json_pointer::of(&[&dropped.wire]),
                     false => dropped.wire.clone(),
                 };

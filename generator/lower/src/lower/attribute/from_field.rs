@@ -17,6 +17,7 @@ use crate::mapping::version::Rule;
 use crate::model::{Attribute, Fact, Kind, Literal, Presence};
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
+use tfsdk_conventions::PropertyPath;
 
 /// Builds the attribute `name` for `field` of the object `parent`, and adds its diagnostics to `scope`. `None` if no
 /// body has the field, or the size budget is spent.
@@ -110,7 +111,8 @@ pub fn lower(
 
 /// Whether the attribute is the key of another object, but has that object's description.
 fn has_borrowed_description(api: &Api, scope: &Scope, attribute: &Attribute) -> bool {
-    let is_projected = attribute.wire.starts_with('/') || !attribute.sent_at.is_empty();
+    let is_projected =
+        PropertyPath::new(&attribute.wire).is_pointer() || !attribute.sent_at.is_empty();
     let is_key = super::address::is_id_kind(attribute.kind.innermost());
     let of_objects = || {
         scope

@@ -14,6 +14,7 @@ use crate::naming;
 use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use std::cell::LazyCell;
+use tfsdk_conventions::PropertyPath;
 
 /// A resource's object, as far as the create request shows it.
 pub struct Object {
@@ -330,7 +331,7 @@ pub fn mark_undocumented(entry: &mut OperationMapping) {
     let name = entry
         .wrap
         .as_mut()
-        .filter(|wrap| !entry.undocumented && !wrap.is_empty() && !wrap.starts_with('/'));
+        .filter(|wrap| !entry.undocumented && PropertyPath::new(wrap).is_name());
     if let Some(name) = name {
         *name = json_pointer::of(&[&name]);
     }

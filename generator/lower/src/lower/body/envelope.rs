@@ -11,6 +11,7 @@ use crate::lower::reference::response_property;
 use crate::mapping::OperationMapping;
 use crate::openapi::{Api, Envelope, Operation, Schema, Shape};
 use crate::source::Position;
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::suggestion::Suggestion;
 
 /// Returns the envelope of a request (empty without one), and the schema of the object inside it.
@@ -45,7 +46,7 @@ pub fn request(
 
 /// The schema at a `wrap`: a property, or a JSON pointer in which `0` is the only element of a list.
 fn wrapped(api: &Api, schema: &Position, wrap: &str) -> Option<Position> {
-    if !wrap.starts_with('/') {
+    if !PropertyPath::new(wrap).is_pointer() {
         return json_pointer::member(api, schema, wrap);
     }
     let is_later = |step: &str| step != "0" && step.parse::<usize>().is_ok();

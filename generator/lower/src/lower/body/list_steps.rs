@@ -7,6 +7,7 @@ use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::OperationMapping;
 use crate::openapi::{Api, Operation, Shape};
 use crate::source::{Pointer, Position};
+use tfsdk_conventions::PropertyPath;
 
 /// Adds the `*` that the `unwrap` of a list omits: `boards.cards` is `boards.*.cards`.
 pub fn complete_unwrap(api: &Api, operation: &Operation, entry: &mut OperationMapping) {
@@ -48,7 +49,11 @@ pub fn complete_wrap(
     entry: &mut OperationMapping,
     sink: &mut Sink,
 ) {
-    let Some(wrap) = entry.wrap.as_mut().filter(|wrap| wrap.starts_with('/')) else {
+    let Some(wrap) = entry
+        .wrap
+        .as_mut()
+        .filter(|wrap| PropertyPath::new(wrap).is_pointer())
+    else {
         return;
     };
     let mut completed = String::new();

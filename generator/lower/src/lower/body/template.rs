@@ -9,6 +9,7 @@ use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use serde_json::Value;
 use std::rc::Rc;
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD, Side};
 
 /// The strings in `template` with their paths. One under the spread key `...` has the path of its object.
@@ -48,12 +49,9 @@ pub fn places_of_others(template: &Value) -> Vec<String> {
 
 /// A template that has nothing but `inner`, at a `wrap`.
 pub fn wrapped(wrap: &str, inner: Value) -> Value {
-    let steps = match wrap.starts_with('/') {
-        true => json_pointer::steps(wrap),
-        false => Vec::from_iter((!wrap.is_empty()).then(|| wrap.to_owned())),
-    };
-    steps.into_iter().rfold(inner, |inner, step| {
-        match step == "0" && wrap.starts_with('/') {
+    let path = PropertyPath::new(wrap);
+    path.to_steps().into_iter().rfold(inner, |inner, step| {
+        match step == "0" && path.is_pointer() {
             true => Value::Array(vec![inner]),
             false => Value::Object([(step, inner)].into_iter().collect()),
         }

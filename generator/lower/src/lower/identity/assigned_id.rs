@@ -14,6 +14,7 @@ use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Resource, Sent};
 use crate::naming;
 use crate::openapi::{Method, Schema};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 
 struct Create<'a> {
@@ -206,7 +207,7 @@ impl Create<'_> {
             .filter(|other| other.presence != Presence::Computed && other.sent != Sent::Never);
         let depth = infer::parameters(&self.crud.create.path).len();
         let posts = api.operations.iter().filter(|other| {
-            other.method == Method::Post && other.path.matches('{').count() < depth
+            other.method == Method::Post && Template::new(&other.path).parameters().count() < depth
         });
         let mut bodies = posts.filter_map(|other| other.body()?.schema.as_ref());
         let own = self.shapes.create.as_ref().map(|request| &request.position);

@@ -15,6 +15,7 @@ use crate::mapping::version::Rule;
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Resource, Told};
 use crate::openapi::{self, Api, Schema, Shape};
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// Sets where the create response has the id (`create.told`), and the list request that looks the new object up
@@ -49,7 +50,8 @@ pub fn decide(
         // Without a read of one object, the provider cannot try an id that it finds one level down.
         let is_nested = crud.reading.listed.is_some()
             && id.is_some_and(|id| {
-                !id.wire.starts_with('/') && Field::named(shapes, &id.wire).bodies.created.is_none()
+                !PropertyPath::new(&id.wire).is_pointer()
+                    && Field::named(shapes, &id.wire).bodies.created.is_none()
             });
         if (is_unknown || is_nested)
             && parent.is_none()
@@ -151,7 +153,7 @@ fn is_returned(api: &Api, create: &openapi::Operation, shapes: &Shapes, wire: &s
     let Some(response) = create.success() else {
         return false;
     };
-    if wire.starts_with('/') || Field::named(shapes, wire).bodies.created.is_some() {
+    if PropertyPath::new(wire).is_pointer() || Field::named(shapes, wire).bodies.created.is_some() {
         return true;
     }
     let mut schema = infer::flat(api, response);

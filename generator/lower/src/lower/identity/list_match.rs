@@ -11,6 +11,7 @@ use crate::model::{AttributeMap, Presence, Reason};
 use crate::naming;
 use crate::openapi::{Operation, Schema};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::id;
 
 /// Maps the element properties that identify the object to the attributes that they are compared with: the mapping's
@@ -29,8 +30,8 @@ pub fn among(
     let last = parameters.last().map(String::as_str).unwrap_or_default();
     let name = bound.get(last).cloned().unwrap_or_default();
     let wire = attributes.get(&name).map(|one| one.wire.clone());
-    let of_attribute =
-        wire.filter(|wire| wire.starts_with('/') || element.property(wire).is_some());
+    let of_attribute = wire
+        .filter(|wire| PropertyPath::new(wire).is_pointer() || element.property(wire).is_some());
     let property = of_attribute.or_else(|| id_names::in_element(element, last));
     // The first part of a key such as `/tags/{type}/{value}`, which the list's path does not select.
     let unlisted = parameters

@@ -10,6 +10,7 @@ use crate::mapping::ParameterPlace;
 use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Presence, Sent, Told};
 use crate::naming::{self, fold};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Suggestion;
 
@@ -63,7 +64,7 @@ pub fn is_parent(paths: &Paths<'_>, parameter: &str) -> bool {
     id::PLAIN.contains(&parameter)
         && paths.item.path == paths.create.path
         && paths.subject.proposal.read.is_none()
-        && !path.trim_end_matches('/').ends_with('}')
+        && !Template::new(path).ends_in_parameter()
         && is_open(paths, parameter)
 }
 

@@ -7,6 +7,7 @@ use crate::lower::attribute::address;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::ResourceMapping;
 use crate::model::{AttributeMap, Reason};
+use tfsdk_conventions::Template;
 
 /// The template, or an empty string. Reports placeholders that name no scalar attribute.
 pub fn decide(
@@ -19,8 +20,7 @@ pub fn decide(
         return String::new();
     };
     let known = address::scalars(attributes);
-    let named = lock.value.split('{').skip(1);
-    for attribute in named.filter_map(|part| Some(part.split_once('}')?.0)) {
+    for attribute in Template::new(&lock.value).parameters() {
         if !known.iter().any(|known| known == attribute) {
             let text = format!("`{name}` has no scalar attribute `{attribute}`");
             unmatched(sink, &lock.position, text, attribute, known.clone());

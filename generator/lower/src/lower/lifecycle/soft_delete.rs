@@ -17,6 +17,7 @@ use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource, Returned, 
 use crate::naming::fold;
 use crate::openapi::{Api, Schema};
 use crate::source::property_path;
+use tfsdk_conventions::PropertyPath;
 
 /// Sets `resource.soft_delete` from the mapping, or else infers it from the read's schema.
 pub fn decide(
@@ -167,9 +168,10 @@ fn mapped(
 pub(super) fn pointer(attributes: &AttributeMap, address: &str) -> Option<String> {
     let (name, rest) = address.split_once('.').unzip();
     let attribute = attributes.get(name.unwrap_or(address))?;
-    let own = match attribute.wire.starts_with('/') {
-        true => attribute.wire.clone(),
-        false => json_pointer::of(&[&attribute.wire]),
+    let own = if PropertyPath::new(&attribute.wire).is_pointer() {
+        attribute.wire.clone()
+    } else {
+        json_pointer::of(&[&attribute.wire])
     };
     match (rest, &attribute.kind) {
         (None, _) => Some(own),

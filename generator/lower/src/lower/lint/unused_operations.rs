@@ -11,6 +11,7 @@ use crate::mapping::version::Rule;
 use crate::model::{Provider, Skipped};
 use crate::openapi::{self, Api, Shape};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::Template;
 
 /// Earlier decisions about the document's operations, by index.
 #[derive(Clone, Copy)]
@@ -119,7 +120,7 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
     if let Some(refused) = unsupported::unsendable(operation) {
         return refused;
     }
-    let at_item = operation.path.trim_end_matches('/').ends_with('}');
+    let at_item = Template::new(&operation.path).ends_in_parameter();
     match (operation.method, operation.unsupported()) {
         (openapi::Method::Get, Some(name)) => format!("it returns `{name}`, which is not JSON"),
         (openapi::Method::Get, None) => {

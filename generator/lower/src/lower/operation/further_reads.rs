@@ -21,6 +21,7 @@ use crate::openapi::{Method, Operation, Property, Shape};
 use crate::source::Position;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tfsdk_conventions::PropertyPath;
 
 /// One further read.
 pub struct Part<'a> {
@@ -55,10 +56,8 @@ impl Part<'_> {
 
     fn supplies(&self, attribute: &Attribute) -> bool {
         let path = json_pointer::normalize(&attribute.wire);
-        let is_inside = |name: &String| {
-            let rest = path.strip_prefix(&json_pointer::of(&[name]));
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-        };
+        let is_inside =
+            |name: &String| PropertyPath::new(&path).is_within(&json_pointer::of(&[name]));
         attribute.returned == Returned::Always
             && !attribute.inline
             && self.properties().iter().any(is_inside)

@@ -11,6 +11,7 @@ use crate::model::{self, Pages, Paging, Reason, Size};
 use crate::openapi::{Api, Location, Operation, Shape};
 use crate::source::Position;
 use std::mem::discriminant;
+use tfsdk_conventions::PropertyPath;
 
 /// Sets the pagination of `call`, the lowered `operation`. Returns the reason.
 pub fn decide(
@@ -80,7 +81,7 @@ fn inside_envelope(outer: &str, mut paging: Paging) -> Paging {
     let places = next
         .into_iter()
         .chain([&mut paging.more, &mut paging.total]);
-    for pointer in places.filter(|place| place.starts_with('/')) {
+    for pointer in places.filter(|place| PropertyPath::new(place).is_pointer()) {
         pointer.insert_str(0, outer);
     }
     paging

@@ -14,6 +14,7 @@ use crate::model::{
 };
 use crate::naming::{self, fold};
 use crate::openapi::{Location, Parameter, Shape};
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Suggestion;
 
@@ -151,7 +152,7 @@ fn request_path(attributes: &AttributeMap, address: &str) -> Option<Vec<String>>
 
 /// The properties that lead to the attribute's value in requests, including the key of a reference.
 pub fn request_steps(attribute: &Attribute) -> Vec<String> {
-    if !attribute.sent_at.starts_with('/') {
+    if !PropertyPath::new(&attribute.sent_at).is_pointer() {
         return attribute.request_path();
     }
     let mut steps = json_pointer::steps(&attribute.sent_at);

@@ -4,6 +4,7 @@
 
 mod categories;
 mod descriptions;
+mod example_value;
 mod nouns;
 mod references;
 mod request_example;

@@ -1,6 +1,7 @@
 //! Translates the document's example of a create request into the resource's arguments. Unlike the examples of single
 //! properties, its values go together.
 
+use super::example_value::at;
 use crate::infer::json_pointer;
 use crate::lower::locked::{Body, Index, is_sent, request_location};
 use crate::lower::schema::values;
@@ -123,17 +124,5 @@ fn value(attribute: &Attribute, example: &Tree) -> Option<Json> {
             }
         }
         _ => None,
-    }
-}
-
-/// The value at a property path, in which `*` stands for each element.
-fn at(tree: &Tree, steps: &[String]) -> Option<Tree> {
-    match steps.split_first() {
-        None => Some(tree.clone()).filter(|one| *one != Tree::Null),
-        Some((step, rest)) if step == "*" => {
-            let elements = tree.elements().iter().map(|one| at(one, rest));
-            elements.collect::<Option<_>>().map(Tree::Array)
-        }
-        Some((step, rest)) => at(tree.get(step)?, rest),
     }
 }

@@ -15,6 +15,7 @@ use crate::openapi::{Additional, Api, Schema, Shape};
 use crate::source::Pointer;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tfsdk_conventions::property_path::is_projection_step;
 use tfsdk_conventions::{id, is_listed};
 
 /// How many levels of a property without an attribute are searched. Schemas may be recursive.
@@ -129,8 +130,7 @@ fn is_in_updates(attribute: &Attribute) -> bool {
 fn key_of_reference(attribute: &Attribute, place: &str) -> Option<Vec<String>> {
     let sent = request_pointer(attribute);
     let steps = Vec::from_iter(Pointer::parse(sent.strip_prefix(place)?).segments());
-    let is_projection =
-        |step: &String| step == "*" || step == "{}" || step.starts_with('{') && step.contains('=');
+    let is_projection = |step: &String| is_projection_step(step);
     let is_reference = is_sent(attribute) && steps.first().is_some_and(is_projection);
     let properties = Vec::from_iter(steps.into_iter().filter(|step| !is_projection(step)));
     (is_reference && !properties.is_empty()).then_some(properties)

@@ -5,6 +5,7 @@ use crate::infer::{self, Form, Proposal};
 use crate::lower::reference::stated_path;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::openapi::{Api, Location, Method, Operation, Shape};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 
 /// The last path parameter of a write, which takes the singleton's own id.
@@ -86,5 +87,5 @@ fn is_single(api: &Api, read: &Operation, entry: &OperationMapping) -> bool {
 
 fn ends_in_parameter(operation: &Operation) -> bool {
     let path = infer::without_format(&operation.path);
-    path.trim_end_matches('/').ends_with('}')
+    Template::new(path).ends_in_parameter()
 }

@@ -6,7 +6,8 @@ use crate::model::{Operation, Returned};
 use crate::openapi::Api;
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Member};
-use crate::source::{Pointer, Position};
+use crate::source::Position;
+use tfsdk_conventions::PropertyPath;
 
 /// How many nested collections are searched for a property.
 const MAX_DEPTH: usize = 4;
@@ -89,10 +90,7 @@ fn wire_path(chain: &[Member<'_>], sent: bool) -> Vec<String> {
 
 /// The steps of a property name or a JSON Pointer.
 fn segments(place: &str) -> Vec<String> {
-    match place.is_empty() || place.starts_with('/') {
-        true => Pointer::parse(place).segments().collect(),
-        false => vec![place.to_owned()],
-    }
+    PropertyPath::new(place).to_steps()
 }
 
 fn descend(api: &Api, schema: &Position, path: &[String]) -> Option<Position> {

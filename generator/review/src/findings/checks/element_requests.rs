@@ -6,6 +6,7 @@ use crate::audit::subject::{Member, Subject, pointer};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Resource, Returned, Validator};
 use crate::naming::{fold, singular};
 use crate::openapi::{Method, Operation};
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
@@ -70,7 +71,7 @@ fn shape(path: &str) -> String {
 }
 
 fn requests<'a>(subject: &Subject<'a>, collection: &str) -> Option<Requests<'a>> {
-    let start = collection.split('{').next().unwrap_or_default();
+    let start = Template::new(collection).prefix();
     let mut near = Vec::from_iter(subject.api.operations.iter());
     near.retain(|one| one.path.starts_with(start) && shape(&one.path).starts_with(collection));
     let item = format!("{collection}/{{}}");

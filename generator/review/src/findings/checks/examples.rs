@@ -11,6 +11,7 @@ use crate::model::{self, Attribute, AttributeMap, Literal, Presence};
 use crate::openapi::Api;
 use crate::source::Tree;
 use std::collections::BTreeMap;
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::suggestion::Value;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -155,7 +156,7 @@ impl Mismatches {
                 [] if own.is_empty() => self.unknown.push(path),
                 [only]
                     if only.sent_at.is_empty()
-                        && !only.wire.starts_with('/')
+                        && !PropertyPath::new(&only.wire).is_pointer()
                         && !only.is_mapped() =>
                 {
                     self.value(api, &only.kind, &place, value, &path);

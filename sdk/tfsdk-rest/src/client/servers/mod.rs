@@ -12,6 +12,7 @@ use crate::failure::Failure;
 use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::collect::IntoMap as _;
+use tfsdk_conventions::Template;
 
 /// The inputs from which server URLs are resolved.
 #[derive(Clone, Copy)]
@@ -121,7 +122,7 @@ impl Servers<'_> {
     fn filled(&self, template: &str) -> Result<String, Failure> {
         let mut filled = String::new();
         let mut rest = template;
-        while let Some((before, name, after)) = crate::wire::request::path::next_parameter(rest) {
+        while let Some((before, name, after)) = Template::new(rest).split_first() {
             filled.push_str(before);
             let declared = self.declaration.variables.iter();
             let Some(variable) = declared.clone().find(|known| known.attribute == name) else {

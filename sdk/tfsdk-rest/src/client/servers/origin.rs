@@ -5,7 +5,7 @@ use super::Servers;
 use crate::client::endpoint::Endpoint;
 use crate::declaration::Variable;
 use crate::failure::Failure;
-use crate::wire::request::path::next_parameter;
+use tfsdk_conventions::Template;
 
 /// The part of a URL that a server variable is in.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -54,7 +54,7 @@ impl Use {
 impl Servers<'_> {
     fn uses(&self, template: &str) -> Result<Vec<Use>, Failure> {
         let (mut all, mut before, mut rest) = (Vec::new(), String::new(), template);
-        while let Some((literal, name, after)) = next_parameter(rest) {
+        while let Some((literal, name, after)) = Template::new(rest).split_first() {
             before.push_str(literal);
             let mut declared = self.declaration.variables.iter();
             if let Some(variable) = declared.find(|one| one.attribute == name) {

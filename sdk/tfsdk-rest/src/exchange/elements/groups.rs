@@ -1,7 +1,8 @@
 //! Reads a list whose elements are inside groups, such as `/boards/*/cards`.
 
-use crate::value::selection::{each, split_at_each};
+use crate::value::selection::each;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::PropertyPath;
 
 /// What the server counts when it divides such a list into pages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,7 +15,7 @@ pub(super) enum Paged {
 impl Paged {
     /// A single group on the first `page` is an envelope.
     pub(super) fn of(page: &Json, unwraps: &'static str) -> Self {
-        let Some((outer, inner)) = split_at_each(unwraps) else {
+        let Some((outer, inner)) = PropertyPath::new(unwraps).split_at_each() else {
             return Self::Elements;
         };
         match page.pointer(outer).and_then(Json::as_array) {
@@ -26,7 +27,7 @@ impl Paged {
 
     /// The counted items of `page`; `None` if the list has no groups.
     pub(super) fn items(self, page: &Json, unwraps: &str) -> Option<Vec<Json>> {
-        let (outer, _) = split_at_each(unwraps)?;
+        let (outer, _) = PropertyPath::new(unwraps).split_at_each()?;
         Some(match self {
             Self::Elements => elements(page, unwraps),
             Self::Groups(_) => {

@@ -2,6 +2,7 @@
 
 use crate::declaration::Wait;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::PropertyPath;
 
 /// The progress of an operation or an object.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,24 +86,10 @@ pub(crate) fn at<'a>(json: &'a Json, place: &str) -> Vec<&'a Json> {
     if place.is_empty() {
         return Vec::new();
     }
-    if place.starts_with('/') {
+    if PropertyPath::new(place).is_pointer() {
         return crate::value::selection::each(json, place);
     }
-    let mut found = vec![json];
-    for name in place.split('.') {
-        let below = |json: &'a Json| -> Vec<&'a Json> {
-            match (json, name) {
-                (Json::Array(elements), "*") => elements.iter().collect(),
-                (Json::Object(members), "*") => members.values().collect(),
-                (Json::Array(elements), _) => {
-                    Vec::from_iter(name.parse().ok().and_then(|at: usize| elements.get(at)))
-                }
-                (json, _) => json.get(name).into_iter().collect(),
-            }
-        };
-        found = found.into_iter().flat_map(below).collect();
-    }
-    found
+    crate::value::selection::WALKER.each(json, place.split('.'))
 }
 
 /// Whether the status and message of a failed operation say that the name is taken.

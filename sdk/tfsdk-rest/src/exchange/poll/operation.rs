@@ -6,6 +6,7 @@ use crate::value::look_up;
 use crate::wire::request::{argument, path};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::Template;
 
 /// The headers of Microsoft's API guidelines. A 202 with one of them is polled even if no wait is declared.
 pub(crate) static STANDARD: &[Wait] = &[
@@ -40,7 +41,7 @@ pub(crate) fn operation_urls(
         Sign::Path(template) => {
             let mut paths = vec![String::new()];
             let mut rest = template;
-            while let Some((before, parameter, after)) = path::next_parameter(rest) {
+            while let Some((before, parameter, after)) = Template::new(rest).split_first() {
                 let mut values = texts(parameter);
                 if values.is_empty() {
                     values.extend(look_up(known, parameter).and_then(argument));

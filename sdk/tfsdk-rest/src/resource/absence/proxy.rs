@@ -9,6 +9,7 @@ use crate::resource::RestResource;
 use crate::wire::request::{Content, Request};
 use crate::wire::response::{Response, may_lack_object};
 use tfsdk::Value;
+use tfsdk_conventions::Template;
 
 impl RestResource {
     /// Whether to check that the 404 in `missing` came from the API before believing it.
@@ -24,7 +25,7 @@ impl RestResource {
         }
         // A list without path parameters is a cheap check: it cannot return 404 because of a deleted parent.
         self.collection()
-            .is_some_and(|list| !list.path.contains('{'))
+            .is_some_and(|list| !Template::new(list.path).has_parameters())
             || self.endpoint_changed()
             || !exchange.is_like_an_api(missing)
     }

@@ -18,6 +18,7 @@ use crate::wire::request::argument;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
+use tfsdk_conventions::Template;
 
 pub(super) struct NewObject {
     /// The plan, completed from the response to the create.
@@ -128,7 +129,7 @@ impl RestResource {
         self.add_returned_ids(exchange, operation, accepted, plan, &mut known);
         self.add_shown_once(exchange, operation, accepted, plan, &mut known);
         let mut state = compare(attributes, plan, &known, Against::Plan).value;
-        if operation.path.contains('{') || binding.element.is_some() {
+        if Template::new(operation.path).has_parameters() || binding.element.is_some() {
             fill(&mut state, &self.identity(), plan);
         }
         let object = NewObject {

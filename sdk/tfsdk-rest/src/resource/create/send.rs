@@ -12,6 +12,7 @@ use crate::resource::{RestResource, element::Intent, write::Write};
 use crate::value::fill;
 use crate::wire::request::Decision;
 use tfsdk::Value;
+use tfsdk_conventions::Template;
 
 impl RestResource {
     /// Sends the create. That of a singleton keeps what the object has, as an update does.
@@ -45,7 +46,9 @@ impl RestResource {
         let (exchange, create, decision) = (write.exchange, write.operation, write.decision);
         let plan = write.arguments;
         // The parent in the path may be new and not visible yet, so allow time for retries.
-        if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
+        if Template::new(create.path).has_parameters()
+            && exchange.client.recent.has_any_within(self.lag(exchange))
+        {
             exchange.set_patience(Some(self.patience_for_new(exchange)));
         }
         let mut fallbacks = Fallbacks::default();

@@ -11,6 +11,7 @@ use crate::value::{at, declared, places, pointer, put};
 use crate::wire::request::encoded;
 use crate::wire::request::kept::{Kept, Reason};
 use tfsdk::Value;
+use tfsdk_conventions::Template;
 use tfsdk_conventions::placeholder;
 
 impl RestResource {
@@ -18,7 +19,7 @@ impl RestResource {
     pub(in crate::resource) fn ids_from_read(&self) -> Vec<&'static str> {
         let binding = self.declaration.binding;
         let is_single = binding.read.as_ref().is_some_and(|read| {
-            read.among.is_empty() && !read.path.trim_end_matches('/').ends_with('}')
+            read.among.is_empty() && !Template::new(read.path).ends_in_parameter()
         });
         let Some(create) = binding.create.as_ref().filter(|_| is_single) else {
             return Vec::new();

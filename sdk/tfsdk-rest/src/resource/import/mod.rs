@@ -15,10 +15,11 @@ use crate::hooks::Known;
 use crate::value::plain_text::one_line;
 use crate::value::{at, declared, look_up, put, put_into, typed};
 use crate::wire::location;
-use crate::wire::request::path::{self, next_parameter};
+use crate::wire::request::path;
 use crate::wire::request::{argument, parameter_attribute};
 use tfsdk::Value;
 use tfsdk::resource::{ImportRequest, ImportResponse};
+use tfsdk_conventions::Template;
 
 impl RestResource {
     /// Fills the state from the import ID or the resource identity. A singleton accepts any ID and is read at once,
@@ -97,7 +98,7 @@ impl RestResource {
 
     fn import_id_of(&self, object: &Value) -> Option<Value> {
         let (mut id, mut rest) = (String::new(), self.declaration.binding.import_id);
-        while let Some((before, name, after)) = next_parameter(rest) {
+        while let Some((before, name, after)) = Template::new(rest).split_first() {
             declared(self.declaration.attributes, name).filter(|one| !one.sensitive)?;
             id = id + before + &argument(look_up(object, name)?)?;
             rest = after;
@@ -226,7 +227,7 @@ fn short_template(resource: &Resource) -> String {
     let binding = resource.binding;
     let mut short = String::new();
     let mut rest = binding.import_id;
-    while let Some((before, name, after)) = next_parameter(rest) {
+    while let Some((before, name, after)) = Template::new(rest).split_first() {
         let mut provided = binding.from_provider.iter();
         if !provided.any(|(known, _)| *known == name) {
             if !short.is_empty() {
@@ -248,7 +249,7 @@ pub(crate) fn parse_template(
     let mut values = Vec::new();
     let mut template_rest = template;
     let mut rest = id;
-    while let Some((before, name, after)) = next_parameter(template_rest) {
+    while let Some((before, name, after)) = Template::new(template_rest).split_first() {
         rest = rest
             .strip_prefix(before)
             .ok_or_else(|| wrong_format(template, id))?;

@@ -7,8 +7,9 @@ use crate::resource::parse_template;
 use crate::value::{member, planned_at, put_into};
 use crate::wire::identity;
 use crate::wire::request::argument;
-use crate::wire::request::path::{next_parameter, parameters};
+use crate::wire::request::path::parameters;
 use tfsdk::Value;
+use tfsdk_conventions::Template;
 
 impl Translator {
     /// Removes the derived attributes, after using them to fill in the identifying attributes that are missing.
@@ -89,7 +90,7 @@ fn joined(template: &str, object: &Value) -> Value {
         return Value::unknown();
     }
     let (mut text, mut rest) = (String::new(), template);
-    while let Some((before, source, after)) = next_parameter(rest) {
+    while let Some((before, source, after)) = Template::new(rest).split_first() {
         let Some(part) = argument(planned_at(object, source)) else {
             return Value::Null;
         };

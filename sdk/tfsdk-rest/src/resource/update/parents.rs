@@ -10,6 +10,7 @@ use crate::value::{is_zero, member, pointer};
 use crate::wire::request::{Effect, carries, is_json_patch};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::PropertyPath;
 
 /// The pointers of the parents of a patch's values, unless they are known to exist.
 #[derive(Default)]
@@ -102,6 +103,5 @@ impl RestResource {
 }
 
 fn is_inside(place: &str, parent: &str) -> bool {
-    let rest = place.strip_prefix(parent);
-    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    PropertyPath::new(place).is_within(parent)
 }

@@ -10,6 +10,7 @@ use crate::value::{Resemblance, at, decode_quietly, pointer, untyped};
 use crate::wire::request::address;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Diagnostics, Step, Value};
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::{fold, id};
 
 /// The deepest section of a response that is searched.
@@ -108,10 +109,10 @@ fn contradiction<'a>(
 
 /// Whether `place` can belong to `unsent`: not if it is another argument's, or another object's `type` or `name`.
 fn may_be_at(attributes: &[Attribute], unsent: &Unsent<'_>, place: &str) -> bool {
-    let owner = attributes.iter().filter(|one| !one.inline).find(|one| {
-        let rest = place.strip_prefix(&pointer::of_attribute(one));
-        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-    });
+    let owner = attributes
+        .iter()
+        .filter(|one| !one.inline)
+        .find(|one| PropertyPath::new(place).is_within(&pointer::of_attribute(one)));
     let (steps, name) = (unsent.path.steps(), unsent.attribute.name);
     let is_own =
         |one: &Attribute| matches!(steps, [Step::Attribute(first), ..] if first == one.name);

@@ -4,6 +4,7 @@ use crate::failure::Failure;
 use crate::value::secrets::UNRESERVED;
 use percent_encoding::{percent_decode_str, utf8_percent_encode};
 use tfsdk::Value;
+use tfsdk_conventions::Template;
 
 /// The text of a scalar, as a path, query or header has it; `None` for any other value.
 pub(crate) fn argument(value: &Value) -> Option<String> {
@@ -102,7 +103,7 @@ fn expand_segment(
 ) -> Result<String, Failure> {
     let mut expanded = String::new();
     let mut rest = segment;
-    while let Some((before, parameter, after)) = next_parameter(rest) {
+    while let Some((before, parameter, after)) = Template::new(rest).split_first() {
         expanded.push_str(before);
         let name = name(parameter);
         let text = value(name)?;
@@ -146,21 +147,9 @@ fn encode_segments(name: &str, text: &str) -> Result<String, Failure> {
     Ok(encoded.join("/"))
 }
 
-/// The text before the next `{parameter}`, its name, and what follows.
-pub(crate) fn next_parameter(text: &str) -> Option<(&str, &str, &str)> {
-    let (before, rest) = text.split_once('{')?;
-    let (parameter, after) = rest.split_once('}')?;
-    Some((before, parameter, after))
-}
-
 /// The names of all parameters of `template`, in order.
 pub(crate) fn parameters(template: &str) -> impl Iterator<Item = &str> {
-    let mut rest = template;
-    std::iter::from_fn(move || {
-        let (_, parameter, after) = next_parameter(rest)?;
-        rest = after;
-        Some(name(parameter))
-    })
+    Template::new(template).parameters().map(name)
 }
 
 #[cfg(test)]

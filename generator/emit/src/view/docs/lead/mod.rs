@@ -16,6 +16,7 @@ use crate::view::name::without_prefix;
 use crate::view::references::parents::Parents;
 use grammar::{indefinite, inflected, with_article};
 use std::collections::BTreeMap;
+use tfsdk_conventions::Template;
 use tfsdk_conventions::{id, is_listed};
 use vocabulary::Vocabulary;
 
@@ -307,7 +308,7 @@ fn lookup_keys(source: &DataSource) -> Vec<&String> {
 }
 
 fn has_key(read: &Operation) -> bool {
-    read.path.trim_end_matches('/').ends_with('}')
+    Template::new(&read.path).ends_in_parameter()
 }
 
 /// Whether the resource is a member of a collection, and not a singleton such as settings, whose path ends in no key.

@@ -11,6 +11,7 @@ use crate::model::Fact;
 use crate::naming;
 use crate::openapi::{Additional, Api, Property, Schema, Shape};
 use std::rc::Rc;
+use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 
 const RULE: &str = Fact::KeyReference.rule();
@@ -149,7 +150,7 @@ impl<'a> Nested<'a> {
         // A nested object is lowered once for all resources, so any parent may be its own.
         let is_below = |target: &Target| match site.is_root {
             true => target.path.starts_with(&below),
-            false => target.path.matches('{').count() > 1,
+            false => Template::new(&target.path).parameters().count() > 1,
         };
         if targets.iter().any(is_below) {
             return None;

@@ -9,6 +9,7 @@ use crate::openapi::{Api, Method, Schema};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tfsdk_conventions::Template;
 use tfsdk_conventions::is_listed;
 
 /// The operations that read one object, by the singular noun of their collection.
@@ -46,7 +47,7 @@ impl Target {
                     .filter(|word| !is_listed(word, operations::CREATE_SEGMENTS));
                 last.next()
                     .is_some_and(|word| self.noun.ends_with(word.as_str()))
-                    && !write.path.trim_end_matches('/').ends_with('}')
+                    && !Template::new(&write.path).ends_in_parameter()
                     && !is_below_parent
             }
             Method::Put => infer::key(&write.path) == self.path && !writes::only_edits(write),
@@ -131,7 +132,7 @@ fn index(api: &Api) -> BTreeMap<String, Vec<usize>> {
     for (index, operation) in api.operations.iter().enumerate() {
         let path = infer::without_format(&operation.path);
         if operation.method == Method::Get
-            && path.trim_end_matches('/').ends_with('}')
+            && Template::new(path).ends_in_parameter()
             && let Some(noun) = nouns(&operation.path).next()
         {
             reads.entry(noun).or_default().push(index);

@@ -8,6 +8,7 @@ use crate::model::{
 };
 use crate::naming;
 use std::collections::BTreeSet;
+use tfsdk_conventions::PropertyPath;
 
 /// The decisions that the lock has lost to inference.
 #[derive(Default)]
@@ -95,7 +96,7 @@ fn mend(
                 update.always.push(name);
             }
         }
-        (Fault::Optional, Role::Update) if misfit.place.starts_with('/') => {
+        (Fault::Optional, Role::Update) if PropertyPath::new(&misfit.place).is_pointer() => {
             update?.always.push(address.clone())
         }
         (Fault::Optional, _) => {

@@ -10,6 +10,7 @@ use crate::model::{self, Attribute, AttributeMap, Provider};
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::Template;
 
 /// A parameter: the path up to it, without names, and its name in the document.
 type Parameter = (String, String);
@@ -186,7 +187,7 @@ fn positions(
 
 /// The object at the path `start`.
 fn selected(api: &Api, previous: &Provider, start: &str) -> Selected {
-    let fixed = start.split('{').next().unwrap_or_default();
+    let fixed = Template::new(start).prefix();
     let is_it = |path: &str| path.starts_with(fixed) && blank(path).trim_end_matches('/') == start;
     let read = (api.operations.iter()).find(|one| one.method == Method::Get && is_it(&one.path));
     let locked = operation_index::calls(previous)
@@ -214,15 +215,8 @@ fn blank(path: &str) -> String {
     map_braces(path, |_| String::new())
 }
 
-fn map_braces(mut path: &str, change: impl Fn(&str) -> String) -> String {
-    let mut changed = String::new();
-    while let Some((before, rest)) = path.split_once('{')
-        && let Some((inside, rest)) = rest.split_once('}')
-    {
-        changed.extend([before, "{", &change(inside), "}"]);
-        path = rest;
-    }
-    changed + path
+fn map_braces(path: &str, change: impl Fn(&str) -> String) -> String {
+    Template::new(path).fill(|inside| format!("{{{}}}", change(inside)))
 }
 
 fn rename(operation: &mut Operation, names: &BTreeMap<String, String>) {

@@ -28,6 +28,7 @@ use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tfsdk_conventions::Template;
 
 /// Builds the resource. The parent's `write` operation serves as its create, update and delete.
 pub fn lower(
@@ -267,13 +268,10 @@ fn refuse_moved(attributes: &AttributeMap, entry: &ResourceMapping, sink: &mut S
 
 /// A lock key for the parent: its path with attribute names as placeholders.
 fn parent_lock(write: &model::Operation) -> String {
-    let parts = write.path.split(['{', '}']).enumerate();
-    let parts =
-        parts.map(
-            |(index, part)| match write.path_parameters.get(part.trim_end_matches('+')) {
-                Some(name) if index % 2 == 1 => format!("{{{name}}}"),
-                _ => part.to_owned(),
-            },
-        );
-    parts.collect()
+    Template::new(&write.path).fill(|parameter| {
+        match write.path_parameters.get(parameter.trim_end_matches('+')) {
+            Some(name) => format!("{{{name}}}"),
+            None => parameter.to_owned(),
+        }
+    })
 }

@@ -9,6 +9,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, Kind, Presence, Resource, Returned, Validator};
 use crate::source::Tree;
+use tfsdk_conventions::PropertyPath;
 
 pub fn separate(subject: Subject<'_>, shapes: &Shapes, resource: &mut Resource) {
     let api = subject.context.api;
@@ -43,7 +44,7 @@ fn is_compared(attribute: &Attribute) -> bool {
         && attribute.kind == Kind::String
         && attribute.is_readable()
         && attribute.sent_at.is_empty()
-        && !attribute.wire.starts_with('/')
+        && !PropertyPath::new(&attribute.wire).is_pointer()
 }
 
 fn is_other_constant(attribute: &Attribute, returned: &Body) -> bool {

@@ -12,6 +12,7 @@ use crate::naming::{self, fold};
 use crate::openapi::{Location, Parameter, Property, Schema, Shape, Written};
 use serde_json::{Map, Value};
 use std::rc::Rc;
+use tfsdk_conventions::PropertyPath;
 use tfsdk_conventions::envelope::is_generic;
 
 /// Enough for `{"data": {"attributes": {…}}}`.
@@ -120,7 +121,7 @@ fn sent_members(resource: &Resource) -> Option<Map<String, Value>> {
 }
 
 fn is_unconverted(attribute: &Attribute) -> bool {
-    attribute.sent_at.is_empty() && !attribute.wire.starts_with('/')
+    attribute.sent_at.is_empty() && !PropertyPath::new(&attribute.wire).is_pointer()
 }
 
 fn placeholder(name: &str) -> Value {
