@@ -33,10 +33,10 @@ async fn undocumented_members_survive_at_any_depth() {
 }
 
 #[tokio::test]
-async fn an_update_reads_first_only_if_it_could_erase_such_members() {
+async fn an_update_reads_the_object_once() {
     for (update, expected) in [
         ("put", &["GET /widgets/w1", "PUT /widgets/w1"][..]),
-        ("patch", &["PATCH /widgets/w1"]),
+        ("patch", &["GET /widgets/w1", "PATCH /widgets/w1"]),
     ] {
         let mut api = api(&document(update, json!({})), "", Store::respond).await;
         api.apply(&json!({"name": "a"})).await;

@@ -27,8 +27,8 @@ entries! {
     Known {
         /// Nothing shows beforehand that a PATCH replaces the object.
         PatchErasesUndocumented = 238,
-        /// A reset to a default that nobody has seen looks like someone else's change, which takes another apply.
-        ResetTakesTwoApplies = 30527,
+        /// A reset to a default that nobody has seen may be someone else's change behind a lagging read, so its repair warns.
+        WarnsOfReset = 30527,
         /// If a PATCH has no effect of its own, as from null to `[]`, a stale read looks correct and hides what it erased.
         StaleReadHidesErasure = 1882,
         /// Only an apply that sees what its PATCH has erased can put back a value that the server had filled in.
@@ -45,7 +45,7 @@ impl Known {
         let replaces = server.patch && server.omitted == Omitted::Resets;
         let erases = replaces || server.patch && server.omitted == Omitted::BlanksStrings;
         match self {
-            Self::PatchErasesUndocumented | Self::ResetTakesTwoApplies => replaces,
+            Self::PatchErasesUndocumented | Self::WarnsOfReset => replaces,
             Self::StaleReadHidesErasure => erases,
             Self::UnseenPatchErasesFilled => erases && server.fills,
             Self::WarnsOfFilled => server.fills,

@@ -7,7 +7,7 @@ use crate::declaration::{Attribute, Kind};
 use crate::value::changes::value_changed;
 use crate::value::followers::Changes;
 use crate::value::secrets::may_be_secret;
-use crate::value::{decode_quietly, elements, is_empty, is_zero, member, pair, places};
+use crate::value::{changed, decode_quietly, elements, is_empty, is_zero, member, pair, places};
 use crate::wire::request::kept::may_be_another;
 use crate::wire::request::{Content, Phase, address, is_of_another_variant};
 use std::collections::{BTreeMap, BTreeSet};
@@ -54,10 +54,13 @@ pub(crate) fn find(
     let mut search = Search {
         phase: content.phase,
         planned: Changes::of(attributes, content.config, content.prior),
+        is_edited: false,
         found: Unplanned::new(),
     };
     for argument in arguments {
-        search.member(&[], argument, object);
+        let sides = object.member(argument.name);
+        search.is_edited = changed(argument, sides.plan, sides.prior);
+        search.member(&[], (attributes, argument), object);
     }
     search.found
 }
@@ -65,6 +68,8 @@ pub(crate) fn find(
 struct Search {
     phase: Phase,
     planned: Changes,
+    /// Whether the plan changes a part of the top-level argument that is being searched.
+    is_edited: bool,
     found: Unplanned,
 }
 
@@ -72,14 +77,19 @@ impl Search {
     fn member(
         &mut self,
         outer: &[&'static Attribute],
-        attribute: &'static Attribute,
+        (siblings, attribute): (&[Attribute], &'static Attribute),
         object: Sides<'_>,
     ) {
         let sides = object.member(attribute.name);
+        if sides.before == sides.after || !is_compared(attribute) {
+            return;
+        }
         // The server derives or clears the rivals of a configured argument.
-        let is_excluded = sides.plan.is_null() && attribute.has_exclusions()
-            || is_of_another_variant(attribute, object.plan);
-        if is_compared(attribute) && !is_excluded {
+        let has_rival =
+            || attribute.is_form() || siblings.iter().any(|other| other.excludes(attribute));
+        let is_excluded =
+            sides.plan.is_null() && has_rival() || is_of_another_variant(attribute, object.plan);
+        if !is_excluded {
             self.value(&[outer, &[attribute]].concat(), &attribute.kind, sides);
         }
     }
@@ -94,7 +104,7 @@ impl Search {
                 let stale = Vec::from_iter(stale_members(attribute, sides.plan, sides.prior));
                 for inner in *members {
                     if stale.iter().all(|other| other.name != inner.name) {
-                        self.member(chain, inner, sides);
+                        self.member(chain, (members, inner), sides);
                     }
                 }
             }
@@ -123,7 +133,18 @@ impl Search {
 
     /// An entry has the address of its map, so a change is shown with its key.
     fn entry(&mut self, chain: &[&'static Attribute], kind: &Kind, key: &str, map: Sides<'_>) {
-        let sides = map.member(key);
+        let mut sides = map.member(key);
+        if sides.refreshed.is_null() && sides.prior.is_null() {
+            // The server may store a key in another letter case.
+            let mut known = map.prior.as_map().into_iter().flat_map(BTreeMap::keys);
+            if let Some(own) = known.find(|own| own.eq_ignore_ascii_case(key)) {
+                sides = Sides {
+                    before: sides.before,
+                    after: sides.after,
+                    ..map.member(own)
+                };
+            }
+        }
         if !kind.members().is_empty() {
             self.value(chain, kind, sides);
         } else if self.is_unplanned(chain[chain.len() - 1], kind, sides) {
@@ -177,15 +198,7 @@ impl Search {
     }
 
     fn whole(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
-        let is_in_list = chain[..chain.len() - 1]
-            .iter()
-            .any(|outer| outer.kind.element().is_some());
-        // The server fills in the members of an element anew, to fit its other members.
-        let is_refilled = is_in_list
-            && sides.refreshed.is_null()
-            && sides.plan.is_null()
-            && !is_zero(sides.after);
-        if !is_refilled && self.is_unplanned(chain[chain.len() - 1], kind, sides) {
+        if self.is_unplanned(chain[chain.len() - 1], kind, sides) {
             self.add(chain, [sides.before, sides.after]);
         }
     }
@@ -202,18 +215,21 @@ impl Search {
         if self.phase == Phase::Create {
             // A create shows no prior values, and lets the server choose. Only a loss is against its plan.
             let is_open = sides.plan.is_null() || sides.plan.is_unknown();
-            return is_open && is_zero(sides.after) && !attribute.is_form();
+            return is_open && is_zero(sides.after);
         }
         if sides.plan.is_unknown()
             || value_changed(kind, attribute.sameness(), sides.plan, sides.prior)
         {
             return false;
         }
-        // Otherwise the server has only spelled the planned value anew, as a salted hash does.
-        let was_changed_by_others = differs(sides.refreshed, sides.prior);
-        let is_hidden =
-            sides.plan.is_null() && self.planned.tie_of(attribute, sides.before).is_none();
-        was_changed_by_others || is_hidden
+        if differs(sides.refreshed, sides.prior) {
+            return true;
+        }
+        // A planned value has only been spelled anew, as a salted hash is. That leaves those that the state hides, which
+        // the server fills in again to fit an edit around them.
+        let is_refilled = self.is_edited && !is_zero(sides.after);
+        let follows_plan = self.planned.tie_of(attribute, sides.before).is_some();
+        sides.plan.is_null() && !is_refilled && !follows_plan
     }
 
     fn add(&mut self, chain: &[&'static Attribute], values: [&Value; 2]) {

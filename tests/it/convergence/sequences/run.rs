@@ -207,6 +207,11 @@ impl Run<'_> {
             if is_shuffled || is_rearranged(behaviour, name, &self.config[name]) {
                 warnings.retain(|one| !is_about(one) || !one.summary.contains("similar"));
             }
+            // Until the provider has seen a list shuffled, another order in the first read may be someone else's.
+            if is_shuffled {
+                let reordered = format!("`{name}` has changed");
+                warnings.retain(|warning| !warning.summary.starts_with(&reordered));
+            }
         }
     }
 
@@ -269,15 +274,11 @@ impl Run<'_> {
                 .filter(|name| self.config[name].is_null());
             !unset.any(|name| subjects(one).any(|own| own == name))
         });
-        if !warnings.is_empty()
-            && warnings
-                .iter()
-                .all(|one| CHOSEN.contains(&one.path.as_str()))
-            && self.excuses(Known::ResetTakesTwoApplies)
-        {
-            let again = self.plan().await;
-            warnings = self.apply(again.expect(Action::Update)).await.unwrap();
-        }
+        warnings.retain(|warning| {
+            let is_restored = warning.summary.ends_with("again")
+                && subjects(warning).all(|name| CHOSEN.contains(&name));
+            !(is_restored && self.excuses(Known::WarnsOfReset))
+        });
         warnings.retain(|one| {
             let is_of_filled = subjects(one).any(|name| ["labels", "rules"].contains(&name));
             !(is_of_filled && self.is_unwritten && self.excuses(Known::WarnsOfFilled))

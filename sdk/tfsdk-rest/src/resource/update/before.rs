@@ -1,8 +1,9 @@
 //! What is known of an object just before the writes of one RPC. All conclusions about who has changed a value rest on it.
 
-use crate::declaration::Attribute;
+use crate::declaration::{Attribute, Equality};
 use crate::exchange::{Exchange, further_reads};
 use crate::resource::RestResource;
+use crate::value::changes::value_changed;
 use crate::value::{changed, member, put};
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -32,11 +33,7 @@ impl RestResource {
         let (stored, read) = self.merged_reads(exchange, &prior);
         let state = self.refreshed(&prior, stored.clone());
         let is_intact = |argument: &&Attribute| match read.contains(argument.name) {
-            true => !changed(
-                argument,
-                member(&state, argument.name),
-                member(&prior, argument.name),
-            ),
+            true => has_same_content(argument, [&state, &prior]),
             false => is_guarded && !self.is_from_further_read(argument),
         };
         let intact = self.readable_arguments().filter(is_intact);
@@ -88,4 +85,11 @@ impl RestResource {
         further_reads::of(self.declaration)
             .any(|read| further_reads::supplied(read).contains(&attribute.name))
     }
+}
+
+/// Another order alone does not show a change of others, since some servers shuffle a list in each response.
+fn has_same_content(argument: &Attribute, objects: [&Value; 2]) -> bool {
+    let [left, right] = objects.map(|object| member(object, argument.name));
+    !changed(argument, left, right)
+        || !value_changed(&argument.kind, Equality::Unordered, left, right)
 }

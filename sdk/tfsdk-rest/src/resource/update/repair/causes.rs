@@ -10,7 +10,7 @@ use crate::declaration::{Attribute, Operation};
 use crate::exchange::ledger::Entry;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
-use crate::value::{changed, member};
+use crate::value::{changed, elements, member};
 use crate::wire::request::{Phase, View, is_json_patch, is_merge_patch};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,11 +18,11 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) enum Cause {
     /// A request had the value, and the server has not stored it.
     NotStored,
-    /// The server has emptied the omitted value, or given it its default.
+    /// The server has emptied the omitted value, taken elements from it, or given it its default.
     Reset,
     /// The server has given it another value. A lagging read makes someone else's change look the same.
     Replaced,
-    /// It is empty or at its default, and nothing shows that it was intact before.
+    /// It looks reset, but nothing shows that it was intact before.
     Empty,
     /// Someone else has changed it, or may have.
     Others,
@@ -38,6 +38,7 @@ struct Omission {
     /// The reads before and after the write have the same value.
     is_untouched: bool,
     is_empty: bool,
+    has_lost_elements: bool,
     /// The media type of the update defines that omitted values stay.
     stays_by_standard: bool,
     /// An earlier update has reset omitted values, and this one is left out because someone else had changed it.
@@ -49,10 +50,12 @@ impl Omission {
         match (self.was_intact, self.is_empty) {
             _ if self.is_untouched => Cause::Others,
             (true, true) => Cause::Reset,
-            (true, false) if !self.stays_by_standard => Cause::Replaced,
+            (true, false) if self.stays_by_standard => Cause::Others,
+            (true, false) if self.has_lost_elements => Cause::Reset,
+            (true, false) => Cause::Replaced,
             (false, true) => Cause::Empty,
             (false, false) if self.was_spared => Cause::Empty,
-            _ => Cause::Others,
+            (false, false) => Cause::Others,
         }
     }
 }
@@ -101,6 +104,9 @@ impl RestResource {
                 is_untouched: before.read.contains(name) && !changed(attribute, new, old),
                 is_empty: goal.has_lost_filled(name)
                     || is_default(attribute, &memory, member(&goal.refreshed, name)),
+                has_lost_elements: elements(old)
+                    .iter()
+                    .any(|element| !elements(new).contains(element)),
                 stays_by_standard,
                 was_spared: memory.blanks_omitted() && before.has_drifted(name),
             };
