@@ -198,6 +198,7 @@ impl Codec {
                 ..Others::default()
             },
             current: current.or(Some(&Json::Null)),
+            reads: &[],
         };
         let request = draft
             .build(transforms)

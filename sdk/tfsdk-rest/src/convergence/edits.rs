@@ -2,10 +2,14 @@
 //!
 //! An edit of both sides gives a request other values, but no further change. An edit of the plan alone adds a change.
 
-use super::plan::echo_versions;
+use super::plan::{echo_versions, is_version};
 use super::removal::null_members;
+use super::visit::{Peers, visit};
 use super::{Followers, Memory, Theirs, drop_masks, replace_lowered, restore_filled};
-use crate::wire::request::{Content, Decision};
+use crate::declaration::{Kind, Presence};
+use crate::value::at;
+use crate::value::secrets::{mask, may_be_secret};
+use crate::wire::request::{Content, Decision, address};
 use tfsdk::Value;
 
 impl Decision {
@@ -24,6 +28,30 @@ impl Decision {
         }
     }
 
+    /// Takes the ids, versions and other values that the server assigns from `stored`, because each request for an
+    /// element may renew those of all.
+    pub(crate) fn take_assigned(&mut self, stored: &Value) {
+        let content = self.content();
+        let (root, mut assigned) = (Peers::root(stored, content.config), Vec::new());
+        visit(
+            self.attributes,
+            &mut content.plan.clone(),
+            &root,
+            &mut |attribute, value, peers| {
+                let is_open = peers.other.is_null()
+                    && !attribute.sensitive
+                    && (value.is_unknown() || is_version(attribute) && !value.is_null());
+                if attribute.returned && (attribute.presence == Presence::Computed || is_open) {
+                    assigned.push(peers.address());
+                }
+                matches!(attribute.kind, Kind::Object(_))
+            },
+        );
+        for address in &assigned {
+            self.hold(address, at(stored, address));
+        }
+    }
+
     /// Keeps the flags false that the server has lowered in `stored`, the object after the write of `content`.
     pub(crate) fn keep_lowered(&mut self, content: Content<'_>, stored: &Value) {
         let attributes = self.attributes;
@@ -32,11 +60,23 @@ impl Decision {
         }
     }
 
-    /// Omits the masks and hashes that stand for secrets which `config` lacks.
+    /// Omits the masks and hashes that stand for secrets which `config` lacks, or has only from the state.
     pub(crate) fn omit_masks(&mut self, config: &Value) {
         let attributes = self.attributes;
         for object in self.sides_mut() {
             drop_masks(attributes, config, object);
+        }
+        let mut ignored = Vec::new();
+        self.walk(&mut |attribute, chain, step| {
+            let is_mask =
+                step.wanted.as_str().is_some_and(mask::is_mask) && may_be_secret(attribute);
+            if is_mask && self.is_ignored(&address(chain)) {
+                ignored.push(address(chain));
+            }
+            matches!(attribute.kind, Kind::Object(_))
+        });
+        for secret in &ignored {
+            *self = self.without(secret);
         }
     }
 

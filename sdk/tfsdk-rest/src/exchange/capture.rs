@@ -26,6 +26,8 @@ pub(crate) struct Captured {
     pub json: Json,
     /// Before the hooks and expressions, if there are any.
     pub original: Option<Json>,
+    /// The attributes of further reads before their conversions, by their pointers.
+    pub original_parts: Vec<(String, Json)>,
 }
 
 impl Exchange<'_> {
@@ -92,6 +94,7 @@ impl Exchange<'_> {
             capture.captured = Captured {
                 json: transforms.writable(&original, object.clone()),
                 original: Some(original),
+                original_parts: Vec::new(),
             };
         }
     }
@@ -102,7 +105,7 @@ impl Exchange<'_> {
     }
 
     /// Adds the attributes `names` of a further read.
-    pub(super) fn capture_part(&self, part: &Json, names: &[&str]) {
+    pub(super) fn capture_part(&self, [original, part]: [&Json; 2], names: &[&str]) {
         let Some(capture) = &self.capture else {
             return;
         };
@@ -113,8 +116,10 @@ impl Exchange<'_> {
         let attributes = self.attributes.iter();
         let supplied = attributes.filter(|attribute| names.contains(&attribute.name));
         for place in supplied.map(pointer::of_attribute) {
-            let value = part.pointer(&place).cloned().unwrap_or_default();
+            let [original, value] =
+                [original, part].map(|json| json.pointer(&place).cloned().unwrap_or_default());
             capture.captured.json.insert(&place, value);
+            capture.captured.original_parts.push((place, original));
         }
     }
 }

@@ -82,10 +82,11 @@ pub(crate) async fn complete(
         if has_expression(exchange) {
             parts.push(json.clone());
         }
+        let original = json.clone();
         if let Some(transforms) = transforms {
             transforms.decode(&mut json, &|name| supplied(read).contains(&name))?;
         }
-        exchange.capture_part(&json, supplied(read));
+        exchange.capture_part([&original, &json], supplied(read));
         let part = response::decode(resource.attributes, &json, "");
         merge(object, part, supplied(read));
     }

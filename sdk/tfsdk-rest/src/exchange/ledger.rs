@@ -5,7 +5,7 @@ use super::{Exchange, Refusal, Reply};
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Operation};
 use crate::failure::Failure;
-use crate::wire::request::{Decision, Phase};
+use crate::wire::request::{Decision, Phase, RewrittenSecrets};
 use std::collections::BTreeSet;
 use std::sync::MutexGuard;
 use tfsdk::Value;
@@ -78,8 +78,8 @@ pub(crate) struct Ledger {
     pending: BTreeSet<Adaptation>,
     /// The elements that a request of their own has added to a set, or may have added.
     added: Vec<(&'static Attribute, Value)>,
-    /// What the transforms have dropped from the request that was built last.
-    dropped: BTreeSet<String>,
+    /// Those of the request that was built last.
+    secrets: RewrittenSecrets,
     /// The lists of objects for which such a request was accepted, or may have been applied.
     lists: BTreeSet<&'static str>,
     /// The addresses of the planned values that a read after the write has lacked.
@@ -109,12 +109,12 @@ impl Exchange<'_> {
 }
 
 impl Ledger {
-    pub(crate) fn expect_dropped(&mut self, addresses: BTreeSet<String>) {
-        self.dropped = addresses;
+    pub(crate) fn expect_secrets(&mut self, secrets: RewrittenSecrets) {
+        self.secrets = secrets;
     }
 
     pub(crate) fn add(&mut self, mut entry: Entry) {
-        entry.decision.dropped = std::mem::take(&mut self.dropped);
+        entry.decision.rewritten = std::mem::take(&mut self.secrets);
         self.entries.push(entry);
     }
 

@@ -11,6 +11,7 @@ mod confirming;
 pub(crate) mod elements;
 pub(crate) mod etag;
 pub(crate) mod further_reads;
+mod gate;
 mod in_use;
 mod last_rejection;
 pub(crate) mod ledger;
@@ -34,6 +35,7 @@ mod transforms;
 
 pub(crate) use absence::gone_with;
 pub(crate) use misfits::{check_types, warn_of_misfits};
+pub(crate) use pre_read::PreRead;
 pub(crate) use reply::{Accepted, Refusal, Reply};
 pub(crate) use retries::Retries;
 
@@ -63,7 +65,7 @@ pub(crate) struct Exchange<'a> {
     pub attributes: &'static [Attribute],
     pub path_parameters: &'static [(&'static str, &'static str)],
     secrets: Secrets,
-    /// The secrets of others that a write sends back.
+    /// The secrets of others that a write sends back, and the converted forms of secrets.
     foreign: Learned,
     /// The hooks and expressions of the resource or data source, and the values that they can see.
     pub transforms: Option<Transforms<'a>>,
@@ -270,7 +272,7 @@ impl<'a> Exchange<'a> {
             kept: &kept,
             orders: &orders,
             blanks_omitted: is_main && self.pre_read().blanks_omitted(),
-            rewrite: None,
+            ..Others::default()
         };
         let request = self.build_to_send(Draft {
             operation,
@@ -278,6 +280,7 @@ impl<'a> Exchange<'a> {
             decision,
             others,
             current,
+            reads: &[],
         })?;
         match operation.method {
             Method::Get => self.send_conditional(operation, request).await,
@@ -309,13 +312,22 @@ impl<'a> Exchange<'a> {
     ) -> Result<Request, Failure> {
         let sent = self.without_unset_scopes(arguments);
         let decision = content.map(|content| Decision::of(self.attributes, content));
-        let draft = Draft {
-            operation,
-            source: self.source(&sent),
+        self.build_masked(Draft {
             decision: decision.as_ref(),
-            others: Others::default(),
-            current: Some(&Json::Null),
-        };
+            ..Draft::of(operation, self.source(&sent))
+        })
+    }
+
+    /// Builds the request that writes `parent` back with a changed element.
+    pub(crate) fn request_for_parent(
+        &self,
+        operation: &'static Operation,
+        arguments: &Value,
+        parent: &Json,
+    ) -> Result<Request, Failure> {
+        let sent = self.without_unset_scopes(arguments);
+        let mut draft = Draft::of(operation, self.source(&sent));
+        draft.others.parent = Some(parent);
         draft.build(self.transforms)
     }
 

@@ -3,7 +3,7 @@
 use super::Exchange;
 use crate::declaration::{Attribute, Operation, Resource};
 use crate::failure::Failure;
-use crate::hooks::{Draft, Known, Owner, Transforms};
+use crate::hooks::{Known, Owner, Transforms};
 use crate::value::{places, pointer};
 use crate::wire::request::{Decision, Request, element_body};
 use crate::wire::response::{self, Response};
@@ -16,6 +16,7 @@ impl<'a> Exchange<'a> {
         let points = self.client.extensions.known_hook_points();
         let transforms = Transforms::new(owner, expressions, known);
         self.transforms = transforms.map(|transforms| transforms.at_points(points));
+        self.mask_converted_secrets();
         self
     }
 
@@ -43,21 +44,6 @@ impl<'a> Exchange<'a> {
             transforms: self.transforms.map(Transforms::lenient),
             ..self.clone()
         })
-    }
-
-    /// Builds a request that is about to be sent, and notes the values that its transforms have dropped.
-    pub(super) fn build_to_send(&self, draft: Draft<'_>) -> Result<Request, Failure> {
-        let request = draft.build(self.transforms)?;
-        if let Some(transforms) = self.transforms
-            && draft.decision.is_some()
-        {
-            let dropped = match transforms.rewrites(draft.operation) {
-                true => draft.dropped(transforms, &request),
-                false => Default::default(),
-            };
-            self.ledger().expect_dropped(dropped);
-        }
-        Ok(request)
     }
 
     /// Whether the request of `operation` needs the object as it is now.
@@ -120,17 +106,11 @@ impl<'a> Exchange<'a> {
         })
     }
 
-    /// The JSON of an element of a parent: a new one, or `current` with the changes applied.
-    pub(crate) fn element_body(
-        &self,
-        decision: &Decision,
-        current: Option<&Json>,
-    ) -> Result<Json, Failure> {
-        let exchange = self.beyond_basic_points();
-        let writable = current.map(|json| exchange.writable(json)).transpose()?;
-        let json = element_body(decision, writable.as_ref())?;
-        match exchange.transforms {
-            Some(transforms) => transforms.element(decision, json, current.unwrap_or(&Json::Null)),
+    /// The converted JSON of an object or element that has only the values of `decision`.
+    pub(crate) fn element_body(&self, decision: &Decision) -> Result<Json, Failure> {
+        let json = element_body(decision, None)?;
+        match self.transforms.map(Transforms::beyond_basic_points) {
+            Some(transforms) => transforms.element(decision, json, None, &[]),
             None => Ok(json),
         }
     }

@@ -3,15 +3,12 @@
 use super::apply::run;
 use super::expression::{CURRENT, Expression, Variables};
 use super::transforms::{Direction, Role, Transforms};
-use super::{Json, Known, Outgoing};
-use crate::declaration::{Attribute, Body, Kind, Operation};
+use super::{Json, Outgoing, Read};
+use crate::declaration::{Attribute, Body, Operation};
 use crate::failure::Failure;
-use crate::value::{places, put};
-use crate::wire::request::rewrite::{self, Rewrite};
-use crate::wire::request::{
-    Decision, Effect, Others, Request, Source, address, carries_nested, kind,
-};
-use std::collections::BTreeSet;
+use crate::value::places;
+use crate::wire::request::rewrite::{self, Rewrite, StoredValues};
+use crate::wire::request::{Decision, Others, Payload, Request, Source, carries_nested, kind};
 use tfsdk::Value;
 
 /// What a request is built from.
@@ -23,9 +20,23 @@ pub(crate) struct Draft<'a> {
     pub others: Others<'a>,
     /// The value of `$current`; `None` if the object was not read.
     pub current: Option<&'a Json>,
+    /// The reads before a write, the newest first.
+    pub reads: &'a [Read],
 }
 
-impl Draft<'_> {
+impl<'a> Draft<'a> {
+    /// That of a request without a decision or a read.
+    pub(crate) fn of(operation: &'static Operation, source: Source<'a>) -> Self {
+        Self {
+            operation,
+            source,
+            decision: None,
+            others: Others::default(),
+            current: Some(&Json::Null),
+            reads: &[],
+        }
+    }
+
     pub(crate) fn build(self, transforms: Option<Transforms<'_>>) -> Result<Request, Failure> {
         let role = transforms.and_then(|transforms| transforms.owner.role(self.operation));
         let (Some(transforms), Some(role)) = (transforms, role) else {
@@ -40,7 +51,11 @@ impl Draft<'_> {
         let hooks = transforms.knowing(known);
         let mut request = hooks.build_at_points(self.operation, |limited| {
             let transforms = limited.knowing(transforms.known);
-            let rewriter = transforms.rewriter(role, self.source.arguments, self.current);
+            let rewriter = Rewriter {
+                decision: self.decision,
+                reads: self.reads,
+                ..transforms.rewriter(role, self.source.arguments, self.current)
+            };
             let others = Others {
                 rewrite: Some(&rewriter),
                 ..self.others
@@ -51,44 +66,14 @@ impl Draft<'_> {
         Ok(request)
     }
 
-    /// The addresses of the new values that no read returns, and without which the transforms give the same `request`.
-    pub(crate) fn dropped(self, transforms: Transforms<'_>, request: &Request) -> BTreeSet<String> {
-        let mut dropped = BTreeSet::new();
-        let Some(decision) = self.decision else {
-            return dropped;
-        };
-        decision.walk(&mut |attribute, chain, step| {
-            let is_sent = step.effect(attribute) == Effect::Set
-                && carries_nested(self.operation, chain, step.phase);
-            let is_unread = !attribute.returned || attribute.write_only;
-            if is_sent && is_unread && self.is_same_without(&address(chain), transforms, request) {
-                dropped.insert(address(chain));
-            }
-            is_sent && matches!(attribute.kind, Kind::Object(_))
-        });
-        dropped
-    }
-
-    fn is_same_without(self, address: &str, transforms: Transforms<'_>, request: &Request) -> bool {
-        let [config, plan, prior] = transforms.known.values().map(|object| {
-            let mut object = object.clone();
-            put(&mut object, address, Value::Null);
-            object
-        });
-        let known = Known::nothing().config(&config).plan(&plan).prior(&prior);
-        let decision = self.decision.map(|decision| decision.without(address));
-        let draft = Draft {
-            decision: decision.as_ref(),
-            ..self
-        };
-        let key = self.operation.idempotency_key;
-        let content = |request: &Request| {
-            let mut headers = request.headers.clone();
-            headers.retain(|(name, _)| !name.as_str().eq_ignore_ascii_case(key));
-            (request.body.clone(), request.query.clone(), headers)
-        };
-        let other = draft.build(Some(transforms.knowing(known)));
-        other.is_ok_and(|other| content(&other) == content(request))
+    /// What the request would have with another decision.
+    pub(crate) fn payload(
+        self,
+        decision: Option<&Decision>,
+        transforms: Option<Transforms<'_>>,
+    ) -> Result<Payload, Failure> {
+        let request = Draft { decision, ..self }.build(transforms)?;
+        Ok(Payload::of(&request))
     }
 }
 
@@ -97,6 +82,8 @@ impl<'a> Transforms<'a> {
         Rewriter {
             transforms: self,
             role,
+            decision: None,
+            reads: &[],
             variables: Variables {
                 arguments,
                 current,
@@ -113,6 +100,15 @@ impl<'a> Transforms<'a> {
                 || rewriter.is_beyond_attributes()
                 || !rewriter.addresses().is_empty()
         })
+    }
+
+    /// Whether an expression gets the unchanged arguments in a partial body of `operation`, and so may send them.
+    pub(crate) fn sees_unchanged(self, operation: &Operation) -> bool {
+        let takes_object = |role| {
+            self.rewriter(role, &Value::Null, None)
+                .is_beyond_attributes()
+        };
+        kind(operation) == Body::Changed && self.owner.role(operation).is_some_and(takes_object)
     }
 
     /// Whether an expression for the request of `operation` names `$current`.
@@ -140,9 +136,14 @@ impl<'a> Transforms<'a> {
         self,
         decision: &Decision,
         json: Json,
-        current: &Json,
+        current: Option<&Json>,
+        reads: &[Read],
     ) -> Result<Json, Failure> {
-        let rewriter = self.rewriter(Role::Update, &Value::Null, Some(current));
+        let rewriter = Rewriter {
+            decision: Some(decision),
+            reads,
+            ..self.rewriter(Role::Update, &Value::Null, current.or(Some(&Json::Null)))
+        };
         rewrite::element(&rewriter, decision, json)
     }
 
@@ -187,6 +188,8 @@ impl<'a> Transforms<'a> {
 struct Rewriter<'a> {
     transforms: Transforms<'a>,
     role: Role,
+    decision: Option<&'a Decision>,
+    reads: &'a [Read],
     variables: Variables<'a>,
 }
 
@@ -221,6 +224,13 @@ impl Rewrite for Rewriter<'_> {
         value: Option<Json>,
     ) -> Result<Option<Json>, Failure> {
         self.transforms.encoded(address, value, self.variables)
+    }
+
+    fn stored(&self, object: &Json) -> StoredValues {
+        match self.decision {
+            Some(decision) => self.transforms.stored_values(decision, self.reads, object),
+            None => StoredValues::new(),
+        }
     }
 
     fn is_beyond_attributes(&self) -> bool {

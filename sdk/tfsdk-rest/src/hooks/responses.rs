@@ -62,10 +62,17 @@ impl Transforms<'_> {
     }
 
     /// An object of a response as the attributes describe it.
-    pub(crate) fn object(self, mut object: Json) -> Result<Json, Failure> {
+    pub(crate) fn object(self, object: Json) -> Result<Json, Failure> {
         if self.is_for_parts {
             return Ok(object);
         }
+        let mut object = self.reshaped(object)?;
+        self.decode(&mut object, &|_| true)?;
+        Ok(object)
+    }
+
+    /// Like `object`, without the conversions of attributes.
+    pub(crate) fn reshaped(self, mut object: Json) -> Result<Json, Failure> {
         if let Some(hook) = self.hooks.after_read {
             run(self.owner.site("after_read"), || {
                 hook(&mut object, self.known)
@@ -79,7 +86,6 @@ impl Transforms<'_> {
                 converted => converted?,
             };
         }
-        self.decode(&mut object, &|_| true)?;
         Ok(object)
     }
 
@@ -140,7 +146,7 @@ impl Transforms<'_> {
         Ok(())
     }
 
-    fn decoded(
+    pub(super) fn decoded(
         self,
         address: &'static str,
         mut value: Option<Json>,

@@ -107,6 +107,7 @@ pub(crate) struct Transforms<'a> {
     pub(super) points: Option<HookPoints>,
     /// Whether an attribute of a response is omitted if its conversion fails.
     pub(super) is_lenient: bool,
+    runs_before_hooks: bool,
 }
 
 impl<'a> Transforms<'a> {
@@ -124,6 +125,7 @@ impl<'a> Transforms<'a> {
             is_for_parts: false,
             points: None,
             is_lenient: false,
+            runs_before_hooks: true,
         })
     }
 
@@ -140,6 +142,7 @@ impl<'a> Transforms<'a> {
             is_for_parts: self.is_for_parts,
             points: self.points,
             is_lenient: self.is_lenient,
+            runs_before_hooks: self.runs_before_hooks,
         }
     }
 
@@ -155,7 +158,21 @@ impl<'a> Transforms<'a> {
 
     pub(crate) fn for_parts(mut self) -> Self {
         self.is_for_parts = true;
-        self.beyond_basic_points()
+        self.beyond_basic_points().without_before_hooks()
+    }
+
+    pub(super) fn without_before_hooks(mut self) -> Self {
+        self.runs_before_hooks = false;
+        self
+    }
+
+    /// Whether an expression for requests has `text` as a string of its own.
+    pub(crate) fn has_literal(self, text: &str) -> bool {
+        let literal = format!("\"{text}\"");
+        let mut of_requests = self
+            .all()
+            .filter(|expression| expression.key.ends_with("to"));
+        of_requests.any(|expression| expression.source.contains(&literal))
     }
 
     /// Whether an object is read in the same way whatever its state, so that one list can serve many refreshes.
@@ -281,6 +298,6 @@ impl<'a> Transforms<'a> {
             Role::List | Role::Find => ("before_list", self.hooks.before_list),
             Role::Then(_) => ("before_then", self.hooks.before_then),
         };
-        Some((name, hook.filter(|_| !self.is_for_parts)?))
+        self.runs_before_hooks.then_some((name, hook?))
     }
 }

@@ -4,6 +4,7 @@ use super::{RestResource, write::Write};
 use crate::exchange::{Reply, further_reads};
 use crate::failure::Failure;
 use crate::wire::request::Phase;
+use crate::wire::response;
 use tfsdk::value::json::Json;
 
 impl RestResource {
@@ -44,6 +45,7 @@ impl RestResource {
             &mut current,
         )
         .await?;
+        exchange.mask_secrets_of(&response::decode(exchange.attributes, &current, "").value);
         Ok(Some(current))
     }
 }

@@ -7,7 +7,7 @@ use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::{at, literal_value, put};
-use crate::wire::request::Content;
+use crate::wire::request::{Content, Decision};
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
 use tfsdk::{Diagnostics, Value};
 
@@ -234,11 +234,17 @@ impl RestResource {
         let plan = self.with_values(prior, values);
         let content = Content::update(&plan, &plan, prior);
         self.renew_tag(exchange, prior, content).await?;
-        let decision = &self.decision(content);
+        // The other values come from the read, like those under `ignore_changes`.
+        let attributes = self.declaration.attributes;
+        let names = attributes.iter().map(|attribute| attribute.name);
+        let others = names.filter(|name| values.iter().all(|(reset, _)| reset != name));
+        let others = others.map(str::to_owned).collect();
+        let decision = &Decision::between(attributes, content, plan.clone(), prior.clone(), others);
         self.check_updatable_at_all(decision)?;
         let requests = self.update_requests(decision);
         if let Some(update) = requests.main {
             let write = Write::new(exchange, update, prior, decision);
+            Box::pin(self.read_before_write(write)).await?;
             match self.send_update(write).await? {
                 Reply::Gone(failure) => {
                     return self.confirm_deleted(exchange, update, prior, failure).await;

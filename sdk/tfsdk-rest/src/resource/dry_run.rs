@@ -293,6 +293,7 @@ fn build(
         decision,
         others: Others::echoing(&echoed),
         current: Some(current),
+        reads: &[],
     };
     let request = draft
         .build(transforms)

@@ -4,7 +4,7 @@
 use super::{RestResource, find, write::Write};
 use crate::client::observe::Adaptation;
 use crate::declaration::{Element, Kind, Method, Operation};
-use crate::exchange::{Accepted, Refusal, Reply};
+use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::value::{decode_quietly, entries, look_up, pointer};
 use crate::wire::edit::{Edit, Matcher};
@@ -39,7 +39,6 @@ impl RestResource {
                  provider; report it to the provider's maintainer.",
             ));
         };
-        let mut request = exchange.request(operation, write.arguments, None)?;
         let _turn = self.take_turn(exchange, write.arguments).await?;
         let mut pauses = self.read_retries(exchange);
         let (mut has_retried, mut is_partial) = (false, false);
@@ -73,7 +72,8 @@ impl RestResource {
                 all.retain(|name, _| !others.contains(name));
             }
             let of_siblings = self.unseen_secrets_of_siblings(&body);
-            request.write(operation, body, accepted.response.header("etag"));
+            let mut request = exchange.request_for_parent(operation, write.arguments, &body)?;
+            request.require_version(accepted.response.header("etag"));
             match exchange.send(&request).await? {
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
                     // A read that lags has the old ETag too.
@@ -207,6 +207,10 @@ impl RestResource {
         let wanted = find::criteria(attributes, read, write.arguments)?;
         let mut stored = Value::Null;
         for one in elements_of(parent, element) {
+            write
+                .exchange
+                .mask_secrets_of(&decode_quietly(&Kind::Object(attributes), one));
+            let one = &as_read(write.exchange, one);
             let decoded = decode_quietly(&Kind::Object(attributes), one);
             write.exchange.mask_secrets_of(&decoded);
             if wanted.iter().all(|wanted| wanted.is_in(one)) {
@@ -228,7 +232,7 @@ impl RestResource {
         intent: Intent,
     ) -> Result<Option<Failure>, Failure> {
         let (exchange, arguments) = (write.exchange, write.arguments);
-        let decision = &self.keeping_changes_of_others(write);
+        let decision = write.decision;
         let attributes = self.declaration.attributes;
         let at = pointer::of(element.at);
         let map = read.entries.filter(|_| entries::bare_key(read).is_none());
@@ -253,14 +257,16 @@ impl RestResource {
                 if let Some(current) = current {
                     exchange.note_json_before_write(current)?;
                 }
-                exchange.element_body(decision, current).map(Some)
+                exchange
+                    .element_to_send(write.operation, &self.decision_for_echo(write), current)
+                    .map(Some)
             }
             Intent::Remove => Ok(None),
         };
         match (parent.pointer_mut(&at), read.entries, read.among) {
             (Some(Json::Array(keys)), Some(place), _) if map.is_none() => {
                 let is_wanted = |key: &Json| {
-                    let element = entries::element(key.clone(), place);
+                    let element = as_read(exchange, &entries::element(key.clone(), place));
                     wanted.iter().all(|one| one.is_in(&element))
                 };
                 match (keys.iter().find(|key| is_wanted(key)), intent) {
@@ -274,7 +280,10 @@ impl RestResource {
                 }
             }
             (Some(Json::Array(elements)), None, _) => {
-                let is_wanted = |one: &Json| wanted.iter().all(|wanted| wanted.is_in(one));
+                let is_wanted = |json: &Json| {
+                    let element = as_read(exchange, json);
+                    wanted.iter().all(|wanted| wanted.is_in(&element))
+                };
                 let mut indexes = (0..elements.len()).filter(|index| is_wanted(&elements[*index]));
                 match (indexes.next(), indexes.next()) {
                     (None, _) if is_new => elements.extend(intended(None)?),
@@ -312,7 +321,7 @@ impl RestResource {
                     && update.is_some_and(is_merge_patch)
                 {
                     let unchanged = Content::unchanged(decision.content().prior);
-                    let before = exchange.element_body(&self.decision(unchanged), None)?;
+                    let before = exchange.element_body(&self.decision(unchanged))?;
                     entries::mark_removed(now, &before);
                 }
                 match element.and_then(|one| one.pointer(&pointer::of(place)).cloned()) {
@@ -339,6 +348,12 @@ impl RestResource {
             Some(element) => self.write_element(write, element, intent).await,
         }
     }
+}
+
+/// An element as a refresh sees it, with its key in Terraform's form. One of others may not fit the expressions.
+fn as_read(exchange: &Exchange<'_>, element: &Json) -> Json {
+    let converted = exchange.after_hooks(element).ok().flatten();
+    converted.unwrap_or_else(|| element.clone())
 }
 
 /// The response to the read of a parent that is to be written.
@@ -371,16 +386,8 @@ fn elements_of<'a>(parent: &'a Json, element: &Element) -> impl Iterator<Item = 
 }
 
 impl Request {
-    /// Sets `parent` as the body, and its ETag `version` as `If-Match` unless that is weak (RFC 9110, 13.1.1).
-    fn write(&mut self, operation: &Operation, parent: Json, version: Option<String>) {
-        let mut body = Json::Null;
-        body.insert(&pointer::of(operation.wraps), parent);
-        self.body = Some(body.to_string().into());
-        if operation.media_type.contains("json")
-            && let Ok(media_type) = operation.media_type.parse()
-        {
-            self.media_type = media_type;
-        }
+    /// Sets the parent's ETag `version` as `If-Match`, unless that is weak (RFC 9110, 13.1.1).
+    fn require_version(&mut self, version: Option<String>) {
         self.headers
             .retain(|(name, _)| *name != http::header::IF_MATCH);
         let strong = version.filter(|version| version.starts_with('"'));

@@ -52,14 +52,13 @@ impl RestResource {
             secrets.extend(self.unsendable(operation, collection, content, &current.value));
         }
         if !secrets.is_empty() {
-            let names = Vec::from_iter(secrets).join("`, `");
+            let names = exchange.shown_text(&Vec::from_iter(secrets).join("`, `"));
             response.diagnostics.warning(
-                "The apply may erase secrets of others",
+                format!("The apply may erase secrets of others: `{names}`"),
                 format!(
-                    "The request sends back elements that Terraform does not manage, without `{}`, which the API does \
+                    "The request sends back elements that Terraform does not manage, without `{names}`, which the API does \
                      not show. If the API does not keep an omitted secret, those elements lose it or are deleted. \
-                     To be safe, add them to the configuration first.",
-                    exchange.shown_text(&names)
+                     To be safe, add them to the configuration first."
                 ),
             );
         }
@@ -75,9 +74,10 @@ impl RestResource {
         let decision = match binding.on_destroy {
             _ if plan == prior => return None,
             _ if prior.is_null() => {
-                let is_singleton = self.is_created_in_place() && !self.needs_free_id();
                 let decision = self.decision(Content::create(request.config, plan));
-                return is_singleton.then(|| (decision, Vec::from_iter(&binding.create)));
+                return self
+                    .always_exists()
+                    .then(|| (decision, Vec::from_iter(&binding.create)));
             }
             OnDestroy::Reset(values) if plan.is_null() => {
                 let reset = self.with_values(prior, values);

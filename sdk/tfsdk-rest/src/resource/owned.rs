@@ -167,7 +167,7 @@ impl RestResource {
         let is_known = exchange.pre_read().is_current() && exchange.ledger().has_accepted(update);
         if content.phase == Phase::Update && is_json_object(update) && !is_known {
             // The foreign elements have undocumented members too, and they move those of a set.
-            self.keep_unmanaged(exchange, decision.content(), &json);
+            self.keep_unmanaged(exchange, &decision, &json);
         }
         Ok(Some(decision))
     }

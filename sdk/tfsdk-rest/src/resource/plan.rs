@@ -6,13 +6,13 @@ use super::{RestResource, replacement, versions};
 use crate::convergence::observations::Case;
 use crate::convergence::substitutes::{self, Substitute};
 use crate::convergence::{Memory, create_only, is_unchanged_import, plan, unconfigured_changes};
-use crate::declaration::Equality;
+use crate::declaration::{Attribute, Equality};
 use crate::failure::{FOR_MAINTAINER, Failure, paragraph};
 use crate::private_state::Record;
 use crate::value::changes::value_changed;
 use crate::value::plain_text::one_line;
-use crate::value::secrets::Secrets;
-use crate::value::{at, put};
+use crate::value::secrets::{Secrets, may_be_secret};
+use crate::value::{at, places, put};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Diagnostics, Value};
 
@@ -160,9 +160,16 @@ impl RestResource {
         }
         let attributes = self.declaration.attributes;
         let names = Vec::from_iter(unconfigured_changes(attributes, objects, &response.plan));
+        // Terraform shows only one of the warnings with the same summary, and a plan does not show a secret.
+        let mut secrets = names.clone();
+        secrets.retain(|address| is_or_holds_secret(&places::chain(attributes, address)));
+        let mut summary = "The plan resets values of an imported object".to_owned();
+        if !secrets.is_empty() {
+            summary += &format!(", and erases `{}`", secrets.join("`, `"));
+        }
         if !names.is_empty() {
             response.diagnostics.warning(
-                "The plan resets values of an imported object",
+                summary,
                 format!(
                     "The configuration does not set `{}`, so the apply resets what the object has there. These may be the \
                      API's own defaults. To keep a value, configure it or add it to `ignore_changes`.",
@@ -171,4 +178,11 @@ impl RestResource {
             );
         }
     }
+}
+
+fn is_or_holds_secret(chain: &[&Attribute]) -> bool {
+    let holds_secret = chain
+        .last()
+        .is_some_and(|last| last.kind.has(may_be_secret));
+    holds_secret || chain.iter().any(|link| may_be_secret(link))
 }

@@ -13,6 +13,7 @@ use crate::failure::Failure;
 use crate::value::{at, declared, decode_quietly, entries, identifying, pointer, untyped};
 use crate::wire::edit::Edit;
 use crate::wire::request::{Content, Masks, Request, View, element_body, path, unseen_secrets};
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use tfsdk::Value;
@@ -116,18 +117,33 @@ impl RestResource {
             return;
         };
         let unchanged = self.decision(Content::unchanged(decision.content().prior));
-        let [before, after] =
-            [&unchanged, decision].map(|one| element_body(one, None).unwrap_or_default());
+        let sides = [&unchanged, decision];
+        let plain = sides.map(|side| element_body(side, None).unwrap_or_default());
+        let converted = LazyCell::new(|| sides.map(|side| exchange.element_body(side).ok()));
         let (sent, mut edits) = (decision.sent_by(write.operation), Vec::new());
-        // An edit is applied to the API's JSON.
-        let is_reshaped = |name| exchange.transforms.is_some_and(|all| all.reshapes(name));
+        let read = exchange.pre_read().latest();
         for attribute in decision
             .changes()
-            .filter(|one| sent.contains(&one.name) && !one.inline && !is_reshaped(one.name))
+            .filter(|one| sent.contains(&one.name) && !one.inline)
         {
             let place = pointer::in_request(attribute);
-            let [before, after] =
-                [&before, &after].map(|one| one.pointer(&place).unwrap_or(&Json::Null));
+            let mut bodies = plain.each_ref();
+            if exchange
+                .transforms
+                .is_some_and(|all| all.reshapes(attribute.name))
+            {
+                // An edit is applied to the API's JSON, so the read must have had the old value in its converted form.
+                let stored = read.as_ref().and_then(|read| read.raw().pointer(&place));
+                bodies = match &*converted {
+                    [Some(before), Some(after)]
+                        if stored.is_some() && stored == before.pointer(&place) =>
+                    {
+                        [before, after]
+                    }
+                    _ => continue,
+                };
+            }
+            let [before, after] = bodies.map(|body| body.pointer(&place).unwrap_or(&Json::Null));
             edits.extend(self.edits_of(attribute.name, &place, [before, after]));
         }
         exchange.record_edits(&object, edits);

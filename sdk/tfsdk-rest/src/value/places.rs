@@ -131,3 +131,19 @@ pub(crate) fn set(object: &mut Json, place: &str, value: Option<Json>) {
         (_, None) => pointer::remove(object, place),
     }
 }
+
+/// Sets the attribute at the dotted `address` to null, in each element of the collections on the way.
+pub(crate) fn clear(value: &mut Value, address: &str) {
+    let (name, rest) = address.split_once('.').unwrap_or((address, ""));
+    match value {
+        Value::Object(members) => match members.get_mut(name) {
+            Some(member) if rest.is_empty() => *member = Value::Null,
+            Some(member) => clear(member, rest),
+            None => {}
+        },
+        Value::Map(entries) => entries.values_mut().for_each(|entry| clear(entry, address)),
+        // A set keeps its order, so that nothing else changes in a request.
+        Value::List(all) | Value::Set(all) => all.iter_mut().for_each(|item| clear(item, address)),
+        _ => {}
+    }
+}

@@ -162,6 +162,9 @@ impl Draw {
         if self.has(Feature::Shared) {
             attributes["pools"] = json!({"own": "listed"});
         }
+        if self.limit == Limit::InMapping {
+            attributes["pools"]["validate"] = json!({"max_items": LIMIT});
+        }
         if self.has(Feature::NewIds) {
             attributes["pools.id"] = json!({"volatile": true});
         }

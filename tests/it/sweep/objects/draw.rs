@@ -33,7 +33,7 @@ pub enum Limit {
     #[default]
     None,
     Documented,
-    Undocumented,
+    InMapping,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,7 +109,7 @@ impl Draw {
                 Limit::None,
                 Limit::None,
                 Limit::Documented,
-                Limit::Undocumented,
+                Limit::InMapping,
             ]),
             features,
         }

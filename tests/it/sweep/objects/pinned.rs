@@ -158,10 +158,7 @@ async fn an_addition_with_a_500_is_not_reported_as_undone() {
 
 #[tokio::test]
 async fn a_full_list_loses_one_element_for_each_new_one() {
-    for (limit, methods) in [
-        (Limit::Documented, "DELETE POST DELETE POST"),
-        (Limit::Undocumented, "POST DELETE POST POST DELETE POST"),
-    ] {
+    for limit in [Limit::Documented, Limit::InMapping] {
         let draw = Draw {
             limit,
             ..Draw::default()
@@ -169,7 +166,7 @@ async fn a_full_list_loses_one_element_for_each_new_one() {
         let mut run = created(draw, &["a", "b", "c"].map(|name| pool(name, 1))).await;
         let sent = writes(&mut run, &["a", "d", "e"].map(|name| pool(name, 1))).await;
         let sent = Vec::from_iter(sent.iter().filter_map(|line| line.split(' ').next()));
-        assert_eq!(sent.join(" "), methods);
+        assert_eq!(sent.join(" "), "DELETE POST DELETE POST");
         assert_eq!(names(&run), ["a", "d", "e"]);
     }
 }

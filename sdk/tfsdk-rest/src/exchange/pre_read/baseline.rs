@@ -53,6 +53,22 @@ impl PreRead {
     pub(crate) fn latest(&self) -> Option<Arc<Baseline>> {
         self.latest.clone()
     }
+
+    /// Keeps a read between the requests for the elements of a list.
+    pub(crate) fn set_latest(&mut self, value: &Value, captured: &Captured) {
+        self.latest = Some(Arc::new(Baseline {
+            value: value.clone(),
+            captured: captured.clone(),
+            has_parts: true,
+        }));
+    }
+
+    /// The reads that the values of a body may come from.
+    pub(crate) fn newest_first(&self) -> Vec<Arc<Baseline>> {
+        let mut reads = Vec::from_iter(self.latest.iter().chain(&self.baseline).cloned());
+        reads.dedup_by(|older, newer| Arc::ptr_eq(older, newer));
+        reads
+    }
 }
 
 impl Exchange<'_> {
@@ -72,7 +88,11 @@ impl Exchange<'_> {
         let original = self.transforms.map(|_| raw.clone());
         self.keep_read(Baseline {
             value: response::decode(self.attributes, &json, "").value,
-            captured: Captured { json, original },
+            captured: Captured {
+                json,
+                original,
+                original_parts: Vec::new(),
+            },
             has_parts: false,
         });
         Ok(())

@@ -138,6 +138,14 @@ impl PreRead {
     /// Withholds the kept properties whose name or value is in `rejection`. Returns whether there were any.
     pub(crate) fn withhold_mentioned(&mut self, rejection: &Rejection) -> bool {
         let is_mentioned = |property: &Kept| {
+            // A complaint about one element is no reason to drop them all.
+            if property
+                .names_in_elements()
+                .iter()
+                .any(|name| rejection.mentions(name))
+            {
+                return false;
+            }
             let value = property.value.as_str().unwrap_or_default();
             property.names().iter().any(|name| rejection.mentions(name))
                 || value.len() >= MIN_MENTIONED_VALUE && rejection.mentions(value)
@@ -152,11 +160,20 @@ impl PreRead {
         !mentioned.is_empty()
     }
 
-    /// Withholds all kept properties. Returns whether there were any.
+    /// Withholds all kept properties, but sets of members only as a last resort, and lists of objects never. Returns
+    /// whether there were any.
     pub(crate) fn withhold_all(&mut self) -> bool {
-        let has_any = !self.kept.is_empty();
-        self.withheld.append(&mut self.kept);
-        has_any
+        self.withhold_if(|reason| !matches!(reason, Reason::Members | Reason::Elements))
+            || self.withhold_if(|reason| reason == Reason::Members)
+    }
+
+    fn withhold_if(&mut self, applies: fn(Reason) -> bool) -> bool {
+        let count = self.kept.len();
+        let dropped = self
+            .kept
+            .extract_if(.., |property| applies(property.reason));
+        self.withheld.extend(dropped);
+        self.kept.len() < count
     }
 
     pub(crate) fn take_withheld(&mut self) -> Vec<Kept> {

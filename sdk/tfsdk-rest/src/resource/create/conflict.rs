@@ -183,6 +183,7 @@ impl RestResource {
         self.private.get().memory = memory.into();
         let shown_ids = self.shown_ids(exchange, &prior);
         self.check_updatable(request.plan, &prior, &shown_ids)?;
+        self.disown_members(request.plan, &mut prior);
         let mut plan = request.plan.clone();
         for name in self.identity() {
             if let Some(value) = look_up(&prior, name).filter(|value| !value.is_null()) {
@@ -276,6 +277,7 @@ impl RestResource {
             may_be_change(*change, attribute, known, planned).then_some(*name)
         });
         let names = fixed.map(|one| one.name).chain(met);
+        let names = names.chain(self.lists_in_conflict(plan, prior));
         let mut names: Vec<_> = names.map(|name| format!("`{name}`")).collect();
         names.dedup();
         match names.is_empty() {

@@ -2,14 +2,16 @@
 //! API returns it, with the planned changes applied.
 
 use super::keeping::unread;
-use crate::declaration::Body;
+use crate::declaration::{Body, Kind};
 use crate::exchange::Reply;
 use crate::failure::Failure;
 use crate::resource::element::Intent;
 use crate::resource::etag::explain_version_conflict;
 use crate::resource::{RestResource, write::Write};
-use crate::wire::request::{Masks, kind};
+use crate::value::{at, changed, pointer};
+use crate::wire::request::{Decision, Effect, Masks, address, kind};
 use crate::wire::response;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 impl RestResource {
@@ -62,12 +64,53 @@ impl RestResource {
         let stored = response::decode(attributes, current, "").value;
         exchange.mask_secrets_of(&stored);
         self.note_changes_of_others(write, &stored);
-        let decision = self.keeping_changes_of_others(write);
+        let decision = self.decision_for_echo(write);
         let masks = Masks::of(attributes, decision.content(), &stored);
-        let current = self.unmasked(exchange, &masks, current);
-        let reply = self
-            .send_onto(write.with(&decision), Some(&current))
-            .await?;
+        let mut echoed = self.unmasked(exchange, &masks, current);
+        for list in self.lists_in_update() {
+            if let Some(elements) = self.list_to_send_back(exchange, &decision, &list, current) {
+                echoed.insert(&pointer::of_attribute(list.attribute), elements);
+            }
+        }
+        let reply = self.send_onto(write.with(&decision), Some(&echoed)).await?;
         Ok(explain_version_conflict(reply, update))
+    }
+
+    /// The decision for a body that starts from the last read. It sets the configured values in which that read differs,
+    /// because reads lag.
+    pub(in crate::resource) fn decision_for_echo(&self, write: Write<'_>) -> Decision {
+        let mut decision = self.keeping_changes_of_others(write);
+        let state = write.exchange.concurrent_changes().prior().clone();
+        let read = write.exchange.pre_read().latest();
+        let (Some(read), false) = (read, state.is_null()) else {
+            return decision;
+        };
+        let current = self.refreshed(&state, read.value.clone());
+        let (config, identity) = (decision.content().config, self.identity());
+        let mut outdated = Vec::new();
+        decision.walk(&mut |attribute, chain, step| {
+            if matches!(attribute.kind, Kind::Object(_)) {
+                return true;
+            }
+            let address = address(chain);
+            let is_own = !at(config, &address).is_null()
+                && !decision.is_ignored(&address)
+                && !identity.contains(&address.as_str())
+                && !self.is_shared(chain[0])
+                && !self.has_members(chain[0]);
+            let differs = |known| changed(attribute, known, at(&current, &address));
+            if is_own
+                && step.effect(attribute) == Effect::Keep
+                && differs(step.wanted)
+                && differs(at(&state, &address))
+            {
+                outdated.push(address);
+            }
+            false
+        });
+        for address in &outdated {
+            decision.assume(address, Value::Null);
+        }
+        decision
     }
 }

@@ -10,7 +10,7 @@ use crate::resource::{RestResource, write::Write};
 use crate::value::{at, decode_quietly, is_zero, pointer, untyped};
 use crate::wire::request::kept::{self, Kept, Reason};
 use crate::wire::request::{
-    Content, Decision, Effect, Masks, Phase, View, address, carries, is_form, is_json_object, kind,
+    Decision, Effect, Masks, Phase, View, address, carries, is_form, is_json_object, kind,
 };
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
@@ -36,6 +36,14 @@ impl RestResource {
         let replaces_any = match kind(operation) == Body::Full || blanks_omitted {
             true => (self.declaration.attributes.iter())
                 .any(|attribute| carries(operation, attribute, content.phase)),
+            false
+                if exchange
+                    .transforms
+                    .is_some_and(|all| all.sees_unchanged(operation)) =>
+            {
+                self.in_body(operation)
+                    .any(|attribute| is_shared(&attribute))
+            }
             false => decision.replaced_by(operation).iter().any(is_shared),
         };
         // These read the object with each attempt.
@@ -55,7 +63,17 @@ impl RestResource {
                 exchange.pre_read().require_parts();
             }
         }
-        if blanks_omitted && self.in_body(operation).any(is_part) {
+        let is_converted_part = |attribute: &Attribute| {
+            is_part(attribute)
+                && exchange
+                    .transforms
+                    .is_some_and(|all| all.converts(attribute.name))
+        };
+        let mut replaced = decision.replaced_by(operation).into_iter();
+        let repeats_converted = replaced.any(|attribute| {
+            is_converted_part(attribute) && decision.effect(attribute) == Effect::Keep
+        });
+        if repeats_converted || blanks_omitted && self.in_body(operation).any(is_part) {
             exchange.pre_read().require_parts();
         }
         // A form has only what the document describes.
@@ -64,16 +82,32 @@ impl RestResource {
         if !replaces_any || !(is_json_object(operation) || is_form) || is_read {
             return Ok(None);
         }
-        let found = self.read_caught_up(write).await?;
+        let found = Box::pin(self.read_with_elements(write)).await?;
         Ok(found.map(|(current, captured)| {
             self.note_changes_of_others(write, &current);
             let json = self.without_secrets_of_elements(write, captured.json);
-            self.keep_unmanaged(exchange, content, &json);
+            self.keep_unmanaged(exchange, decision, &json);
             if is_form {
                 exchange.pre_read().keep_only_computed();
             }
             current
         }))
+    }
+
+    /// Like `read_caught_up`, and again for as long as reads may lag if the body would lack one of the `members`.
+    async fn read_with_elements(
+        &self,
+        write: Write<'_>,
+    ) -> Result<Option<(Value, Captured)>, Failure> {
+        let mut retries = self.read_retries(write.exchange);
+        loop {
+            let found = self.read_caught_up(write).await?;
+            let is_incomplete =
+                (found.as_ref()).is_some_and(|(current, _)| self.lacks_elements(write, current));
+            if !is_incomplete || !retries.pause().await {
+                return Ok(found);
+            }
+        }
     }
 
     /// Whether the property in which requests have `attribute` also holds values that are sent back.
@@ -90,9 +124,10 @@ impl RestResource {
     pub(in crate::resource) fn keep_unmanaged(
         &self,
         exchange: &Exchange<'_>,
-        content: Content<'_>,
+        decision: &Decision,
         json: &Json,
     ) {
+        let content = decision.content();
         let (attributes, mut pre_read) = (self.declaration.attributes, exchange.pre_read());
         pre_read.renew();
         let mut writable = json.clone();
@@ -119,14 +154,10 @@ impl RestResource {
             pre_read.keep(self.switched_to_send_back(json));
         }
         // Objects keep their ids and all other properties, if the update takes them at all.
-        let is_list =
-            |attribute: &&Attribute| attribute.is_sent_back() && self.has_objects(attribute);
-        for list in attributes.iter().filter(is_list) {
-            if let Some(stored) = json.pointer(&pointer::of_attribute(list)) {
-                let masks = Masks::of(attributes, content, &Value::Null);
-                let (place, stored) = (pointer::in_request(list), masks.strip_value(stored, list));
-                pre_read.keep([Kept::new(place, stored, Reason::Unset)]);
-            }
+        for list in self.lists_in_update() {
+            let place = pointer::in_request(list.attribute);
+            let elements = self.list_to_send_back(exchange, decision, &list, json);
+            pre_read.keep(elements.map(|elements| Kept::new(place, elements, Reason::Elements)));
         }
     }
 
@@ -270,7 +301,10 @@ impl RestResource {
             ))
             .for_maintainer("describe them in an overlay, or name a partial `update` in the mapping.");
             diagnostics.warning(
-                "The API has reset values that are not configured",
+                format!(
+                    "The API has reset values that are not configured: `{}`",
+                    exchange.shown_text(&names)
+                ),
                 failure.to_string(),
             );
         }

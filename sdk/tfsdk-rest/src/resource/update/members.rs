@@ -2,7 +2,10 @@
 //!
 //! A `list` of objects also has a key, and may have a request that updates one element. Its `plan` shows which ones are
 //! replaced. A `session` pairs them in `slots` with a `snapshot` of the server, builds their `requests`, and `send`s them.
+//! A full update has them `in_parent`, and an `adoption` removes none.
 
+mod adoption;
+mod in_parent;
 mod list;
 mod plan;
 mod requests;
@@ -236,7 +239,8 @@ impl RestResource {
         sets: Vec<(&'static Attribute, &mut Value)>,
     ) -> Result<(), Failure> {
         let stored = self.read_members(exchange, known).await?;
-        if content.phase == Phase::Update {
+        let has_existed = content.phase == Phase::Update || self.always_exists();
+        if has_existed {
             let sets = sets.iter().map(|(attribute, _)| *attribute);
             self.mark_contested(exchange, sets, content.prior, stored.value.clone());
         }
@@ -245,8 +249,8 @@ impl RestResource {
             let planned = elements(member(content.plan, attribute.name));
             let shared = self.declaration.binding.owns_listed;
             let is_shared = shared.contains(&attribute.name);
-            // An update removes only what its plan showed.
-            let removable = match content.phase == Phase::Create && !is_shared {
+            // An object that has existed loses only what the plan showed.
+            let removable = match !has_existed && !is_shared {
                 true => stored.to_vec(),
                 false => elements(applied).to_vec(),
             };

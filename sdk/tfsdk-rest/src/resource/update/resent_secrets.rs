@@ -1,14 +1,17 @@
-//! Warns when a repair or a retry has sent a secret that the plan did not change. Unless reads show it, nothing proves
-//! that the object still had that value: its owner may have rotated it.
+//! Warns when a repair, a retry or an expression has sent a secret that the plan did not change. Unless reads show it,
+//! nothing proves that the object still had that value: its owner may have rotated it. Also warns when an expression has
+//! left one out.
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::{Difference, observations};
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
+use crate::exchange::ledger::Entry;
 use crate::resource::RestResource;
 use crate::resource::settle::Written;
-use crate::value::{is_empty, member, nothing};
-use crate::wire::request::{Content, Decision, Phase, SecretValues, is_secret};
+use crate::value::secrets::mask;
+use crate::value::{is_empty, member, nothing, places};
+use crate::wire::request::{Content, Decision, Phase, SecretValues, View, is_secret};
 use crate::wire::response;
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Step, Value};
@@ -25,6 +28,7 @@ impl RestResource {
             return;
         }
         let ledger = exchange.ledger().clone();
+        self.warn_of_rewritten_secrets(exchange, ledger.entries(), diagnostics);
         let entries = ledger.entries().iter();
         let sent = entries.flat_map(|one| one.decision.secrets_sent_by(one.operation));
         let mut resent = &SecretValues::from_iter(sent) & &decision.unchanged_secrets();
@@ -41,12 +45,63 @@ impl RestResource {
         let addresses = BTreeSet::from_iter(unseen.map(|(address, _)| address));
         for address in addresses.difference(ledger.lost()) {
             diagnostics.warning(
-                "The update sent an unchanged secret again",
+                resent_summary(address),
                 format!(
                     "The plan did not change `{address}`, but the API rejects a partial update or resets what it \
                      omits, so a request had the value that Terraform knows. If someone has rotated the secret outside \
                      Terraform, set it again there."
                 ),
+            );
+        }
+    }
+
+    fn warn_of_rewritten_secrets(
+        &self,
+        exchange: &Exchange<'_>,
+        entries: &[Entry],
+        diagnostics: &mut Diagnostics,
+    ) {
+        let (mut added, mut omitted) = (BTreeSet::<&String>::new(), BTreeSet::<&String>::new());
+        for entry in entries {
+            let rewritten = &entry.decision.rewritten;
+            let is_whole = View::of(entry.operation) == View::Whole
+                && exchange.is_main(entry.operation)
+                && !self.keeps_omitted
+                || self.declaration.binding.element.is_some();
+            added.extend(&rewritten.added);
+            omitted.extend(
+                (rewritten.omitted.iter()).filter(|address| is_whole || address.contains('.')),
+            );
+        }
+        let returned = self.last_returned(exchange);
+        let shown = |address: &str| {
+            let chain = places::chain(self.declaration.attributes, address);
+            let mut values = places::values(&chain, &returned);
+            values.retain(|value| !is_empty(value));
+            values
+        };
+        let is_mask = |value: &Value| {
+            value
+                .as_str()
+                .is_some_and(|text| mask::stands_in("secret", text))
+        };
+        added.retain(|address| shown(address).into_iter().all(is_mask));
+        omitted.retain(|address| shown(address).is_empty());
+        for address in added {
+            let detail = format!(
+                "The plan did not change `{address}`, but an expression in the provider's mapping put the value that \
+                 Terraform knows into the request. If someone has rotated the secret outside Terraform, set it again there."
+            );
+            diagnostics.warning(resent_summary(address), detail);
+        }
+        for address in omitted {
+            let detail = format!(
+                "The request replaced the object that has `{address}`, and an expression in the provider's mapping left \
+                 that value out. Check it in the API."
+            );
+            diagnostics.warning(
+                format!("The update may have erased a secret: `{address}`"),
+                detail,
             );
         }
     }
@@ -87,4 +142,8 @@ impl RestResource {
             None => nothing(attributes),
         }
     }
+}
+
+fn resent_summary(address: &str) -> String {
+    format!("The update sent an unchanged secret again: `{address}`")
 }

@@ -46,7 +46,7 @@ impl RestResource {
                 None => "the import could not read it. Configure it to keep it".to_owned(),
             };
             response.diagnostics.warning(
-                "The update may erase a secret",
+                format!("The update may erase a secret: `{secret}`"),
                 format!("The request replaces the object that has `{secret}`, and {fix}."),
             );
         }
@@ -104,6 +104,8 @@ impl RestResource {
             (decision.seen_by(operation)).omitted_secrets(operation, view, replaces_all)
         });
         let mut all = Vec::from_iter(all);
+        all.extend(self.secrets_left_out_of_elements(decision, requests.main));
+        all.sort();
         all.dedup();
         all
     }
@@ -127,7 +129,7 @@ impl RestResource {
         });
         for secret in &secrets {
             diagnostics.warning(
-                "The update may erase a secret",
+                format!("The update may erase a secret: `{secret}`"),
                 format!(
                     "The request replaces the object that has `{secret}`, and `ignore_changes` keeps its value from the \
                      provider. Check it in the API. To send it with each update, remove it from `ignore_changes`."
@@ -176,11 +178,16 @@ impl RestResource {
                 "The response to a follow-up request has a mask for `{secret}` that does not fit the value in the \
                  state. If the request has renewed it, get the new value from the API."
             );
-            diagnostics.warning("A secret in the state may be outdated", detail);
+            diagnostics.warning(
+                format!("A secret in the state may be outdated: `{secret}`"),
+                detail,
+            );
         }
         let is_read = self.declaration.binding.read.is_some();
         let attributes = Kind::Object(self.declaration.attributes);
-        if is_read && !attributes.has(|one| one.is_argument() && is_unread(&[one])) {
+        if is_read
+            && !attributes.has(|one| one.is_argument() && (one.sensitive || is_unread(&[one])))
+        {
             return;
         }
         let ledger = exchange.ledger().clone();
@@ -191,7 +198,10 @@ impl RestResource {
                 && self.follow_ups(When::Update).any(|then| {
                     then.method == Method::Post && self.takes(then, chain, Phase::Update)
                 });
-            is_read && !is_unread(chain)
+            // A mask would hide that an expression has dropped a secret.
+            let is_dropped = (ledger.accepted())
+                .any(|entry| entry.decision.rewritten.dropped.contains(&address(chain)));
+            is_read && !is_unread(chain) && !is_dropped
                 || is_trigger
                 || self.belongs_to_switch(chain, decision.phase)
                 || ledger.accepted().any(|entry| self.had(entry, chain))

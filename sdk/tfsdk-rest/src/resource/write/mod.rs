@@ -165,7 +165,13 @@ impl RestResource {
 
     /// Whether the request of `entry` had the last of `chain`.
     pub(super) fn had(&self, entry: &Entry, chain: &[&Attribute]) -> bool {
-        let is_dropped = |depth| entry.decision.dropped.contains(&address(&chain[..=depth]));
+        let is_dropped = |depth| {
+            entry
+                .decision
+                .rewritten
+                .dropped
+                .contains(&address(&chain[..=depth]))
+        };
         self.takes(entry.operation, chain, entry.decision.phase)
             && entry.has(chain[0])
             && !(0..chain.len()).any(is_dropped)

@@ -75,6 +75,9 @@ pub(super) fn build(
     decision: Option<&Decision>,
     others: Others<'_>,
 ) -> Result<Option<(Bytes, String)>, Failure> {
+    if let Some(parent) = others.parent {
+        return encoded(operation, pointer::wrap(operation.wraps, parent.clone())).map(Some);
+    }
     let attributes = source.attributes;
     let is_read = decision.is_none();
     let is_stated = matches!(operation.body, Body::Only(_) | Body::Fixed(_));

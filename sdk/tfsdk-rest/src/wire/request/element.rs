@@ -3,8 +3,9 @@
 
 use super::exclusive::without_rivals;
 use super::kept::Kept;
+use super::rewrite::{self, Rewrite, StoredValues};
 use super::{Decision, Others, View, body, encode, stated};
-use crate::declaration::{Attribute, Operation};
+use crate::declaration::{Attribute, Equality, Operation};
 use crate::failure::Failure;
 use crate::value::{declared, pointer};
 use tfsdk::value::json::Json;
@@ -31,17 +32,24 @@ impl Element {
         address: &str,
         outer: Others<'_>,
     ) -> Result<Option<Json>, Failure> {
+        let conversions = outer.rewrite.map(|parent| Conversions {
+            parent,
+            list,
+            decision: &self.decision,
+        });
         let others = Others {
+            rewrite: conversions.as_ref().map(|own| own as &dyn Rewrite),
             kept: &self.kept,
             ..Others::default()
         };
         if address.is_empty() {
             let json = body::unwrapped(&self.style, &self.decision, others)?;
             let mut json = without_rivals(json, &self.decision);
+            rewrite::object(&self.style, &self.decision, others, &mut json)?;
             for member in &self.named {
                 pointer::remove(&mut json, &pointer::in_request(member));
             }
-            return outer.converted_in(list, json, "").map(Some);
+            return Ok(Some(json));
         }
         let (members, root) = (self.decision.attributes, self.decision.root());
         let Some((member, part, place)) = stated::named(address, members, root) else {
@@ -53,8 +61,78 @@ impl Element {
         };
         let mut json = encode::defaulted(member, part.known(), view)?;
         json.iter_mut().for_each(|json| others.add_to(json, &place));
-        json.map(|json| outer.converted_in(list, json, &place))
-            .transpose()
+        json.map(|json| others.converted(json, &place)).transpose()
+    }
+}
+
+/// The parent's conversions of the members of `list`, for the one element of `decision`.
+#[derive(Debug)]
+struct Conversions<'a> {
+    parent: &'a dyn Rewrite,
+    list: &'a Attribute,
+    decision: &'a Decision,
+}
+
+impl Conversions<'_> {
+    fn in_element(&self, address: &'static str) -> Option<&'static str> {
+        address.strip_prefix(self.list.name)?.strip_prefix('.')
+    }
+
+    /// `object` with the element's key, which its body may lack.
+    fn identified(&self, mut object: Json) -> Json {
+        if let Equality::KeyedBy(name) | Equality::MatchedBy(name) = self.list.sameness()
+            && let Some(key) = declared(self.attributes(), name)
+            && let Ok(Some(json)) = encode::member(key, self.decision.root().of(name), View::Whole)
+        {
+            object.insert(&pointer::of_attribute(key), json);
+        }
+        object
+    }
+}
+
+impl Rewrite for Conversions<'_> {
+    fn attributes(&self) -> &'static [Attribute] {
+        self.decision.attributes
+    }
+
+    fn addresses(&self) -> Vec<&'static str> {
+        let all = self.parent.addresses().into_iter();
+        all.filter_map(|address| self.in_element(address)).collect()
+    }
+
+    fn attribute(
+        &self,
+        address: &'static str,
+        value: Option<Json>,
+    ) -> Result<Option<Json>, Failure> {
+        let mut all = self.parent.addresses().into_iter();
+        match all.find(|outer| self.in_element(outer) == Some(address)) {
+            Some(outer) => self.parent.attribute(outer, value),
+            None => Ok(value),
+        }
+    }
+
+    fn stored(&self, object: &Json) -> StoredValues {
+        let list = pointer::in_request(self.list);
+        let elements = Json::Array(vec![self.identified(object.clone())]);
+        let all = self.parent.stored(&pointer::wrap(&list, elements));
+        let element = format!("{list}/0");
+        let own = all
+            .into_iter()
+            .filter_map(|(place, value)| Some((place.strip_prefix(&element)?.to_owned(), value)));
+        own.collect()
+    }
+
+    fn is_beyond_attributes(&self) -> bool {
+        false
+    }
+
+    fn object(&self, object: Json) -> Result<Json, Failure> {
+        Ok(object)
+    }
+
+    fn body(&self, body: Json) -> Result<Json, Failure> {
+        Ok(body)
     }
 }
 

@@ -2,7 +2,8 @@
 //!
 //! `decision` says what a write does to each attribute, and `view` which part of that a request has. `encode`,
 //! `json_patch`, `echo` and `stated` only print it. What belongs to others comes from a read: `kept` finds what must be
-//! sent back, and `masked_secrets` what must not. Hooks and expressions then `rewrite` the result.
+//! sent back, and `masked_secrets` what must not. Hooks and expressions then `rewrite` the result, and the
+//! `mask_filter` sees it last.
 
 mod arguments;
 mod body;
@@ -16,11 +17,13 @@ mod json_patch;
 pub(crate) mod kept;
 mod key;
 mod mask;
+mod mask_filter;
 mod masked_secrets;
 mod multipart;
 mod order;
 mod part;
 pub(crate) mod path;
+mod payload;
 mod removed;
 pub(crate) mod rewrite;
 mod scopes;
@@ -38,13 +41,15 @@ pub(crate) use body::{
 pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
 pub(crate) use element::Element;
 pub(crate) use encode::encoded;
+pub(crate) use mask_filter::MaskFilter;
 pub(crate) use masked_secrets::{Masks, unseen_secrets};
 pub(crate) use order::Order;
 pub(crate) use part::misses_change;
 pub(crate) use path::argument;
+pub(crate) use payload::Payload;
 pub(crate) use removed::with_nulls;
 pub(crate) use scopes::Scopes;
-pub(crate) use sent_secrets::{SecretValues, is_secret};
+pub(crate) use sent_secrets::{RewrittenSecrets, SecretValues, is_secret};
 pub(crate) use view::{View, address, carries, carries_nested, kind, may_be_merged};
 
 use super::keyed::Keyed;
@@ -118,6 +123,9 @@ pub(crate) struct Others<'a> {
     pub blanks_omitted: bool,
     /// The hooks and expressions that change the body.
     pub rewrite: Option<&'a dyn rewrite::Rewrite>,
+    pub masks: Option<&'a MaskFilter>,
+    /// The object with a changed element, which is the whole body of that element's write.
+    pub parent: Option<&'a Json>,
 }
 
 impl<'a> Others<'a> {

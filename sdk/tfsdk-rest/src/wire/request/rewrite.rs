@@ -10,8 +10,11 @@ use super::{Others, encode, removed};
 use crate::declaration::{Attribute, Body, Operation};
 use crate::failure::Failure;
 use crate::value::{places, pointer};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::value::json::Json;
+
+/// The values that go back as the server has them, by their pointers in the object.
+pub(crate) type StoredValues = BTreeMap<String, Json>;
 
 /// The hooks and expressions of one request.
 pub(crate) trait Rewrite: std::fmt::Debug {
@@ -27,6 +30,9 @@ pub(crate) trait Rewrite: std::fmt::Debug {
         address: &'static str,
         value: Option<Json>,
     ) -> Result<Option<Json>, Failure>;
+
+    /// The values that take the place of conversions in `object`.
+    fn stored(&self, object: &Json) -> StoredValues;
 
     /// Whether [`Self::object`] or [`Self::body`] may change anything.
     fn is_beyond_attributes(&self) -> bool;
@@ -110,13 +116,15 @@ pub(super) fn body(
     operation: &Operation,
     others: Others<'_>,
     fillers: Fillers,
-    body: Json,
+    mut body: Json,
 ) -> Result<Json, Failure> {
-    let Some(rewrite) = others.rewrite else {
-        return Ok(body);
-    };
-    let mut body = rewrite.body(body)?;
-    fillers.remove(&mut body, &pointer::of(operation.wraps));
+    if let Some(rewrite) = others.rewrite {
+        body = rewrite.body(body)?;
+        fillers.remove(&mut body, &pointer::of(operation.wraps));
+    }
+    if let Some(masks) = others.masks {
+        masks.apply(&mut body);
+    }
     Ok(body)
 }
 
@@ -137,35 +145,11 @@ impl Others<'_> {
         let Some(rewrite) = self.rewrite else {
             return Ok(value);
         };
-        converted_at(rewrite, pointer::wrap(place, value), place)
+        let mut object = pointer::wrap(place, value);
+        convert(rewrite, &mut object, place, &|_| false)?;
+        let converted = object.pointer_mut(place).map(std::mem::take);
+        Ok(converted.unwrap_or_default())
     }
-
-    /// Converts `value`, which is at the pointer `place` of one object of `list`.
-    pub(super) fn converted_in(
-        self,
-        list: &Attribute,
-        value: Json,
-        place: &str,
-    ) -> Result<Json, Failure> {
-        let Some(rewrite) = self.rewrite else {
-            return Ok(value);
-        };
-        let at = pointer::in_request(list);
-        let elements = Json::Array(vec![pointer::wrap(place, value)]);
-        converted_at(
-            rewrite,
-            pointer::wrap(&at, elements),
-            &format!("{at}/0{place}"),
-        )
-    }
-}
-
-fn converted_at(rewrite: &dyn Rewrite, mut object: Json, place: &str) -> Result<Json, Failure> {
-    convert(rewrite, &mut object, place, &|_| false)?;
-    Ok(object
-        .pointer_mut(place)
-        .map(std::mem::take)
-        .unwrap_or_default())
 }
 
 /// Converts the attributes at or below the pointer `within`. An absent one is converted too if it `is_replaced`, which
@@ -177,6 +161,7 @@ fn convert(
     is_replaced: &dyn Fn(&[&Attribute]) -> bool,
 ) -> Result<(), Failure> {
     let (attributes, mut done) = (rewrite.attributes(), BTreeSet::new());
+    let mut stored = rewrite.stored(object);
     for address in rewrite.addresses() {
         for place in places::of(attributes, address, object, pointer::in_request) {
             let value = object.pointer(&place).cloned();
@@ -184,7 +169,11 @@ fn convert(
             let is_within = format!("{place}/").starts_with(&format!("{within}/"));
             // The variants of a union may share a property.
             if is_due && is_within && done.insert(place.clone()) {
-                places::set(object, &place, rewrite.attribute(address, value)?);
+                let value = match stored.remove(&place) {
+                    None => rewrite.attribute(address, value)?,
+                    unconverted => unconverted,
+                };
+                places::set(object, &place, value);
             }
         }
     }

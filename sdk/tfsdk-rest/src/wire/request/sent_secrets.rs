@@ -11,6 +11,17 @@ use tfsdk::Value;
 /// Secrets with their addresses. The elements of a collection share an address.
 pub(crate) type SecretValues = BTreeSet<(String, Value)>;
 
+/// The addresses of the secrets in which hooks and expressions make a request depart from its decision.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RewrittenSecrets {
+    /// The new ones that it lacks, and other new values that no read shows.
+    pub dropped: BTreeSet<String>,
+    /// The unchanged ones that it lacks.
+    pub omitted: BTreeSet<String>,
+    /// The unchanged ones that it has.
+    pub added: BTreeSet<String>,
+}
+
 /// A string that no read returns counts as a secret too, since others may have changed it just as unseen.
 pub(crate) fn is_secret(attribute: &Attribute) -> bool {
     may_be_secret(attribute) || !attribute.returned && matches!(attribute.kind, Kind::String)

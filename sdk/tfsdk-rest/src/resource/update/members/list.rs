@@ -124,7 +124,7 @@ impl List {
             && !std::ptr::eq(member, self.key)
     }
 
-    fn changes(&self, planned: &Value, before: &Value) -> Decision {
+    pub(super) fn changes(&self, planned: &Value, before: &Value) -> Decision {
         Decision::of(self.members(), Content::update(planned, planned, before))
     }
 

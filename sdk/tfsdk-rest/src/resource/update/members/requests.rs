@@ -3,10 +3,11 @@
 
 use super::list::{ElementRequest, List};
 use crate::convergence::removal::Removal;
-use crate::convergence::{Memory, drop_masks};
-use crate::declaration::{Attribute, Body, Kind, Operation, Presence};
+use crate::convergence::{Memory, Theirs};
+use crate::declaration::{Body, Operation};
+use crate::exchange::PreRead;
 use crate::value::{member, put};
-use crate::wire::request::kept::{self, Kept};
+use crate::wire::request::kept;
 use crate::wire::request::{Content, Decision, Element, is_json_patch};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -16,12 +17,11 @@ use tfsdk_conventions::placeholder::ElementEdit;
 pub(super) struct Update {
     /// In the order in which they are tried. They differ in how they clear removed values.
     pub ways: Vec<Element>,
-    /// The unmanaged properties that cannot be sent back, such as masks.
-    pub withheld: Vec<Kept>,
+    pub unmanaged: PreRead,
 }
 
 impl ElementRequest {
-    fn style(&self) -> Operation {
+    pub(super) fn style(&self) -> Operation {
         let body = match self.edit {
             ElementEdit::Patch if is_json_patch(&self.operation.body(Body::Changed)) => {
                 Body::JsonPatch
@@ -57,41 +57,43 @@ impl List {
         self.remove.element(self.whole(&element, &element))
     }
 
-    /// The update from `state` to `planned`. `stored` and its `json` come from a fresh read.
+    /// The update from `state` to `planned`. `stored` and its `json` come from a fresh read, which has shown `theirs`.
     pub(super) fn update(
         &self,
         request: &ElementRequest,
         [config, planned, state]: [&Value; 3],
         (stored, json): (&Value, &Json),
+        theirs: Option<&Theirs>,
     ) -> Update {
         let (members, style) = (self.members(), request.style());
-        let mut objects = [planned.clone(), state.clone()];
-        follow_server(members, [config, stored], &mut objects);
-        for object in &mut objects {
-            put(object, self.key.name, member(stored, self.key.name).clone());
-            drop_masks(members, config, object);
+        let mut decision = Decision::of(members, Content::update(config, planned, state));
+        if let Some(theirs) = theirs {
+            decision.keep_theirs(theirs);
         }
-        let [planned, state] = &objects;
-        let content = Content::update(config, planned, state);
-        let unmanaged = kept::of(members, content, json).into_iter();
-        let (kept, withheld): (Vec<_>, _) =
-            unmanaged.partition(|one| one.can_be_sent(members, content));
+        decision.take_assigned(stored);
+        decision.hold(self.key.name, member(stored, self.key.name));
+        decision.omit_masks(config);
+        let content = decision.content();
+        let mut unmanaged = PreRead::default();
+        for property in kept::of(members, content, json) {
+            if !property.can_be_sent(members, content) {
+                unmanaged.withhold([property]);
+            } else if request.edit == ElementEdit::Put || property.is_inside_property() {
+                unmanaged.keep([property]);
+            }
+        }
         let removal = Removal {
             attributes: members,
             update: &style,
             memory: &Memory::default(),
-            prior: state,
+            prior: content.prior,
         };
-        let decision = Decision::of(members, content);
-        let plans = [removal.first(planned)].into_iter();
-        let ways = plans.chain(removal.after_rejection(planned));
-        let ways = ways.map(|plan| Element {
-            kept: kept.clone(),
-            ..request.element(decision.clearing(plan))
-        });
+        let plans = [removal.first(content.plan)].into_iter();
+        let plans = plans.chain(removal.after_rejection(content.plan));
+        let ways = plans.map(|plan| request.element(decision.clearing(plan)));
         Update {
             ways: ways.collect(),
-            withheld,
+            unmanaged,
         }
     }
 
@@ -115,31 +117,5 @@ impl List {
         let edited = Value::object([(request.edit.step(), own)]);
         put(&mut arguments, self.attribute.name, edited);
         arguments
-    }
-}
-
-/// Gives the planned and the prior object the values that the server has now, where the plan leaves them to it. So a
-/// request never has an id from the state.
-fn follow_server(members: &[Attribute], [config, stored]: [&Value; 2], objects: &mut [Value; 2]) {
-    for one in members.iter().filter(|one| one.is_shown() && one.returned) {
-        let fresh @ [config, stored] = [config, stored].map(|object| member(object, one.name));
-        let mut values = objects
-            .each_ref()
-            .map(|object| member(object, one.name).clone());
-        let is_left_to_server = one.presence == Presence::OptionalComputed
-            && config.is_null()
-            && one.provider_default().is_none()
-            && (values[0] == values[1] || values[0].is_unknown());
-        match one.kind {
-            _ if one.sensitive && one.is_argument() => {}
-            _ if one.presence == Presence::Computed || is_left_to_server => {
-                values = [stored.clone(), stored.clone()];
-            }
-            Kind::Object(inner) => follow_server(inner, fresh, &mut values),
-            _ => {}
-        }
-        for (object, value) in objects.iter_mut().zip(values) {
-            put(object, one.name, value);
-        }
     }
 }

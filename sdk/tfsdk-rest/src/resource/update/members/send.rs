@@ -2,7 +2,7 @@
 
 use super::list::ElementRequest;
 use super::requests::Update;
-use super::session::{Obstacle, Session, Stop};
+use super::session::{Session, Stop};
 use super::snapshot::{Snapshot, Trace};
 use crate::client::observe::Adaptation;
 use crate::declaration::Step;
@@ -11,16 +11,8 @@ use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Refusal, Reply, Retries};
 use crate::failure::Failure;
 use crate::resource::write::Write;
-use crate::value::pointer;
-use crate::wire::request::kept::Kept;
 use crate::wire::request::{Element, Phase};
 use tfsdk::Value;
-use tfsdk_conventions::placeholder::ElementEdit;
-
-/// The words with which APIs refuse one element too many.
-const LIMITS: [&str; 10] = [
-    "capacity", "exceeded", "exceeds", "full", "limit", "many", "max", "maximum", "most", "quota",
-];
 
 impl Session<'_> {
     /// Sends `request` for `element`. From when the server may have applied it, `trace` is that of `slot`.
@@ -64,7 +56,6 @@ impl Session<'_> {
                 Reply::Refused(failure, refusal) if refusal != Refusal::Fault => (failure, refusal),
                 reply => return Ok(Some(reply.accepted_write()?)),
             };
-            let is_full = self.names_limit(&failure);
             if trace.is_addition()
                 && (is_retry || refusal == Refusal::Conflict)
                 && trace.is_shown(list, &self.read().await?)
@@ -76,24 +67,15 @@ impl Session<'_> {
                     Err(failure.into())
                 };
             }
-            let may_pass = failure.may_be_busy() && !failure.is_in_use() && !is_full;
+            let may_pass = failure.may_be_busy() && !failure.is_in_use();
             if !(may_pass && exchange.client.may_retry() && retries.pause().await) {
-                let conflict = (refusal == Refusal::Conflict).then_some(Obstacle::Conflict);
-                let obstacle = is_full.then_some(Obstacle::Limit).or(conflict);
-                return Err(Stop { failure, obstacle });
+                let is_conflict = refusal == Refusal::Conflict;
+                return Err(Stop {
+                    failure,
+                    is_conflict,
+                });
             }
         }
-    }
-
-    /// Whether the error response speaks of a limit, and not of that of a member.
-    fn names_limit(&self, failure: &Failure) -> bool {
-        let rejection = failure.rejection();
-        let mut places = self.list.members().iter().map(pointer::in_request);
-        let names_member =
-            places.any(|place| rejection.mentions(place.rsplit('/').next().unwrap_or_default()));
-        matches!(failure.status(), Some(400 | 402 | 403 | 409 | 422))
-            && LIMITS.iter().any(|word| rejection.mentions(word))
-            && !names_member
     }
 
     /// Tries the ways to send an update. A rejection first costs the unmanaged properties that it names, then the way
@@ -107,34 +89,27 @@ impl Session<'_> {
     ) -> Result<Option<Accepted>, Stop> {
         let (mut way, mut first) = (0, None);
         loop {
+            update.ways[way].kept = update.unmanaged.kept().to_vec();
             let element = &update.ways[way];
             let refused = match self.send(slot, request, element, trace.clone()).await {
                 Err(stop) if stop.failure.is_invalid_request() => stop,
                 outcome => return outcome,
             };
-            // A partial body has none of the top-level ones.
-            let mut dropped = element.kept.clone();
-            dropped.retain(|kept| request.edit == ElementEdit::Put || kept.is_inside_property());
-            let rejection = refused.failure.rejection();
-            let is_mentioned =
-                |kept: &Kept| kept.names().iter().any(|name| rejection.mentions(name));
-            if dropped.iter().any(is_mentioned) {
-                dropped.retain(is_mentioned);
+            if update
+                .unmanaged
+                .withhold_mentioned(refused.failure.rejection())
+            {
                 self.exchange.adapt(Adaptation::DropNamedProperty);
             } else if way + 1 < update.ways.len() {
+                self.exchange.adapt(Adaptation::ClearRejected);
                 first.get_or_insert(refused);
                 way += 1;
-                self.exchange.adapt(Adaptation::ClearRejected);
                 continue;
-            } else if dropped.is_empty() {
-                return Err(first.unwrap_or(refused));
-            } else {
+            } else if update.unmanaged.withhold_all() {
                 self.exchange.adapt(Adaptation::DropUnmanaged);
+            } else {
+                return Err(first.unwrap_or(refused));
             }
-            for element in &mut update.ways {
-                element.kept.retain(|kept| !dropped.contains(kept));
-            }
-            update.withheld.extend(dropped);
             (way, first) = (0, None);
         }
     }

@@ -6,18 +6,17 @@ use super::plan::forget_computed;
 use super::slots::{Need, Situation, Slot};
 use super::snapshot::{Snapshot, Trace};
 use crate::client::observe::Adaptation;
-use crate::convergence::forget_unread;
-use crate::declaration::Sent;
+use crate::convergence::{Theirs, forget_unread, keep_secrets};
+use crate::declaration::{Attribute, Presence, Sent};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{fill_unknown, plan_or_prior};
 use crate::value::pairing::resembles;
-use crate::value::{collection, elements, member, pair, pointer, put};
+use crate::value::{collection, elements, is_zero, member, pointer, put};
 use crate::wire::request::{Content, Decision, Phase};
 use crate::wire::response;
 use std::collections::{BTreeMap, BTreeSet};
-use std::slice::from_ref;
 use tfsdk::Value;
 
 pub(super) struct Session<'a> {
@@ -45,23 +44,15 @@ pub(super) struct Session<'a> {
 /// Why an element is not as planned.
 pub(super) struct Stop {
     pub failure: Failure,
-    pub obstacle: Option<Obstacle>,
-}
-
-/// How another element may be in the way of a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Obstacle {
-    /// The list is full.
-    Limit,
-    /// It has a value that must be unique.
-    Conflict,
+    /// Whether the status was 409: another element may have a value that must be unique.
+    pub is_conflict: bool,
 }
 
 impl From<Failure> for Stop {
     fn from(failure: Failure) -> Self {
         Self {
             failure,
-            obstacle: None,
+            is_conflict: false,
         }
     }
 }
@@ -82,6 +73,7 @@ impl RestResource {
         }
         let situation = Situation {
             is_new: content.phase == Phase::Create,
+            has_existed: content.phase == Phase::Create && self.always_exists(),
             is_shared: self.declaration.binding.owns_listed.contains(&name),
             is_imported: self.memory().is_imported(),
         };
@@ -128,37 +120,52 @@ impl<'a> Session<'a> {
         let expected = Vec::from_iter(known.map(|(element, _)| element));
         let has_all = |read: &Snapshot| expected.iter().all(|one| read.has(list, one));
         let snapshot = self.read_until(has_all).await?;
-        if !situation.is_new {
+        if !situation.is_new || situation.has_existed {
             let current = snapshot.object.clone();
             (self.resource).mark_contested(self.exchange, [list.attribute], content.prior, current);
         }
         self.slots = list.slots([decided, prior, &snapshot.elements], situation);
+        if was_sent {
+            self.keep_first_secrets();
+        }
         self.count = snapshot.elements.len();
         self.snapshot = Some(snapshot);
         Ok(())
     }
 
+    /// Keeps the values that only the response to the parent's create has shown.
+    fn keep_first_secrets(&mut self) {
+        let (list, created) = (self.list, Snapshot::of(self.list, self.known));
+        for slot in self.slots.iter_mut().filter(|slot| !slot.state.is_null()) {
+            if let Some(returned) = created.with_key(list, &slot.state).first() {
+                keep_shown_once(list.members(), returned, &mut slot.state);
+            }
+        }
+    }
+
     async fn run(&mut self) -> Result<(), Failure> {
         let (due, mut removals) = self.list.schedule(&self.slots, self.planned);
         for slot in due {
-            while self.slots[slot].need == Need::Add
+            let is_added = self.slots[slot].need == Need::Add;
+            while is_added
+                && !removals.is_empty()
                 && self.list.limit().is_some_and(|limit| self.count >= limit)
-                && let Some(removal) = self.take_removal(slot, Obstacle::Limit, &mut removals)
             {
-                self.make_room(removal).await?;
+                let position = self.rival_of(slot, &removals).unwrap_or(0);
+                self.make_room(removals.remove(position)).await?;
             }
             let Err(stop) = self.advance(slot).await else {
                 continue;
             };
             let failure = self.explained(slot, stop.failure);
-            let removal =
-                (stop.obstacle).and_then(|one| self.take_removal(slot, one, &mut removals));
-            match removal {
-                Some(removal) => {
+            match self.rival_of(slot, &removals) {
+                Some(position) if stop.is_conflict => {
                     self.exchange.adapt(Adaptation::MakeRoom);
-                    self.make_room(removal).await.map_err(|_| failure)?;
+                    let removed = self.make_room(removals.remove(position)).await;
+                    removed.map_err(|_| failure)?;
                 }
-                None => return Err(failure),
+                _ if is_added && !removals.is_empty() => return Err(self.with_room_advice(failure)),
+                _ => return Err(failure),
             }
             self.complete(slot).await?;
         }
@@ -168,19 +175,39 @@ impl<'a> Session<'a> {
         self.await_traces().await
     }
 
-    /// Takes the removal that may end an `obstacle` to `slot`: that of the element with most of its values.
-    fn take_removal(
-        &self,
-        slot: usize,
-        obstacle: Obstacle,
-        removals: &mut Vec<usize>,
-    ) -> Option<usize> {
-        let planned = self.planned_of(slot);
-        let stored = Vec::from_iter(removals.iter().map(|at| self.slots[*at].stored.clone()));
-        let alike =
-            pair(from_ref(planned), &stored)[0].filter(|at| resembles(planned, &stored[*at]));
-        let any = (obstacle == Obstacle::Limit && !removals.is_empty()).then_some(0);
-        alike.or(any).map(|at| removals.remove(at))
+    /// The position among `removals` of the element that has most of the values configured for `slot` to itself. A value
+    /// that two elements have need not be unique.
+    fn rival_of(&self, slot: usize, removals: &[usize]) -> Option<usize> {
+        let mut counts = BTreeMap::<usize, usize>::new();
+        for attribute in self.list.members() {
+            let wanted = member(self.config_of(slot), attribute.name);
+            let has_it = |other: &usize| {
+                resembles(wanted, member(&self.slots[*other].stored, attribute.name))
+            };
+            let holders = Vec::from_iter((0..self.slots.len()).filter(has_it));
+            let position = removals.iter().position(|removal| holders == [*removal]);
+            if let Some(position) = position
+                && !is_zero(wanted)
+            {
+                *counts.entry(position).or_default() += 1;
+            }
+        }
+        let best = counts.into_iter().rev().max_by_key(|(_, count)| *count);
+        best.map(|(position, _)| position)
+    }
+
+    fn with_room_advice(&self, failure: Failure) -> Failure {
+        if self.list.limit().is_some() || !matches!(failure.status(), Some(400..500)) {
+            return failure;
+        }
+        let name = self.list.attribute.name;
+        failure
+            .and(&format!(
+                "Removals come last, so if `{name}` is full, apply them first."
+            ))
+            .for_maintainer(&format!(
+                "if the API limits the list, state `validate: {{max_items: N}}` for `{name}`."
+            ))
     }
 
     async fn make_room(&mut self, removal: usize) -> Result<(), Failure> {
@@ -238,7 +265,7 @@ impl<'a> Session<'a> {
         self.slots[slot].state = state;
         if let Some(accepted) = &accepted {
             let returned = self.returned(accepted, planned);
-            fill_unknown(&mut self.slots[slot].state, &returned);
+            fill_unknown_inside(&mut self.slots[slot].state, &returned);
         }
         self.slots[slot].stored = Value::Null;
         self.count += 1;
@@ -256,9 +283,16 @@ impl<'a> Session<'a> {
     fn returned(&self, accepted: &Accepted, planned: &Value) -> Value {
         let body = response::parse_quietly(&accepted.response.body).unwrap_or_default();
         let json = response::unwrap(&body, self.list.add.operation.unwraps);
-        let json = json.and_then(|json| self.exchange.decoded_element(self.list.attribute, json));
-        let decoded = json.map(|json| response::decode(self.list.members(), &json, "").value);
-        let element = decoded.filter(|one| self.list.have_like_keys(one, planned));
+        // The response may be the parent.
+        let in_parent = json.and_then(|json| {
+            json.pointer(&pointer::of_attribute(self.list.attribute))?
+                .as_array()
+        });
+        let candidates = in_parent.into_iter().flatten().chain(json);
+        let mut decoded = candidates
+            .filter_map(|json| self.exchange.decoded_element(self.list.attribute, json))
+            .map(|json| response::decode(self.list.members(), &json, "").value);
+        let element = decoded.rfind(|element| self.list.have_like_keys(element, planned));
         let element = element.unwrap_or_default();
         let list = collection(&self.list.attribute.kind, vec![element.clone()]);
         (self.exchange).mask_secrets_of(&Value::object([(self.list.attribute.name, list)]));
@@ -276,16 +310,18 @@ impl<'a> Session<'a> {
         };
         let (decided, state) = (self.decided_of(slot), self.slots[slot].state.clone());
         let objects = [self.config_of(slot), decided, &state];
-        let mut update = list.update(request, objects, (&stored, &json));
+        let theirs = self.changes_of_others(slot);
+        let mut update = list.update(request, objects, (&stored, &json), theirs.as_ref());
         let trace = Trace::updated(&stored, list.updated_members(decided, &state), decided);
         let accepted = self.send_update(slot, request, &mut update, trace).await?;
         self.confirm(slot, accepted).await?;
         self.slots[slot].state = decided.clone();
-        fill_unknown(&mut self.slots[slot].state, &state);
-        if !update.withheld.is_empty() {
+        fill_unknown_inside(&mut self.slots[slot].state, &state);
+        let withheld = update.unmanaged.take_withheld();
+        if !withheld.is_empty() {
             self.await_traces().await?;
             let now = self.locate(slot).await?.unwrap_or_default().1;
-            let erased = update.withheld.iter().filter(|one| {
+            let erased = withheld.iter().filter(|one| {
                 !one.value.is_null() && now.pointer(&one.pointer).is_none_or(|now| now.is_null())
             });
             let place = pointer::of_attribute(list.attribute);
@@ -293,6 +329,24 @@ impl<'a> Session<'a> {
             self.exchange.omitted_secrets().add_paths(paths);
         }
         Ok(Need::Nothing)
+    }
+
+    /// The unconfigured and ignored values of the element in which the last read differs from the state.
+    fn changes_of_others(&self, slot: usize) -> Option<Theirs> {
+        let (list, state) = (self.list, &self.slots[slot].state);
+        let read = self.snapshot.as_ref()?;
+        let refreshed =
+            (self.resource).refreshed(self.decision.content().prior, read.object.clone());
+        let refreshed = Snapshot::of(list, &refreshed);
+        let current = Value::clone(refreshed.with_key(list, state).first()?);
+        let name = list.attribute.name;
+        let is_ignored = |member: &str| self.decision.is_ignored(&format!("{name}.{member}"));
+        Theirs::find(
+            list.members(),
+            [self.config_of(slot), state],
+            current,
+            is_ignored,
+        )
     }
 
     async fn remove(&mut self, slot: usize) -> Result<Need, Stop> {
@@ -351,6 +405,7 @@ impl<'a> Session<'a> {
         let mut all = self.planned.to_vec();
         for slot in &self.slots {
             if let Some(element) = slot.planned.map(|at| &mut all[at]) {
+                fill_unknown_inside(element, &slot.state);
                 *element = plan_or_prior(self.list.members(), element, &slot.state);
             }
         }
@@ -395,5 +450,27 @@ impl<'a> Session<'a> {
             }
         }
         all
+    }
+}
+
+/// Gives the unknown values of `object`, and of the objects in it, those of `known`.
+fn fill_unknown_inside(object: &mut Value, known: &Value) {
+    fill_unknown(object, known);
+    for (name, inner) in object.as_object_mut().into_iter().flatten() {
+        fill_unknown_inside(inner, member(known, name));
+    }
+}
+
+/// Copies the generated values of a `returned` element that reads omit or mask into `state`.
+fn keep_shown_once(members: &'static [Attribute], returned: &Value, state: &mut Value) {
+    keep_secrets(members, returned, state);
+    for attribute in members {
+        if !attribute.returned && attribute.presence == Presence::Computed {
+            put(
+                state,
+                attribute.name,
+                member(returned, attribute.name).clone(),
+            );
+        }
     }
 }

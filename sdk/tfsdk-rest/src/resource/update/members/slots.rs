@@ -35,6 +35,8 @@ pub(super) struct Slot {
 pub(super) struct Situation {
     /// Whether this apply has created the parent.
     pub is_new: bool,
+    /// Whether that create has only written an object that always exists, whose elements no plan has shown.
+    pub has_existed: bool,
     /// Whether others have elements in the list too.
     pub is_shared: bool,
     /// Whether the prior state comes from an import.
@@ -64,7 +66,7 @@ impl List {
         }
         let was_sent = situation.is_new && self.is_in_create();
         let unpaired = self.pair_stored(&mut slots, [planned, stored], was_sent);
-        if situation.is_new && !situation.is_shared {
+        if situation.is_new && !situation.has_existed && !situation.is_shared {
             slots.extend(unpaired.into_iter().map(|one| Slot {
                 stored: one.clone(),
                 ..slot(None, one)
@@ -127,11 +129,12 @@ impl List {
         }
         let fixed = self.fixed_change(planned, &slot.state, situation.is_imported);
         // A replacement would end like the create, so the comparison after it reports such a value.
-        slot.need = match fixed.filter(|_| !was_sent) {
+        let may_replace = !was_sent && !situation.has_existed;
+        slot.need = match fixed {
             Some(_) if is_taken_over && !situation.is_new => Need::Conflict,
-            Some(_) => Need::Replace,
-            None if self.updated_members(planned, &slot.state).is_empty() => Need::Nothing,
-            None => Need::Update,
+            Some(_) if may_replace => Need::Replace,
+            _ if self.updated_members(planned, &slot.state).is_empty() => Need::Nothing,
+            _ => Need::Update,
         };
     }
 

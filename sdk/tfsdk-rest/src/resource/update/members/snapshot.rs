@@ -137,7 +137,9 @@ impl Session<'_> {
         let (exchange, list) = (self.exchange, self.list);
         let reader = exchange.capturing(Vec::new(), true);
         let found = Box::pin(self.resource.read_members(&reader, self.known)).await?;
-        let json = reader.into_captured().json;
+        let captured = reader.into_captured();
+        exchange.pre_read().set_latest(&found.value, &captured);
+        let json = captured.json;
         exchange.mask_secrets_of(&found.value);
         let all = projection::read(list.attribute, &json);
         let all = all.as_deref().and_then(Json::as_array).unwrap_or_default();

@@ -3,7 +3,7 @@
 
 use super::{Decision, Element, Phase, Sides, is_explicit_null};
 use crate::declaration::Attribute;
-use crate::value::{at, collection, member, put, put_into};
+use crate::value::{at, collection, member, places, put, put_into};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -28,7 +28,7 @@ impl Decision {
     }
 
     /// Takes the object to have `value` at `address` before and after the request.
-    fn hold(&mut self, address: &str, value: &Value) {
+    pub(crate) fn hold(&mut self, address: &str, value: &Value) {
         for object in self.sides_mut() {
             put(object, address, value.clone());
         }
@@ -126,9 +126,15 @@ impl Decision {
     pub(crate) fn without(&self, address: &str) -> Self {
         let mut copy = self.clone();
         for config in copy.aligned.iter_mut().chain([&mut copy.config]) {
-            put(Arc::make_mut(config), address, Value::Null);
+            places::clear(Arc::make_mut(config), address);
         }
-        copy.omit(address);
+        for object in copy.sides_mut() {
+            places::clear(object, address);
+        }
+        if let Some((element, (_, member))) = copy.element.as_mut().zip(address.split_once('.')) {
+            let element = Arc::make_mut(element);
+            element.decision = element.decision.without(member);
+        }
         copy
     }
 

@@ -6,8 +6,8 @@ mod edits;
 
 pub(crate) use content::{Content, Phase, explicit_null, is_explicit_null, is_sendable};
 
-use super::Element;
 use super::path::argument;
+use super::{Element, RewrittenSecrets};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
 use crate::value::{at, changed, configured, elements, member, pair, put};
@@ -45,8 +45,7 @@ pub(crate) struct Decision {
     ignored: Arc<BTreeSet<String>>,
     /// The pointers of the objects and arrays around changed values that the object lacks.
     pub(super) missing_parents: BTreeSet<String>,
-    /// The addresses of the values that a hook or an expression has kept out of the request.
-    pub(crate) dropped: BTreeSet<String>,
+    pub(crate) rewritten: RewrittenSecrets,
     /// The object of a list, if the request is for that alone.
     pub(crate) element: Option<Arc<Element>>,
     sides: Arc<OnceLock<Sides>>,
@@ -78,7 +77,7 @@ impl Decision {
             unchanged: content.unchanged.to_vec(),
             ignored: Arc::default(),
             missing_parents: BTreeSet::new(),
-            dropped: BTreeSet::new(),
+            rewritten: RewrittenSecrets::default(),
             element: None,
             sides: Arc::default(),
         }
@@ -103,7 +102,7 @@ impl Decision {
             removals: Arc::default(),
             unchanged: content.unchanged.to_vec(),
             missing_parents: BTreeSet::new(),
-            dropped: BTreeSet::new(),
+            rewritten: RewrittenSecrets::default(),
             element: None,
             sides: Arc::default(),
         }

@@ -47,6 +47,10 @@ pub(crate) enum Reason {
     Demanded,
     /// It is computed, and a body has it at best from the state. Null if the server no longer has it.
     Computed,
+    /// It is a set whose elements have requests of their own. A full body without it may remove them.
+    Members,
+    /// The same for a list of objects, which the update is documented to take.
+    Elements,
     /// The body has only the keys of these references.
     Reference(Key),
 }
@@ -61,16 +65,19 @@ impl Kept {
         }
     }
 
-    /// The top-level `attribute` of the object `json`, unless it is empty.
+    /// The members in the top-level `attribute` of the object `json`, unless it is empty.
     pub(crate) fn as_read(attribute: &'static Attribute, json: &Json) -> Option<Self> {
         let object = decode_quietly(&Kind::Object(std::slice::from_ref(attribute)), json);
         let stored =
             Some(member(&object, attribute.name)).filter(|one| !is_empty_for(attribute, one))?;
         let place = pointer::in_request(attribute);
-        Self::encoded(attribute, place, stored, Phase::Update)
+        Some(Self {
+            reason: Reason::Members,
+            ..Self::encoded(attribute, place, stored, Phase::Update)?
+        })
     }
 
-    fn encoded(
+    pub(crate) fn encoded(
         attribute: &Attribute,
         pointer: String,
         stored: &Value,
@@ -91,6 +98,15 @@ impl Kept {
             Reason::Reference(key) => key.others(&self.value).cloned().collect(),
             _ => vec![self.name()],
         }
+    }
+
+    /// The names of the properties of its elements, if it is a list of objects with requests of their own.
+    pub(crate) fn names_in_elements(&self) -> Vec<&String> {
+        let (Reason::Elements, Json::Array(all)) = (self.reason, &self.value) else {
+            return Vec::new();
+        };
+        let objects = all.iter().filter_map(Json::as_object);
+        objects.flat_map(|object| object.keys()).collect()
     }
 
     /// Whether it is a part of a top-level property.
@@ -128,7 +144,7 @@ impl Kept {
             }
             _ if pointer.is_empty() => false,
             Reason::Computed if self.value.is_null() => return pointer::remove(json, pointer),
-            Reason::Unset => is_replaced && !has(pointer),
+            Reason::Unset | Reason::Members | Reason::Elements => is_replaced && !has(pointer),
             Reason::Unreadable | Reason::Computed => is_replaced || has(pointer),
             Reason::FollowUp => has(parent) && !has(pointer),
             Reason::Demanded => json.pointer(pointer).is_none(),

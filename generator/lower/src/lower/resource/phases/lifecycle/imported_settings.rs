@@ -9,7 +9,7 @@ use crate::mapping::ServerDefaults;
 use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Clear, Fact, Kind, PlanRule, Presence, Reset, Resource, Returned,
-    Topic,
+    Sent, Topic,
 };
 
 pub fn keep(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
@@ -56,14 +56,23 @@ fn has_default(attribute: &Attribute) -> bool {
 }
 
 fn is_cleared(attribute: &Attribute) -> bool {
+    let is_removable = match attribute.effective_reset() {
+        Some(reset) => matches!(reset, Reset::Empty | Reset::Null),
+        None => is_updatable_secret(attribute),
+    };
     attribute.presence == Presence::Optional
-        && matches!(
-            attribute.effective_reset(),
-            Some(Reset::Empty | Reset::Null)
-        )
+        && is_removable
         && attribute.returned == Returned::Always
         && !attribute.inline
         && !attribute.kind.contains(|member| member.write_only)
+}
+
+/// A secret has no reset, but an update clears it like any other optional argument.
+fn is_updatable_secret(attribute: &Attribute) -> bool {
+    attribute.sensitive
+        && !attribute.write_only
+        && attribute.default.is_none()
+        && matches!(attribute.sent, Sent::Always | Sent::OnUpdate)
 }
 
 fn make_computed(attribute: &mut Attribute, address: &str, is_partial: bool) {
@@ -76,6 +85,7 @@ fn make_computed(attribute: &mut Attribute, address: &str, is_partial: bool) {
             attribute.clear = Clear::Empty;
         }
     }
+    attribute.reset.get_or_insert(Reset::Server);
     Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut attribute.reasons);
     let because = format!(
         "a setting that was never configured keeps its value; `{address}: {{optional: true}}` clears it"

@@ -1,0 +1,175 @@
+//! Finds what hooks and expressions make of secrets, by building a request again without each. No IO.
+
+use super::transforms::{Direction, Transforms};
+use super::{Json, Known};
+use crate::declaration::{Attribute, Operation};
+use crate::failure::Failure;
+use crate::value::places;
+use crate::value::secrets::may_be_secret;
+use crate::wire::request::{
+    Decision, Effect, Payload, RewrittenSecrets, SecretValues, address, carries_nested, encoded,
+};
+use std::collections::BTreeSet;
+
+/// A shorter result, such as the length of a secret, would mask unrelated parts of messages.
+const SHORTEST_FORM: usize = 4;
+
+/// Builds one request, with or without transforms.
+pub(crate) type Build<'a> =
+    dyn Fn(Option<&Decision>, Option<Transforms<'_>>) -> Result<Payload, Failure> + 'a;
+
+/// A request that can be built again from other values.
+#[derive(Clone, Copy)]
+pub(crate) struct Probe<'a> {
+    pub transforms: Transforms<'a>,
+    pub decision: Option<&'a Decision>,
+    pub build: &'a Build<'a>,
+}
+
+impl Probe<'_> {
+    /// How the secrets in `payload`, the request of `operation`, differ from those that its decision sends.
+    pub(crate) fn rewritten(self, operation: &Operation, payload: &Payload) -> RewrittenSecrets {
+        let mut found = RewrittenSecrets::default();
+        let Some(decision) = self.decision else {
+            return found;
+        };
+        decision.walk(&mut |attribute, chain, step| {
+            let is_sent = step.effect(attribute) == Effect::Set
+                && carries_nested(operation, chain, step.phase);
+            let is_hidden = !attribute.returned || attribute.write_only || attribute.sensitive;
+            if is_sent && is_hidden {
+                found.dropped.insert(address(chain));
+            }
+            is_sent
+        });
+        found.dropped.retain(|secret| !self.has(payload, secret));
+
+        let unchanged = addresses(decision.unchanged_secrets());
+        if unchanged.is_empty() {
+            return found;
+        }
+        let (probe, plain) = (self.before_hooks(), (self.build)(self.decision, None));
+        let (Ok(payload), Ok(plain)) = (probe.payload(), plain) else {
+            return found;
+        };
+        for secret in unchanged {
+            let without = (self.build)(Some(&decision.without(&secret)), None);
+            let is_decided = !without.is_ok_and(|without| without == plain);
+            match (is_decided, probe.has(&payload, &secret)) {
+                (false, true) => found.added.insert(secret),
+                (true, false) => found.omitted.insert(secret),
+                _ => continue,
+            };
+        }
+        found
+    }
+
+    /// The texts in the request that the transforms have made of secrets.
+    pub(crate) fn converted_forms(self) -> BTreeSet<String> {
+        let (probe, mut forms) = (self.before_hooks(), BTreeSet::new());
+        let secrets = self.transforms.known_secrets();
+        if secrets.is_empty() {
+            return forms;
+        }
+        let texts = |payload: Result<Payload, Failure>| payload.unwrap_or_default().texts();
+        let made = &texts(probe.payload()) - &texts((self.build)(self.decision, None));
+        if made.is_empty() {
+            return forms;
+        }
+        for secret in &secrets {
+            // If an expression fails without the secret, each of its results may have it.
+            forms.extend(&made - &texts(probe.without(secret)));
+        }
+        self.transforms.worth_masking(forms)
+    }
+
+    /// A `before_*` hook may have effects, so it runs no more often than it must.
+    fn before_hooks(mut self) -> Self {
+        self.transforms = self.transforms.without_before_hooks();
+        self
+    }
+
+    fn payload(self) -> Result<Payload, Failure> {
+        (self.build)(self.decision, Some(self.transforms))
+    }
+
+    fn has(self, payload: &Payload, address: &str) -> bool {
+        !self.without(address).is_ok_and(|other| other == *payload)
+    }
+
+    fn without(self, address: &str) -> Result<Payload, Failure> {
+        let [config, plan, prior] = self.transforms.known.values().map(|object| {
+            let mut object = object.clone();
+            places::clear(&mut object, address);
+            object
+        });
+        let known = Known::nothing().config(&config).plan(&plan).prior(&prior);
+        let decision = self.decision.map(|decision| decision.without(address));
+        (self.build)(decision.as_ref(), Some(self.transforms.knowing(known)))
+    }
+}
+
+fn addresses(secrets: SecretValues) -> BTreeSet<String> {
+    secrets.into_iter().map(|(address, _)| address).collect()
+}
+
+impl Transforms<'_> {
+    /// What the `to` expressions of attributes make of the known secrets. Any response may quote that.
+    pub(crate) fn converted_secrets(self) -> BTreeSet<String> {
+        let mut forms = BTreeSet::new();
+        for address in self.addresses(Direction::To) {
+            let chain = places::chain(self.attributes(), address);
+            let expression = self.of_attribute(address, Direction::To);
+            let Some((attribute, expression)) = chain.last().zip(expression) else {
+                continue;
+            };
+            let is_secret = chain.iter().any(|link| may_be_secret(link));
+            if !is_secret && !attribute.kind.has(may_be_secret) {
+                continue;
+            }
+            let objects = self.known.values().into_iter();
+            let values =
+                BTreeSet::from_iter(objects.flat_map(|object| places::values(&chain, object)));
+            for value in values {
+                let converted =
+                    expression.convert(encoded(&attribute.kind, value), self.variables());
+                let converted = converted.ok().flatten().unwrap_or_default();
+                if is_secret || matches!(converted, Json::String(_)) {
+                    forms.extend(Payload::of_json(&converted).texts());
+                }
+            }
+        }
+        self.worth_masking(forms)
+    }
+
+    fn worth_masking(self, mut forms: BTreeSet<String>) -> BTreeSet<String> {
+        forms.retain(|text| text.len() >= SHORTEST_FORM && !self.has_literal(text));
+        forms
+    }
+
+    /// The addresses of the secrets for which the configuration, the plan or the state has a value.
+    fn known_secrets(self) -> Vec<String> {
+        let mut chains = Vec::new();
+        collect_secrets(self.attributes(), &[], &mut chains);
+        chains.retain(|chain| {
+            let objects = self.known.values().into_iter();
+            let mut values = objects.flat_map(|object| places::values(chain, object));
+            values.any(|value| !value.is_null() && !value.is_unknown())
+        });
+        chains.iter().map(|chain| address(chain)).collect()
+    }
+}
+
+fn collect_secrets<'a>(
+    attributes: &'a [Attribute],
+    outer: &[&'a Attribute],
+    chains: &mut Vec<Vec<&'a Attribute>>,
+) {
+    for attribute in attributes {
+        let chain = [outer, &[attribute]].concat();
+        match may_be_secret(attribute) {
+            true => chains.push(chain),
+            false => collect_secrets(attribute.kind.members(), &chain, chains),
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! Takes the masks that a read has shown out of a finished body, however they got there: from the state, from a value
+//! that is sent back, or from `$current`.
+
+use super::payload::scalars;
+use super::{Content, Decision, address, encoded};
+use crate::declaration::Attribute;
+use crate::value::secrets::{mask, may_be_secret};
+use crate::value::{configured, pointer};
+use std::cell::Cell;
+use std::collections::BTreeSet;
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+use tfsdk_conventions::secret;
+
+/// Texts, each after the name of its property.
+type Properties = BTreeSet<(String, String)>;
+
+#[derive(Debug, Default)]
+pub(crate) struct MaskFilter {
+    /// The masks that are dropped from any property.
+    anywhere: BTreeSet<String>,
+    /// Those that are also the configured value of another property.
+    in_place: Properties,
+    has_dropped: Cell<bool>,
+}
+
+impl MaskFilter {
+    /// Finds the masks in `reads`. One that is configured, or that the mapping itself `states`, is meant as a value.
+    pub(crate) fn new(decision: &Decision, reads: &[&Json], states: impl Fn(&str) -> bool) -> Self {
+        let mut filter = Self::default();
+        let mut shown = Properties::from_iter(reads.iter().flat_map(|read| scalars("", read)));
+        shown.retain(|(name, text)| is_mask(decision.attributes, name, text) && !states(text));
+        if shown.is_empty() {
+            return filter;
+        }
+        let configured = configured_properties(decision);
+        let takes_hashes = configured.iter().any(|(_, text)| mask::is_hash(text));
+        for (name, text) in &shown - &configured {
+            if mask::is_hash(&text) && (takes_hashes || name.to_lowercase().contains("hash")) {
+                continue;
+            }
+            if configured.iter().all(|(_, own)| *own != text) {
+                filter.anywhere.insert(text);
+            } else if mask::covers(&text, "") {
+                filter.in_place.insert((name, text));
+            }
+        }
+        filter
+    }
+
+    /// Whether any body had a mask.
+    pub(crate) fn has_dropped(&self) -> bool {
+        self.has_dropped.get()
+    }
+
+    pub(crate) fn apply(&self, json: &mut Json) {
+        match json {
+            Json::Object(properties) => {
+                properties.retain(|name, value| !self.drops(name, value));
+                properties.values_mut().for_each(|value| self.apply(value));
+            }
+            Json::Array(elements) => {
+                elements.retain(|element| !self.drops_command(element));
+                elements.iter_mut().for_each(|element| self.apply(element));
+            }
+            _ => {}
+        }
+    }
+
+    /// A command of a JSON Patch is invalid without its value.
+    fn drops_command(&self, element: &Json) -> bool {
+        match ["op", "path", "value"].map(|name| element.get(name)) {
+            [Some(_), Some(Json::String(path)), Some(value)] => self.drops(&last_step(path), value),
+            _ => false,
+        }
+    }
+
+    fn drops(&self, name: &str, value: &Json) -> bool {
+        let values = value.as_array().unwrap_or(std::slice::from_ref(value));
+        let has_mask = values.iter().filter_map(Json::as_str).any(|text| {
+            let mut in_place = self.in_place.iter();
+            self.anywhere.contains(text) || in_place.any(|(own, mask)| own == name && mask == text)
+        });
+        self.has_dropped.set(self.has_dropped() || has_mask);
+        has_mask
+    }
+}
+
+fn is_mask(attributes: &[Attribute], name: &str, text: &str) -> bool {
+    // `REDACTED` or `xxxxxx`. A word in lower case may be a poor password.
+    let is_word = text.contains(|letter: char| letter.is_lowercase() && letter != 'x');
+    let is_filler = !is_word && mask::abbreviates(text, "");
+    let masks_a_secret = (mask::is_stand_in(text) || is_filler)
+        && (secret::is_likely(name) || names_secret(attributes, name));
+    masks_a_secret || mask::stands_in("", text)
+}
+
+fn names_secret(attributes: &[Attribute], name: &str) -> bool {
+    attributes.iter().any(|attribute| {
+        property_name(attribute) == name && may_be_secret(attribute)
+            || names_secret(attribute.kind.members(), name)
+    })
+}
+
+/// The values under `ignore_changes` do not count, since they come from the state.
+fn configured_properties(decision: &Decision) -> Properties {
+    let config = Content::of_arguments(decision.content().config);
+    let mut found = Properties::new();
+    Decision::of(decision.attributes, config).walk(&mut |attribute, chain, step| {
+        if attribute.kind.members().is_empty() && !decision.is_ignored(&address(chain)) {
+            let default = configured(attribute, &Value::Null);
+            for value in [step.wanted, &*default] {
+                let json = encoded(&attribute.kind, value).unwrap_or_default();
+                found.extend(scalars(&property_name(attribute), &json));
+            }
+        }
+        true
+    });
+    found
+}
+
+fn property_name(attribute: &Attribute) -> String {
+    last_step(&pointer::of_attribute(attribute))
+}
+
+fn last_step(place: &str) -> String {
+    pointer::unescape(place.rsplit('/').next().unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::string;
+    use proptest::prelude::*;
+
+    static ATTRIBUTES: &[Attribute] = &[
+        string("note").optional(),
+        string("seed").optional().sensitive(),
+    ];
+
+    fn filtered(note: &str, read: &str, body: &str) -> String {
+        let config = Value::object([("note", Value::string(note))]);
+        let decision = Decision::of(ATTRIBUTES, Content::of_arguments(&config));
+        let [read, mut body] = [read, body].map(|text| Json::parse(text).unwrap());
+        MaskFilter::new(&decision, &[&read], |_| false).apply(&mut body);
+        body.to_string()
+    }
+
+    #[test]
+    fn a_mask_is_dropped_wherever_it_was_moved() {
+        let read = r#"{"seed":"REDACTED"}"#;
+        assert_eq!(
+            filtered("a", read, r#"{"x":[{"y":"REDACTED"}]}"#),
+            r#"{"x":[{}]}"#
+        );
+        let commands = r#"[{"op":"add","path":"/seed","value":"REDACTED"}]"#;
+        assert_eq!(filtered("a", read, commands), "[]");
+    }
+
+    proptest! {
+        #[test]
+        fn a_configured_value_stays_and_a_mask_goes(note in "[*xa]{0,5}", mask in "[*]{3,5}") {
+            let read = format!(r#"{{"note":"{note}","seed":"{mask}"}}"#);
+            prop_assert_eq!(filtered(&note, &read, &read), format!(r#"{{"note":"{note}"}}"#));
+        }
+    }
+}

@@ -1,0 +1,185 @@
+//! No body has a mask, a secret at risk is named, and its converted form is hidden, whatever expressions do.
+
+use super::api::{Api, Response, Store, api, content, document};
+use super::unconverted::{ROUNDING, ignoring, mapping};
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+pub const MASK: &str = "********";
+
+pub fn mask_passwords(json: &mut Json) {
+    match json {
+        Json::Array(all) => all.iter_mut().for_each(mask_passwords),
+        Json::Object(all) => {
+            all.values_mut().for_each(mask_passwords);
+            if let Some(password @ Json::String(_)) = all.get_mut("password") {
+                *password = json!(MASK);
+            }
+        }
+        _ => {}
+    }
+}
+
+fn masking(store: &mut Store, line: &str, body: &Json) -> Response {
+    let (status, mut shown) = store.respond(line, body.get("changes").unwrap_or(body));
+    mask_passwords(&mut shown);
+    (status, shown)
+}
+
+fn accounts(method: &str) -> Json {
+    document(
+        method,
+        json!({"password": {"type": "string", "format": "password"}}),
+    )
+}
+
+async fn updating(method: &str, source: &str) -> Api {
+    let keys = format!("update: {{to: {{jq: '{source}'}}}}");
+    api(&accounts(method), &mapping(&keys), masking).await
+}
+
+#[tokio::test]
+async fn a_mask_from_current_is_dropped_and_a_loss_is_named() {
+    for (method, stored) in [("patch", json!("theirs")), ("put", Json::Null)] {
+        for source in ["$current + .", "{changes: ($current + .)}"] {
+            let mut api = updating(method, source).await;
+            api.converges(&json!({"name": "a"})).await;
+            api.set("password", json!("theirs"));
+            let warning = api.apply(&json!({"name": "b"})).await;
+            assert_eq!(api.first()["password"], stored, "{method} {source}");
+            assert_eq!(
+                warning.contains("`password`"),
+                stored.is_null(),
+                "{warning}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_mask_that_the_mapping_states_is_sent() {
+    let mut api = updating("patch", &format!(".keep = \"{MASK}\"")).await;
+    api.converges(&json!({"name": "a", "password": "first"}))
+        .await;
+    api.converges(&json!({"name": "b", "password": "first"}))
+        .await;
+    assert_eq!(api.first()["keep"], MASK);
+}
+
+#[tokio::test]
+async fn the_mask_of_an_ignored_secret_is_not_sent() {
+    for keys in ["", "attributes: {password: {to: {jq: '@base64'}}}"] {
+        let mut api = api(&accounts("put"), &mapping(keys), masking).await;
+        api.converges(&json!({"name": "a", "password": "first"}))
+            .await;
+        api.import("w1").await;
+        let config = ignoring(json!({"name": "b", "password": "placeholder"}), "password");
+        let plan = api.plan(&config).await;
+        assert!(plan.warnings[0].summary.contains("`password`"));
+        api.core.apply_plan(&plan, config).await.unwrap();
+        assert_eq!(api.first()["password"], Json::Null, "{keys}");
+    }
+}
+
+#[tokio::test]
+async fn a_secret_that_an_expression_adds_or_drops_is_named() {
+    for (method, source, password, wanted) in [
+        ("patch", "{changes: .}", "first", "has rotated"),
+        ("patch", ".proof = $plan.password", "first", "has rotated"),
+        ("put", "{name}", "first", "left that value out"),
+        ("patch", "{name}", "second", "was not sent"),
+    ] {
+        let mut api = updating(method, source).await;
+        api.converges(&json!({"name": "a", "password": "first"}))
+            .await;
+        let warning = api.apply(&json!({"name": "b", "password": password})).await;
+        assert!(
+            warning.contains("`password`") && warning.contains(wanted),
+            "{source}: {warning}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn errors_hide_the_converted_form_of_a_secret() {
+    let reversed = "explode | reverse | implode";
+    for keys in [
+        format!("attributes: {{password: {{to: {{jq: '{reversed}'}}}}}}"),
+        format!("to: {{jq: '.password |= ({reversed})'}}"),
+        format!("create: {{to: {{jq: '.proof = ($plan.password // \"\" | {reversed})'}}}}"),
+    ] {
+        let respond = |store: &mut Store, line: &str, body: &Json| match store.count {
+            0 => (400, json!({"message": "visible has emases-nepo"})),
+            _ => masking(store, line, body),
+        };
+        let mut api = api(&accounts("put"), &mapping(&keys), respond).await;
+        let config = json!({"name": "visible", "password": "open-sesame"});
+        let of_create = api.try_apply(&config).await.unwrap_err();
+        api.store().count = 1;
+        api.apply(&config).await;
+        api.store().count = 0;
+        let of_refresh = api.core.refresh(super::WIDGET).await.err().unwrap();
+        for error in [of_create, of_refresh.to_string()] {
+            assert!(error.contains("visible has (sensitive)"), "{keys}: {error}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_summary_names_a_secret_that_an_import_would_lose() {
+    let document = document(
+        "patch",
+        json!({"password": {"type": "string", "nullable": true}}),
+    );
+    let mut api = api(&document, "", Store::respond).await;
+    api.converges(&json!({"name": "a", "password": "only copy"}))
+        .await;
+    api.import("w1").await;
+    let plan = api.plan(&json!({"name": "a"})).await;
+    assert!(plan.warnings[0].summary.contains("`password`"));
+}
+
+#[tokio::test]
+async fn settings_keep_a_secret_until_it_is_configured_and_removed() {
+    const SETTINGS: &str = "acme_settings.s";
+    let text = json!({"type": "string", "nullable": true});
+    let settings = content(&json!({"type": "object",
+        "properties": {"title": text, "password": text, "ttl": {"type": "integer"}}}));
+    for (method, is_masked) in [("patch", false), ("patch", true), ("put", false)] {
+        let mut document = accounts("");
+        document["paths"] = json!({"/settings": {"get": {"responses": {"200": settings}},
+            method: {"requestBody": settings, "responses": {"200": settings}}}});
+        let respond = if is_masked { masking } else { Store::respond };
+        let mapping =
+            format!("version: 5\nresources: {{settings: {{attributes: {{ttl: {ROUNDING}}}}}}}");
+        let mut api = api(&document, &mapping, move |store, line, body| {
+            respond(store, &line.replace("/settings", "/widgets/w1"), body)
+        })
+        .await;
+        api.store()
+            .respond("POST /widgets", &json!({"ttl": 90, "password": "older"}));
+        api.core
+            .apply(SETTINGS, json!({"title": "a"}))
+            .await
+            .unwrap();
+        assert_eq!(api.first()["password"], "older");
+        api.set("password", json!("theirs"));
+        for (config, stored) in [
+            (json!({"title": "b"}), json!("theirs")),
+            (json!({"title": "b", "password": "own"}), json!("own")),
+            (json!({"title": "b"}), Json::Null),
+        ] {
+            api.core.apply(SETTINGS, config.clone()).await.unwrap();
+            assert_eq!(
+                [&api.first()["password"], &api.first()["ttl"]],
+                [&stored, &json!(90)],
+                "{method} {is_masked}"
+            );
+            api.core
+                .plan(SETTINGS, config)
+                .await
+                .unwrap()
+                .expect(Action::NoOp);
+        }
+    }
+}
