@@ -39,12 +39,14 @@ shell_scripts() {
 }
 
 part_format() {
-  local scripts
+  local scripts python=(scripts/check/local-lines)
   needs programs
   mapfile -t scripts < <(shell_scripts)
   check "rustfmt" cargo fmt --all --check
   check "shellcheck" shellcheck --external-sources "${scripts[@]}"
   check "actionlint" actionlint .github/workflows/*
+  check "ruff" ruff check --no-cache "${python[@]}"
+  check "mypy" mypy --strict --scripts-are-modules --cache-dir=/dev/null "${python[@]}"
 }
 
 part_tests() {
