@@ -52,6 +52,7 @@ const MICROSECONDS: Allowance = Allowance {
 /// The clock is read once in so many steps or looks.
 const CLOCK_INTERVAL: usize = 256;
 const ELEMENTS_PER_STEP: usize = 4;
+const ITEMS_PER_EVALUATION: usize = 8;
 const BYTES_PER_STEP: usize = 128;
 
 /// How far a run may descend. The rest of the stack is for compiling, and for freeing jaq's linked lists.
@@ -157,29 +158,38 @@ pub(crate) fn spend_on_text(bytes: usize) {
     spend_on_bytes(bytes);
 }
 
+fn release_items(count: usize) {
+    ITEMS_LEFT.with(|left| left.set(left.get().saturating_add(count)));
+}
+
 /// The items of one collection, which count until it is freed.
 #[derive(Default)]
-pub(crate) struct HeldItems(usize);
+pub(crate) struct HeldItems {
+    count: usize,
+    charged: usize,
+}
 
 impl HeldItems {
     pub(crate) fn grow_to(&mut self, count: usize) {
-        if count > self.0 {
-            withdraw(&ITEMS_LEFT, count - self.0);
-            self.0 = count;
-        }
+        let added = count.saturating_sub(self.count);
+        withdraw(&ITEMS_LEFT, added);
+        self.count += added;
+        self.charged += added;
     }
 }
 
+/// A copy shares the contents of its items, so it costs less.
 impl Clone for HeldItems {
     fn clone(&self) -> Self {
-        withdraw(&ITEMS_LEFT, self.0);
-        Self(self.0)
+        let (count, charged) = (self.count, self.count / ELEMENTS_PER_STEP);
+        withdraw(&ITEMS_LEFT, charged);
+        Self { count, charged }
     }
 }
 
 impl Drop for HeldItems {
     fn drop(&mut self) {
-        ITEMS_LEFT.set(ITEMS_LEFT.get().saturating_add(self.0));
+        release_items(self.charged);
     }
 }
 
@@ -221,8 +231,28 @@ impl DataT for Machine {
 }
 
 /// A program's table of terms, which jaq asks for before each term that it evaluates.
-#[derive(Clone)]
-pub(crate) struct Metered<'a>(pub &'a Lut<Machine>);
+///
+/// Each suspended evaluation has a copy, so the copies measure the memory of jaq itself.
+pub(crate) struct Metered<'a>(&'a Lut<Machine>);
+
+impl<'a> Metered<'a> {
+    pub(crate) fn new(terms: &'a Lut<Machine>) -> Self {
+        withdraw(&ITEMS_LEFT, ITEMS_PER_EVALUATION);
+        Self(terms)
+    }
+}
+
+impl Clone for Metered<'_> {
+    fn clone(&self) -> Self {
+        Self::new(self.0)
+    }
+}
+
+impl Drop for Metered<'_> {
+    fn drop(&mut self) {
+        release_items(ITEMS_PER_EVALUATION);
+    }
+}
 
 impl<'a> HasLut<'a, Machine> for Metered<'a> {
     fn lut(&self) -> &'a Lut<Machine> {
@@ -247,6 +277,19 @@ mod tests {
             pattern.find(&"a".repeat(20)).count()
         });
         assert_eq!(outcome, Err(TOO_LONG.to_owned()));
+    }
+
+    #[test]
+    fn suspended_evaluations_count_as_memory() {
+        let outcome = |source| {
+            let program = crate::Program::compile(source).unwrap();
+            isolated(0, move || {
+                ITEMS_LEFT.set(1000);
+                program.evaluate("1", &["1"; 3].map(str::to_owned)).is_ok()
+            })
+        };
+        assert_eq!(outcome("first(reduce range(999) as $n (0; $n))"), Ok(true));
+        assert!(outcome("first(reduce range(999) as $n (0; $n, 1))").is_err());
     }
 
     #[test]

@@ -108,7 +108,7 @@ impl Program {
         let input = json::parse_input(input).ok_or(INVALID)?;
         input.note_if_input_array();
 
-        let context = Ctx::<Machine>::new(Metered(&self.filter.lut), Vars::new(variables));
+        let context = Ctx::<Machine>::new(Metered::new(&self.filter.lut), Vars::new(variables));
         let mut results = self.filter.id.run((context, input)).map(|result| {
             result.map_err(|exception| match exception.get_err() {
                 Ok(error) => self.describe(error),

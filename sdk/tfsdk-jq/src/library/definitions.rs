@@ -39,10 +39,11 @@ def INDEX(key): INDEX(.[]; key);
 
 def from_entries: [.[]] | _from_entries;
 def with_entries(f): to_entries | map(f) | from_entries;
+# Without `first`, `reduce` would keep every earlier value in case the update has a second result.
 def delpaths($paths): reduce ($paths | unique | reverse[]) as $path (.;
-  if getpath($path[:-1]) == null then . else getpath($path) |= empty end);
+  first(if first(getpath($path[:-1])) == null then . else getpath($path) |= empty end));
 def del(f): delpaths([path(f)]);
-def pick(f): . as $whole | reduce path(f) as $path (null; setpath($path; $whole | getpath($path)));
+def pick(f): . as $whole | reduce path(f) as $path (null; setpath($path; first($whole | getpath($path))));
 def leaf_paths: paths(scalars);
 
 def join($separator): [.[]] | _join($separator);

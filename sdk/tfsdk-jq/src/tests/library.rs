@@ -122,12 +122,15 @@ fn a_pattern_that_backtracks_exhausts_the_budget() {
     assert!(error.contains("may never end"), "{error}");
 }
 
-const LINEAR: [&str; 9] = [
+const LINEAR: [&str; 12] = [
     r#"walk(if type == "object" then with_entries(.key |= gsub("(?<c>[A-Z])"; "_" + (.c | ascii_downcase))) else . end)"#,
     r#"map(with_entries(.key |= (explode | map(if . < 91 then 95, . + 32 else . end) | implode)))"#,
     "map({(.id): .}) | add",
     "map(tojson) | add",
     "INDEX(.id)",
+    "del(.[].someFieldaName)",
+    "pick(.[].id)",
+    r#"reduce .[] as $item ({}; if $item.id | test("1") then .[$item.id] += [$item] else . end)"#,
     "reduce .[] as $item ([]; . + [$item.id])",
     "del(.[] | select(.id < \"5\"))",
     "map(map_values(.[1:] + null.a))",
