@@ -49,7 +49,8 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
     (
         "generator/live/src/",
         &[
-            &["body", "walk"],
+            &["walk"],
+            &["body"],
             &["marks", "instance"],
             &["plan", "draft"],
             &["server", "table", "searches"],

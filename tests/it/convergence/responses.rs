@@ -49,13 +49,18 @@ fn paginated() -> FakeApi<Store> {
 
 #[tokio::test]
 async fn a_filtered_page_does_not_end_the_list() {
-    for parameter in ["page", "offset", "starting_after"] {
+    for (scheme, parameter) in [
+        ("page", "page"),
+        ("offset", "offset"),
+        ("after", "starting_after"),
+    ] {
         for source in [
             r#".items |= map(select(.name != "built-in"))"#,
             r#"{items: [.items[] | select(.id != "b1")] | reverse}"#,
         ] {
-            let keys =
-                format!("read: {{list: GET /widgets, unwrap: items, from: {{jq: '{source}'}}}}");
+            let keys = format!(
+                "read: {{list: GET /widgets, unwrap: items, pagination: {{{scheme}: {parameter}}}, from: {{jq: '{source}'}}}}"
+            );
             let (document, server) = (enveloped(&[parameter, "limit"]), paginated());
             let core = attach(&document, &mapping(&keys), &server.url).await;
             let mut api = Api { core, server };
