@@ -100,5 +100,7 @@ fn the_sheets_stay_accepted_until_an_expression_changes() {
     let changed = read("bakery/mapping.yaml").replace("1000", "1024");
     std::fs::write(folder.join("mapping.yaml"), changed).expect("written");
     let output = gen_in(folder, check).output().expect("gen runs");
-    assert_eq!(output.status.code(), Some(3));
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+    assert!(!output.status.success(), "{text}");
+    assert!(text.contains("loaf") && !text.contains("oven"), "{text}");
 }

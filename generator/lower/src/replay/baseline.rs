@@ -3,7 +3,7 @@
 use super::{Faults, hook_points, nesting};
 use crate::diagnostic::Sink;
 use crate::model::{Fact, Provider};
-use std::io::{BufRead, BufReader};
+use crate::source::has_line;
 use std::path::Path;
 
 /// The depth of a field in `resources.NAME`.
@@ -17,7 +17,7 @@ const CONVERSIONS: [Fact; 3] = [Fact::Expression, Fact::ReadAs, Fact::SentAs];
 /// Reads the model at `path` like [`read`](super::read), but without descriptions, examples and explanations. `None` if
 /// the file is invalid or was reformatted: call `read` then, for the model or the errors.
 pub fn baseline(path: &Path) -> Option<Provider> {
-    let has_conversions = has_conversions(path)?;
+    let has_conversions = has_line(path, &is_conversion)?;
     let mut in_resources = false;
     streamed(path, &mut |owner, field, depth| {
         if depth == 1 {
@@ -35,23 +35,9 @@ pub fn baseline(path: &Path) -> Option<Provider> {
     })
 }
 
-fn has_conversions(path: &Path) -> Option<bool> {
-    if !path.is_file() {
-        return None;
-    }
-    let mut file = BufReader::with_capacity(1 << 16, std::fs::File::open(path).ok()?);
-    let mut line = Vec::new();
-    while file.read_until(b'\n', &mut line).ok()? > 0 {
-        if let Some(rule) = line.trim_ascii().strip_prefix(b"- rule: ")
-            && CONVERSIONS
-                .iter()
-                .any(|fact| fact.rule().as_bytes() == rule)
-        {
-            return Some(true);
-        }
-        line.clear();
-    }
-    Some(false)
+fn is_conversion(line: &str) -> bool {
+    let rule = line.strip_prefix("- rule: ");
+    rule.is_some_and(|rule| CONVERSIONS.iter().any(|fact| fact.rule() == rule))
 }
 
 /// Like [`baseline`], but with the documentation.

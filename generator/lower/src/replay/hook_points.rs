@@ -3,16 +3,8 @@
 //! 0.1.5 added points, and wrote the same model and the same Rust as 0.1.4. Only other files of the crate differ.
 
 use crate::model::{HookPoints, Provider};
+use crate::source::has_line;
 use std::path::Path;
-
-/// Generated files, each with a text that it has only since 0.1.5.
-const SIGNS_OF_ALL_POINTS: [(&str, &str); 2] = [
-    ("scripts/regeneration.sh", "**Review:**"),
-    (
-        "README.md",
-        "If nobody uses the provider yet, delete the breaking change",
-    ),
-];
 
 /// Whether the provider has a hook that runs at more points since 0.1.5.
 pub(crate) fn are_relevant(model: &Provider) -> bool {
@@ -39,18 +31,16 @@ fn of_crate(folder: &Path) -> Option<HookPoints> {
     if !folder.join("src/hooks").is_dir() {
         return None;
     }
-    SIGNS_OF_ALL_POINTS.iter().find_map(|(file, sign)| {
-        match generated_text(&folder.join(file))?.contains(sign) {
-            true => Some(HookPoints::All),
-            false => Some(HookPoints::Basic),
-        }
-    })
+    let in_readme = "If nobody uses the provider yet, delete the breaking change";
+    of_file(&folder.join("scripts/regeneration.sh"), "**Review:**")
+        .or_else(|| of_file(&folder.join("README.md"), in_readme))
 }
 
-fn generated_text(path: &Path) -> Option<String> {
-    if !path.is_file() {
-        return None;
+/// The points by a generated file that has `sign` only since 0.1.5.
+fn of_file(path: &Path, sign: &str) -> Option<HookPoints> {
+    if has_line(path, &|line| line.contains(sign))? {
+        return Some(HookPoints::All);
     }
-    let text = std::fs::read_to_string(path).ok()?;
-    text.lines().next()?.contains("@generated").then_some(text)
+    let is_generated = has_line(path, &|line| line.contains("@generated"))?;
+    is_generated.then_some(HookPoints::Basic)
 }

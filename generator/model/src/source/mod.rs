@@ -22,7 +22,7 @@ mod tests;
 
 pub use file_type::FileType;
 pub use locate::Place;
-pub use peek::top_level_value;
+pub use peek::{has_line, top_level_value};
 pub use pointer::{Pointer, percent_decoded};
 pub use read::bytes::{STDIN, stream_name};
 pub use read::within::normal;
