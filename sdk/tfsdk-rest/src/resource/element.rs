@@ -72,6 +72,16 @@ impl RestResource {
                 all.retain(|name, _| !others.contains(name));
             }
             let of_siblings = self.unseen_secrets_of_siblings(&body);
+            let note_erased = |after: Option<&Json>| {
+                // Without the parent in the response, any secret that was left out may be gone.
+                let mut erased = masks.erased(&shown, after.unwrap_or(&masks.strip(&shown)));
+                if has_others && !(is_merge_patch(operation) && read.entries.is_some()) {
+                    let attributes = self.declaration.attributes;
+                    erased.extend(unseen_secrets(attributes, &shown, element.at));
+                }
+                erased.extend(of_siblings);
+                exchange.omitted_secrets().add_paths(erased);
+            };
             let mut request = exchange.request_for_parent(operation, write.arguments, &body)?;
             request.require_version(accepted.response.header("etag"));
             match exchange.send(&request).await? {
@@ -102,16 +112,13 @@ impl RestResource {
                     let json = parse_quietly(&accepted.response.body).unwrap_or_default();
                     let after = json.pointer(&pointer::of(element.parent));
                     let after = after.filter(|one| one.pointer(&at).is_some());
-                    // Without the parent in the response, any secret that was left out may be gone.
-                    let mut erased = masks.erased(&shown, after.unwrap_or(&masks.strip(&shown)));
-                    if has_others && !(is_merge_patch(operation) && read.entries.is_some()) {
-                        let attributes = self.declaration.attributes;
-                        erased.extend(unseen_secrets(attributes, &shown, element.at));
-                    }
-                    erased.extend(of_siblings);
-                    exchange.omitted_secrets().add_paths(erased);
+                    note_erased(after);
                     self.record_element(write, (read, element), [&shown, &before, &parent], after);
                     return Ok(Reply::Accepted(accepted));
+                }
+                reply @ Reply::Refused(_, Refusal::Fault) => {
+                    note_erased(None);
+                    return Ok(reply);
                 }
                 reply => return Ok(reply),
             }

@@ -83,6 +83,15 @@ impl Subject {
         );
     }
 
+    pub fn require_passes(&self, seeds: &[u64]) {
+        let failure = |seed: &u64| {
+            let episode = in_turn(self.episodes, *seed);
+            self.check(*seed, episode, Engine::Simulated, false).line()
+        };
+        let failures = Vec::from_iter(seeds.iter().filter_map(failure));
+        assert!(failures.is_empty(), "{}", failures.join("\n"));
+    }
+
     /// Fails if a known failure is mended, or has become another one.
     pub fn require_known_failures(&self) {
         let mut outdated = Vec::new();

@@ -7,7 +7,7 @@ use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
 use crate::wire::request::Decision;
-use crate::wire::request::kept::Kept;
+use crate::wire::request::kept::{Kept, Reason};
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -73,6 +73,8 @@ impl RestResource {
         stored: &Decoded,
     ) -> Vec<Kept> {
         let mut kept = exchange.pre_read().kept().to_vec();
+        // A collection under `members` is the argument itself, and a body without it may empty it.
+        kept.retain(|property| !matches!(property.reason, Reason::Members | Reason::Elements));
         if !kept.is_empty() {
             let ignored = self.ignored_changes(decision, &stored.value);
             kept.retain(|property| {

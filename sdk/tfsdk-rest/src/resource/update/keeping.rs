@@ -33,7 +33,10 @@ impl RestResource {
                 || self.has_unoffered_parts(attribute)
                 || kept::is_subset(attribute) && (View::of(operation) != View::Merge || has_array())
         };
-        let replaces_any = match kind(operation) == Body::Full || blanks_omitted {
+        // A create has no prior state to find its changes by, so its echo is a full body.
+        let is_first_echo = kind(operation) == Body::Echo && content.phase == Phase::Create;
+        let is_full = kind(operation) == Body::Full || is_first_echo;
+        let replaces_any = match is_full || blanks_omitted {
             true => (self.declaration.attributes.iter())
                 .any(|attribute| carries(operation, attribute, content.phase)),
             false
@@ -79,7 +82,8 @@ impl RestResource {
         // A form has only what the document describes.
         let is_form =
             is_form(operation) && (self.declaration.attributes.iter()).any(Attribute::is_sent_back);
-        if !replaces_any || !(is_json_object(operation) || is_form) || is_read {
+        let can_send_back = is_json_object(operation) || is_first_echo || is_form;
+        if !replaces_any || !can_send_back || is_read {
             return Ok(None);
         }
         let found = Box::pin(self.read_with_elements(write)).await?;

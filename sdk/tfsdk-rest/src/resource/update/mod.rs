@@ -109,6 +109,11 @@ impl RestResource {
         if ledger.has_doubtful() {
             Box::pin(self.follow_doubtful_rename(exchange, &request, &mut response.state)).await;
         }
+        if !ledger.entries().is_empty() {
+            let (known, diagnostics) = (&response.state, &mut response.diagnostics);
+            Box::pin(self.warn_of_rounded(exchange, known, diagnostics)).await;
+            Box::pin(self.warn_of_erased(exchange, known, decision, diagnostics)).await;
+        }
         members.keep_in(&mut response.state);
         self.record_doubts(&ledger, (content, decision), &mut response.state);
         let stored = self.stored_by_batches(&ledger).join("`, `");

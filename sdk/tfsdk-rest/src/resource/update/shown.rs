@@ -34,7 +34,13 @@ impl RestResource {
             let mut names = changes.iter().map(|one| one.name);
             names.all(|name| member(&read, name) == member(expected, name))
         };
-        fits(written.content.prior) && !fits(written.content.plan)
+        // The read before the update may have lagged behind the prior state too.
+        let baseline = written.exchange.pre_read().baseline();
+        let is_as_before = baseline.is_some_and(|before| {
+            let mut names = changes.iter().map(|change| change.name);
+            names.all(|name| member(&before.value, name) == member(stored, name))
+        });
+        (is_as_before || fits(written.content.prior)) && !fits(written.content.plan)
     }
 
     /// Whether `stored` differs from the prior state in an attribute that the update changes.

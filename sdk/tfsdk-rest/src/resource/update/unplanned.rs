@@ -1,4 +1,4 @@
-//! Warns of each argument that the writes have changed although the plan showed no change. It sends no request.
+//! Warns of each argument that the writes have changed although the plan showed no change. It sends no write.
 
 use crate::client::observe::Adaptation;
 use crate::convergence::observations;
@@ -88,6 +88,29 @@ impl RestResource {
                      what the update has left of that change. Check the value in the API."
                 ),
             );
+        }
+    }
+
+    /// After a failed update, reads the object for the changes that a conversion would hide from every later plan.
+    pub(super) async fn warn_of_rounded(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let has_baseline = exchange.pre_read().baseline().is_some();
+        let is_reported = exchange.concurrent_changes().is_reported();
+        if exchange.transforms.is_none() || !has_baseline || is_reported {
+            return;
+        }
+        // The state does not get this read, so it must not get its ETag.
+        let etag = self.private.etag();
+        let is_read = matches!(self.fetch_main(exchange, known).await, Ok(Some(_)));
+        self.private.get().etag = etag;
+        if is_read {
+            for (address, values) in self.hidden_by_conversions(exchange).unwrap_or_default() {
+                warn(exchange, &address, values, diagnostics);
+            }
         }
     }
 

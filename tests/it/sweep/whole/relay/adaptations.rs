@@ -28,8 +28,9 @@ fn has_cause(adaptation: Adaptation, script: &Script, step: &Step) -> bool {
         ObservedDefault => true,
         // The expression puts back what a full body omits.
         ClearKept => shape.rewrite == Rewrite::OntoCurrent,
-        RestoreReset | RepeatUnchanged => shape.has(Feature::ResetsFilters),
-        RecentEdits => lags,
+        RestoreReset | RestoreEmpty | RepeatUnchanged => shape.has(Feature::ResetsFilters),
+        // The value that the expression has put back looks like a read that lags.
+        RecentEdits => lags || shape.rewrite == Rewrite::OntoCurrent,
         NewVersion => lags && shape.rewrite == Rewrite::NextRevision,
         ResendUnconfirmed => script.steps.iter().any(fails_writes),
         AllArguments | ClearRejected | DropUnmanaged | DropZeros | OnlyCollection => {

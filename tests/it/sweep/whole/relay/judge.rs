@@ -120,7 +120,9 @@ impl Judge<'_> {
     /// Whether a warning is the best that a provider can do.
     fn may_change(&self, path: &str) -> bool {
         let shape = self.shape;
-        let is_known = self.planned.has(path) && shape.role != Role::Element;
+        let planned = self.planned.get(path).as_str();
+        let is_in_plan = planned.is_some_and(|text| text != UNKNOWN && text != MASK);
+        let is_known = is_in_plan && shape.role != Role::Element;
         let is_unknown_secret = self.is_hidden(path) && !is_known;
         // No provider can tell which part of such an expression's result is the attribute's.
         let rounds_object =
@@ -131,7 +133,10 @@ impl Judge<'_> {
         let is_old_secret = self.is_hidden(path)
             && *self.after.get(path) == shape.encoded(path, self.planned.get(path));
         let is_restored = self.is_as_configured(path) || is_old_secret;
-        is_restored || is_unknown_secret || is_rounded || is_read_stale
+        // Some servers fail with 500 on a property that they do not take, so the last attempt has none.
+        let is_crashing = matches!(self.step.trouble, Some(Trouble::Crash(_)));
+        let is_dropped = is_crashing && !self.planned.has(path) && !self.after.has(path);
+        is_restored || is_unknown_secret || is_rounded || is_read_stale || is_dropped
     }
 
     fn is_as_configured(&self, path: &str) -> bool {

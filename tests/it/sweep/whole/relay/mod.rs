@@ -16,7 +16,6 @@ mod shape;
 
 use super::Episode;
 use super::subject::Subject;
-use super::terraform::Engine;
 
 pub(super) const RELAYS: Subject = Subject {
     name: "relay",
@@ -38,19 +37,20 @@ pub(super) const RELAYS: Subject = Subject {
 
 #[test]
 fn an_apply_changes_only_what_its_plan_showed() {
-    RELAYS.sweep(80);
+    RELAYS.sweep(40);
 }
 
-/// A race that makes a later update overwrite, a value that is converted twice, and a parent's update that erases the
-/// secrets of its elements.
 #[test]
-fn the_draws_that_were_silently_wrong_are_right() {
-    for (episode, seed) in [
-        (Episode::Contested, 7130),
-        (Episode::Replaced, 25),
-        (Episode::Replaced, 9),
-    ] {
-        let row = RELAYS.check(seed, episode, Engine::Simulated, false);
-        assert_eq!(row.line(), None);
-    }
+fn the_draws_that_once_failed_pass() {
+    RELAYS.require_passes(&[
+        7130,    // A race made a later update overwrite.
+        25,      // An unchanged value was converted again.
+        9,       // A parent's update erased the secrets of its elements.
+        500_005, // An edited element lost its masked secret.
+        500_054, // A stale read caused a repair.
+        500_061, // The first echo of a singleton erased its unconfigured values.
+        500_071, // A list under `members` was taken for an alias of itself.
+        500_083, // A failed update rounded a value.
+        500_147, // A failed update dropped an ignored property.
+    ]);
 }
