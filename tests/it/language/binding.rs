@@ -32,6 +32,7 @@ async fn writes(entry: &str, next: Json) -> Vec<String> {
         },
     )
     .await;
+    api.core.allow_identity_changes();
     api.converges(&json!({"name": "a", "mode": "slow"})).await;
     api.server.take();
     api.converges(&next).await;

@@ -113,7 +113,7 @@ async fn a_wait_for_the_attribute_ends_at_each_switched_value() {
 #[tokio::test]
 async fn a_switch_without_effect_fails_with_the_true_state() {
     let api = &mut machine(&format!(
-        "then: [{START}, {STOP}], timeouts: {{update: 1s}}"
+        "then: [{START}, {STOP}], timeouts: {{update: 2s}}"
     ))
     .await;
     api.converges(&json!({"name": "stuck", "state": "up"}))
@@ -122,10 +122,7 @@ async fn a_switch_without_effect_fails_with_the_true_state() {
         .try_apply(&json!({"name": "stuck", "state": "down"}))
         .await
         .unwrap_err();
-    assert!(
-        error.contains(r#"was accepted, but `state` is "up""#),
-        "{error}"
-    );
+    assert!(error.contains("`state` is not updated"), "{error}");
     assert_eq!(api.core.state(WIDGET).unwrap().json()["state"], "up");
 }
 

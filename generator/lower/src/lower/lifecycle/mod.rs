@@ -44,6 +44,7 @@ pub fn decide(
     further_reads::drop_unused(resource);
     stated_parameters::send_new_keys(subject, resource);
     stated_update::settle(subject, resource, sink);
+    switches::withhold_invented(resource);
     switches::report(subject, &bodies.object, resource, sink);
     members::settle(subject.entry, resource, sink);
     import_id::complete(

@@ -44,6 +44,9 @@ pub(super) fn make(api: &Api, shapes: &Shapes, address: &str, resource: &mut Res
             make_configurable(attribute, is_removable, is_updated);
         }
     }
+    if is_updated && !is_removable {
+        keep_outer_objects(address, resource);
+    }
     if is_updated {
         stated_update::update_in_place(&mut resource.attributes, address);
     }
@@ -58,6 +61,24 @@ pub(super) fn make(api: &Api, shapes: &Shapes, address: &str, resource: &mut Res
     }
     if !takes_any {
         offer(constants, attribute);
+    }
+}
+
+/// Lets an optional object around `address` stay when it is removed, if it has no other arguments than switched constants.
+fn keep_outer_objects(address: &str, resource: &mut Resource) {
+    for outer in with_outer(address) {
+        let found = resource.attributes.find(outer);
+        let Some(members) = found.and_then(|attribute| attribute.kind.object()) else {
+            continue;
+        };
+        let all_stay = members.iter().all(|(name, member)| {
+            let inner = format!("{outer}.{name}");
+            member.presence == Presence::Computed
+                || resource.is_switched(&inner) && !is_removable(resource, &inner)
+        });
+        if all_stay && let Some(attribute) = resource.attributes.find_mut(outer) {
+            attribute.keep_when_removed();
+        }
     }
 }
 

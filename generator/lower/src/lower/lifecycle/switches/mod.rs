@@ -163,6 +163,20 @@ fn require_removal(resource: &Resource, switch: &mut Switch) {
     }
 }
 
+/// Keeps a switched attribute out of the create if neither the document nor a read has it: it only names the switches' effect.
+pub(super) fn withhold_invented(resource: &mut Resource) {
+    let switches = resource.switches();
+    for address in switches.iter().flat_map(|switch| switch.sets.keys()) {
+        if resource.is_switched(address)
+            && let Some(attribute) = resource.attributes.find_mut(address)
+            && attribute.has_mapped("undocumented")
+            && !attribute.is_readable()
+        {
+            attribute.sent = Sent::Never;
+        }
+    }
+}
+
 /// The operations under `then` that change an object with switches. Each must have finished before the next is sent.
 pub(super) fn operations(subject: Subject<'_>) -> Vec<&Operation> {
     let api = subject.context.api;
