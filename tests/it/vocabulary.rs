@@ -18,7 +18,7 @@ const UNUSED: &[(&str, &str)] = &[
     ("Extensions::expressions", "see `sweep::expressions`"),
     ("Extensions::basic_logins", "see `authentication::login`"),
     ("Extensions::switches", "see `sweep::whole::pump`"),
-    ("switch", "see `sweep::whole::pump`"),
+    ("switch::switch", "see `sweep::whole::pump`"),
     ("Extensions::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     (

@@ -159,6 +159,7 @@ pub fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) 
                 && !test_plan.is_reference(&path)
                 && takes_any_value(test_plan, &path, one)
         });
+    let is_switched_both_ways = test_plan.resource.switches_at(path).len() > 1;
     has_plain_members
         && !is_given
         && !selects_others
@@ -166,6 +167,7 @@ pub fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) 
         && !attribute.write_only
         && attribute.deprecated.is_empty()
         && (attribute.sent != Sent::Never
+            || is_switched_both_ways
             || attribute.kind.members().any(|one| one.is(Fact::ElementKey)))
         && !attribute.validators.iter().any(Validator::is_relation)
         && !has_word(path, &RISKY)

@@ -267,6 +267,10 @@ pub enum Aspect {
     /// Anything, including that it exists.
     Any,
     Description,
+    /// That it exists although the document lacks it.
+    Existence,
+    /// Which values it has, or how they are spelled.
+    Values,
     /// Whether, and how much of it, is read back.
     Reading,
     /// Whether plans keep its prior value.
@@ -285,6 +289,8 @@ pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
     let keys = match aspect {
         Aspect::Any => return attribute.is_mapped(),
         Aspect::Description => "description",
+        Aspect::Existence => "undocumented",
+        Aspect::Values => "equal from type validate",
         Aspect::Reading => "own read",
         Aspect::Stability => "stable volatile",
         Aspect::Replacement => "replace",

@@ -14,6 +14,7 @@ pub use validate::report;
 use crate::diagnostic::Sink;
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, Aspect};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup::{self, unmatched};
@@ -169,7 +170,7 @@ pub(super) fn withhold_invented(resource: &mut Resource) {
     for address in switches.iter().flat_map(|switch| switch.sets.keys()) {
         if resource.is_switched(address)
             && let Some(attribute) = resource.attributes.find_mut(address)
-            && attribute.has_mapped("undocumented")
+            && decided::on_attribute(attribute, Aspect::Existence)
             && !attribute.is_readable()
         {
             attribute.sent = Sent::Never;

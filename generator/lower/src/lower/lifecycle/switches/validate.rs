@@ -4,6 +4,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer, keywords};
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
+use crate::lower::decided::{self, Aspect};
 use crate::lower::lifecycle::soft_delete;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup::unmatched;
@@ -157,9 +158,7 @@ impl<'a> Statement<'a> {
 
     /// Reports a constant that the `enum` of the read lacks, unless the mapping converts or lists the values itself.
     fn report_unlisted(&self, api: &Api, object: &Schema, sink: &mut Sink) {
-        let is_respelled = ["from", "equal", "validate", "type"]
-            .iter()
-            .any(|key| self.attribute.has_mapped(key));
+        let is_respelled = decided::on_attribute(self.attribute, Aspect::Values);
         let listed = self.listed_values(api, object).unwrap_or_default();
         if let Some(text) = self.value.value.constant()
             && !is_respelled
