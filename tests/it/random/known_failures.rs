@@ -142,6 +142,10 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
     },
 ];
 
+/// In `sweep::whole::relay`: no read shows that someone has rotated a masked or omitted secret, so a full body restores
+/// that of the state without a warning. The draws have no such rotation, and one script requires this fault.
+pub const UNSEEN_ROTATION: Kind = Kind::ForeignValueOverwritten;
+
 /// In `live::cases`: a plan keeps an unconfigured object whole, so an update warns of a member that changes with every write.
 /// Its test requires that warning.
 pub const STAMP_IN_KEPT_OBJECT: &str = "spec.touched";

@@ -4,6 +4,7 @@ use super::paths::{MAIN, in_main};
 use super::run::{Edit, Script, Step};
 use super::server::Trouble;
 use super::shape::{Conversion, Feature, Rewrite, Role, Shape, Update};
+use crate::random::known_failures::UNSEEN_ROTATION;
 use crate::sweep::transcript::Transcript;
 use crate::sweep::whole::terraform::{Engine, Terraform};
 use serde_json::{Value as Json, json};
@@ -133,4 +134,22 @@ async fn an_expression_can_raise_a_revision() {
         };
         require_right(shape, json!({}), &updates).await;
     }
+}
+
+#[tokio::test]
+async fn known_failure_a_full_body_restores_an_ignored_secret() {
+    let shape = Shape::default();
+    let steps = vec![
+        create(&shape, json!({"password": "hush-first"})),
+        raced("amber", json!({"password": "hush-rotated"})),
+    ];
+    let script = Script {
+        shape,
+        steps,
+        ignored: vec!["password"],
+        ..Script::default()
+    };
+    let mut terraform = Terraform::new(Engine::Simulated, Transcript::new("relay", true));
+    let fault = script.run(&mut terraform).await.expect_err("it is mended");
+    assert_eq!(fault.kind, UNSEEN_ROTATION, "{}", fault.detail);
 }
