@@ -134,7 +134,10 @@ impl Search {
     /// An entry has the address of its map, so a change is shown with its key.
     fn entry(&mut self, chain: &[&'static Attribute], kind: &Kind, key: &str, map: Sides<'_>) {
         let mut sides = map.member(key);
-        if sides.refreshed.is_null() && sides.prior.is_null() {
+        let is_in_terraform = [sides.plan, sides.prior, sides.refreshed]
+            .iter()
+            .any(|side| !side.is_null());
+        if !is_in_terraform && sides.before != sides.after {
             // The server may store a key in another letter case.
             let mut known = map.prior.as_map().into_iter().flat_map(BTreeMap::keys);
             if let Some(own) = known.find(|own| own.eq_ignore_ascii_case(key)) {

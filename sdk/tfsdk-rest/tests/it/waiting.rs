@@ -110,8 +110,8 @@ async fn an_update_is_waited_for() {
     assert_eq!(state.get("/state"), json!("READY"));
     assert_eq!(
         server.count("GET /drinks/7"),
-        3 + 3 + 1,
-        "the plan reads, too"
+        3 + 3 + 2,
+        "the plan and the update read first"
     );
 }
 
