@@ -36,7 +36,12 @@ fn request_changes_are_reported_and_classified_without_their_constants() {
     for (at, edit, breaking, words) in [
         (UPDATE, "method: POST", true, "from `PUT` to `POST`"),
         (UPDATE, "body: changed", true, "from `full` to `changed`"),
-        (UPDATE, "body: {fixed: '\"hunter2\"'}", true, "update.body"),
+        (
+            UPDATE,
+            r#"body: {fixed: '["hunter2","{name}"]'}"#,
+            true,
+            "update.body",
+        ),
         (UPDATE, "query: {k: {constant: hunter2}}", true, "query.k"),
         (
             UPDATE,
