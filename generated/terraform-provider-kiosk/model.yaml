@@ -231,6 +231,7 @@ extensions:
     relay_name:
       environment: KIOSK_RELAY
       sensitive: false
+  hook_points: all
 headers:
   X-Client: terraform
 resources:
