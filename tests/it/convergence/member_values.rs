@@ -106,7 +106,7 @@ async fn the_parents_update_has_the_secrets_and_the_state_keeps_a_first_token() 
 
 #[tokio::test]
 async fn a_secret_that_cannot_be_sent_back_is_named() {
-    for (name, size) in [("b", 1), ("a", 2)] {
+    for (name, size) in [("b", 1), ("a", 2), ("b", 2)] {
         for is_imported in [false, true] {
             let mut api = serving("", respond).await;
             api.converges(&widget("a", &json!([{"name": "x", "size": 1}])))
@@ -253,4 +253,17 @@ async fn a_planned_removal_comes_first_if_its_element_has_a_unique_value() {
         api.converges(&widget("a", &json!([{"name": name, "size": 80}])))
             .await;
     }
+}
+
+#[tokio::test]
+async fn a_patch_that_resets_what_it_omits_names_the_secret() {
+    let (document, mapping) = (parts_document("application/json"), members("PATCH", ""));
+    let mut api = api(&document, &mapping, |store, line, body| {
+        respond(store, &line.replace("PATCH", "PUT"), body)
+    })
+    .await;
+    let parts = |size: u64| json!([{"name": "x", "size": size, "ttl": 5, "password": "first"}]);
+    api.converges(&widget("a", &parts(1))).await;
+    let warning = api.apply(&widget("a", &parts(2))).await;
+    assert!(warning.contains("whether `parts.password`"), "{warning}");
 }

@@ -165,3 +165,21 @@ async fn an_element_resource_keeps_its_values() {
         );
     }
 }
+
+#[tokio::test]
+async fn a_changed_map_keeps_its_other_entries() {
+    let map = json!({"type": "object", "additionalProperties": {"type": "integer"}});
+    let keys = "attributes: {ttls: {to: {jq: 'map_values(. * 60)'}, from: {jq: 'map_values(. / 60 | floor)'}}}";
+    let mut api = api(
+        &document("put", json!({"ttls": map})),
+        &mapping(keys),
+        Store::respond,
+    )
+    .await;
+    api.converges(&json!({"name": "a", "ttls": {"x": 1, "y": 2}}))
+        .await;
+    api.set("ttls", json!({"x": 90, "y": 120}));
+    api.converges(&json!({"name": "a", "ttls": {"x": 1, "y": 3}}))
+        .await;
+    assert_eq!(api.first()["ttls"], json!({"x": 90, "y": 180}));
+}

@@ -38,9 +38,15 @@ impl Decision {
             &mut content.plan.clone(),
             &root,
             &mut |attribute, value, peers| {
+                let is_dropped = attribute.may_be_computed()
+                    && attribute.provider_default().is_none()
+                    && peers.prior.is_null()
+                    && *value == *at(content.prior, &peers.address());
                 let is_open = peers.other.is_null()
                     && !attribute.sensitive
-                    && (value.is_unknown() || is_version(attribute) && !value.is_null());
+                    && (value.is_unknown()
+                        || is_dropped
+                        || is_version(attribute) && !value.is_null());
                 if attribute.returned && (attribute.presence == Presence::Computed || is_open) {
                     assigned.push(peers.address());
                 }

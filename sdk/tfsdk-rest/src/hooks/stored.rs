@@ -241,7 +241,7 @@ impl Finder<'_> {
     fn stored_form(&self, attribute: &Attribute, value: &Occurrence<'_>) -> Option<Json> {
         let (to, from) = self.expressions(attribute, &value.address)?;
         if !self.is_left_alone(attribute, value, from) {
-            return None;
+            return self.with_stored_entries(attribute, value, (to, from?));
         }
         let is_same =
             |read: &&Read| !read.raw.is_null() && is_same(attribute, value.sent, &read.converted);
@@ -252,6 +252,42 @@ impl Finder<'_> {
         };
         self.requests_take((to, from), value.sent, stored)
             .then(|| stored.clone())
+    }
+
+    /// A changed map after its conversion, with the server's form of the unchanged entries. `None` unless `from` confirms
+    /// that this means the same.
+    fn with_stored_entries(
+        &self,
+        attribute: &Attribute,
+        value: &Occurrence<'_>,
+        (to, from): (Expression, Expression),
+    ) -> Option<Json> {
+        let is_plain_map = matches!(attribute.kind, Kind::Map(_))
+            && attribute.kind.members().is_empty()
+            && !may_be_secret(attribute);
+        if !is_plain_map || value.sent.is_null() || !from.is_pure_function() {
+            return None;
+        }
+        let (read, variables) = (value.reads.first()?, self.transforms.variables());
+        let mut map = to.apply(value.sent, variables).ok()?;
+        for (key, entry) in map.as_object_mut()? {
+            let is_unchanged = member(value.plan, key) == member(value.prior, key)
+                && value
+                    .sent
+                    .get(key)
+                    .is_some_and(|sent| read.converted.get(key) == Some(sent));
+            if is_unchanged
+                && let Some(stored) = read.raw.get(key)
+                && stored.noun() == entry.noun()
+            {
+                entry.clone_from(stored);
+            }
+        }
+        let undone = from
+            .apply(&to.apply(value.sent, variables).ok()?, variables)
+            .ok()?;
+        let means_the_same = undone == *value.sent && from.apply(&map, variables).ok()? == undone;
+        means_the_same.then_some(map)
     }
 
     /// The attribute's `to` and `from`, if a response can show the result of the former. Hooks always get their values.

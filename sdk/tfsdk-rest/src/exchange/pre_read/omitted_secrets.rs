@@ -10,6 +10,8 @@ use tfsdk::value::json::Json;
 pub(crate) struct OmittedSecrets {
     /// The paths of others' secrets, for which no later read can show whether they remain.
     paths: BTreeSet<String>,
+    /// The addresses of the secrets that the partial update of an element has omitted, while it reset other values.
+    reset: BTreeSet<String>,
     /// The object that a write was built from, if it had masks or hashes.
     masked: Option<(Masks, Json)>,
     /// The last object that lacked edits of this run, before and after they were applied.
@@ -29,6 +31,14 @@ impl OmittedSecrets {
 
     pub(crate) fn take_paths(&mut self) -> BTreeSet<String> {
         std::mem::take(&mut self.paths)
+    }
+
+    pub(crate) fn add_reset(&mut self, address: String) {
+        self.reset.insert(address);
+    }
+
+    pub(crate) fn take_reset(&mut self) -> BTreeSet<String> {
+        std::mem::take(&mut self.reset)
     }
 
     pub(crate) fn set_masked(&mut self, masks: Masks, object: Json) {

@@ -7,6 +7,7 @@ use crate::convergence::{Difference, observations};
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Entry;
+use crate::failure::FOR_MAINTAINER;
 use crate::resource::RestResource;
 use crate::resource::settle::Written;
 use crate::value::secrets::mask;
@@ -26,6 +27,14 @@ impl RestResource {
     ) {
         if !Kind::Object(self.declaration.attributes).has(is_secret) {
             return;
+        }
+        let reset = exchange.omitted_secrets().take_reset();
+        for address in reset {
+            let detail = format!(
+                "The API has reset values that the update of an element omitted, and no read shows whether `{address}` is \
+                 among them. Check it in the API.\n\n{FOR_MAINTAINER} give that `update` under `members` a `body: full`."
+            );
+            diagnostics.warning(erased_summary(&address), detail);
         }
         let ledger = exchange.ledger().clone();
         self.warn_of_rewritten_secrets(exchange, ledger.entries(), diagnostics);
@@ -99,10 +108,7 @@ impl RestResource {
                 "The request replaced the object that has `{address}`, and an expression in the provider's mapping left \
                  that value out. Check it in the API."
             );
-            diagnostics.warning(
-                format!("The update may have erased a secret: `{address}`"),
-                detail,
-            );
+            diagnostics.warning(erased_summary(address), detail);
         }
     }
 
@@ -146,4 +152,8 @@ impl RestResource {
 
 fn resent_summary(address: &str) -> String {
     format!("The update sent an unchanged secret again: `{address}`")
+}
+
+fn erased_summary(address: &str) -> String {
+    format!("The update may have erased a secret: `{address}`")
 }

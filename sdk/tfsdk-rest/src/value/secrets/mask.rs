@@ -47,9 +47,29 @@ pub(crate) fn stands_in(name: &str, text: &str) -> bool {
         && !word.contains(char::is_numeric)
         && word.len() <= 24;
     covers(text, "")
-        || text.contains("***") && !text.contains(char::is_whitespace)
+        || has_stars(text) && !without_scheme(text).contains(char::is_whitespace)
         || tfsdk_conventions::secret::is_likely(name)
             && (is_stand_in(text) || is_enclosed || text.len() >= 3 && abbreviates(text, ""))
+}
+
+/// Whether a run of stars may hide a part of `text`. A word between two runs, as in `***SPAM***`, is only emphasised.
+pub(crate) fn has_stars(text: &str) -> bool {
+    let is_emphasis = matches!(pieces(text)[..], ["", word, ""] if word.chars().all(char::is_alphabetic) && !is_word(&format!("<{word}>")));
+    text.contains("***") && !is_emphasis
+}
+
+/// The credentials in the value of an `Authorization` header, or any other `text` as it is.
+fn without_scheme(text: &str) -> &str {
+    let is_scheme = |word: &str| {
+        matches!(
+            word.to_ascii_lowercase().as_str(),
+            "apikey" | "basic" | "bearer" | "token"
+        )
+    };
+    match text.split_once(' ') {
+        Some((word, credentials)) if is_scheme(word) => credentials,
+        _ => text,
+    }
 }
 
 /// `text` with `mask` for the password of each URL in it.
@@ -134,6 +154,16 @@ mod tests {
             ("[Masked]", "x"),
         ] {
             assert!(covers(response, secret), "{response}");
+        }
+    }
+
+    #[test]
+    fn stars_in_a_plain_property_may_be_a_mask_or_a_value() {
+        for mask in ["Bearer ********", "***REDACTED***", "sk-****1234"] {
+            assert!(super::stands_in("value", mask), "{mask}");
+        }
+        for value in ["***SPAM***", "Hotel ****"] {
+            assert!(!super::stands_in("value", value), "{value}");
         }
     }
 

@@ -90,7 +90,11 @@ fn is_mask(attributes: &[Attribute], name: &str, text: &str) -> bool {
     // `REDACTED` or `xxxxxx`. A word in lower case may be a poor password.
     let is_word = text.contains(|letter: char| letter.is_lowercase() && letter != 'x');
     let is_filler = !is_word && mask::abbreviates(text, "");
-    let masks_a_secret = (mask::is_stand_in(text) || is_filler)
+    // `$encrypted$`, but no path, template or JSON.
+    let is_marker = text.starts_with(['$', '_', '<', '#'])
+        && mask::stands_in("password", text)
+        && !text.contains('{');
+    let masks_a_secret = (mask::is_stand_in(text) || is_filler || is_marker)
         && (secret::is_likely(name) || names_secret(attributes, name));
     masks_a_secret || mask::stands_in("", text)
 }
@@ -153,6 +157,8 @@ mod tests {
             filtered("a", read, r#"{"x":[{"y":"REDACTED"}]}"#),
             r#"{"x":[{}]}"#
         );
+        let marked = r#"{"seed":"$encrypted$"}"#;
+        assert_eq!(filtered("a", marked, marked), "{}");
         let commands = r#"[{"op":"add","path":"/seed","value":"REDACTED"}]"#;
         assert_eq!(filtered("a", read, commands), "[]");
     }

@@ -164,10 +164,7 @@ fn collect_erased([before, shown, after, left]: [&Json; 4], path: &str, names: &
     if let (Json::Array(all), Json::Array(later)) = (before, after) {
         let [shown, left] = [shown, left].map(|one| one.as_array().unwrap_or_default());
         for (one, shown) in all.iter().zip(shown).filter(|(one, shown)| one != shown) {
-            if let Some(at) = left.iter().position(|other| other == shown) {
-                let key = ["name", "id"]
-                    .iter()
-                    .find_map(|key| shown.get(key)?.scalar_text());
+            if let Some((at, key)) = successor(shown, left) {
                 let path = format!("{path}{}/", key.unwrap_or_else(|| at.to_string()));
                 collect_erased([one, shown, &later[at], &left[at]], &path, names);
             }
@@ -184,4 +181,26 @@ fn collect_erased([before, shown, after, left]: [&Json; 4], path: &str, names: &
             _ => {}
         }
     }
+}
+
+/// The position of `element` in the `later` array, and its key. An edit, or the server, may have changed its other values.
+fn successor(element: &Json, later: &[Json]) -> Option<(usize, Option<String>)> {
+    let named = ["name", "id", "key", "label"].into_iter();
+    let mut keys = Vec::from_iter(named.filter_map(|name| Some((name, element.get(name)?))));
+    keys.retain(|(_, key)| key.scalar_text().is_some());
+    if let Some(at) = later.iter().position(|other| other == element) {
+        return Some((at, keys.first().and_then(|(_, key)| key.scalar_text())));
+    }
+    if keys.is_empty() {
+        let properties = element.as_object().into_iter().flatten();
+        let texts = properties.filter(|(_, value)| value.as_str().is_some());
+        keys.extend(texts.map(|(name, value)| (name.as_str(), value)));
+    }
+    keys.into_iter().find_map(|(name, key)| {
+        let mut holders = (0..later.len()).filter(|at| later[*at].get(name) == Some(key));
+        match (holders.next(), holders.next()) {
+            (Some(at), None) => Some((at, key.scalar_text())),
+            _ => None,
+        }
+    })
 }

@@ -11,6 +11,7 @@ use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Refusal, Reply, Retries};
 use crate::failure::Failure;
 use crate::resource::write::Write;
+use crate::value::{at, is_empty, member};
 use crate::wire::request::{Element, Phase};
 use tfsdk::Value;
 
@@ -112,6 +113,37 @@ impl Session<'_> {
             }
             (way, first) = (0, None);
         }
+    }
+
+    /// Records the secrets that a partial update has omitted, if it has reset another value of the element `before`.
+    pub(super) async fn note_reset_secrets(
+        &mut self,
+        slot: usize,
+        element: &Element,
+        before: &Value,
+    ) -> Result<(), Failure> {
+        let (decision, list) = (&element.decision, self.list);
+        let omitted = &decision.unchanged_secrets() - &decision.secrets_sent_by(&element.style);
+        if omitted.is_empty() {
+            return Ok(());
+        }
+        let Some((after, _)) = self.locate(slot).await? else {
+            return Ok(());
+        };
+        let sent = decision.sent_by(&element.style);
+        let has_reset = list.members().iter().any(|attribute| {
+            let is_omitted = attribute.is_argument() && !sent.contains(&attribute.name);
+            is_omitted
+                && !is_empty(member(before, attribute.name))
+                && is_empty(member(&after, attribute.name))
+        });
+        for (address, _) in omitted {
+            if has_reset && is_empty(at(&after, &address)) {
+                let address = format!("{}.{address}", list.attribute.name);
+                self.exchange.omitted_secrets().add_reset(address);
+            }
+        }
+        Ok(())
     }
 
     /// Waits for what the response to the request for `slot` has started. That request is then no longer in doubt.

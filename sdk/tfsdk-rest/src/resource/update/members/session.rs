@@ -317,6 +317,8 @@ impl<'a> Session<'a> {
         self.confirm(slot, accepted).await?;
         self.slots[slot].state = decided.clone();
         fill_unknown_inside(&mut self.slots[slot].state, &state);
+        self.note_reset_secrets(slot, &update.ways[0], &stored)
+            .await?;
         let withheld = update.unmanaged.take_withheld();
         if !withheld.is_empty() {
             self.await_traces().await?;

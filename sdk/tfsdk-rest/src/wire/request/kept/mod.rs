@@ -205,7 +205,7 @@ impl Kept {
 
 fn has_mask(name: &str, json: &Json) -> bool {
     match json {
-        Json::String(text) => text.contains("***") || mask::stands_in(name, text),
+        Json::String(text) => mask::has_stars(text) || mask::stands_in(name, text),
         Json::Array(all) => all.iter().any(|one| has_mask(name, one)),
         Json::Object(all) => all.iter().any(|(name, one)| has_mask(name, one)),
         _ => false,
