@@ -257,7 +257,8 @@ impl Variations<'_> {
         })
     }
 
-    /// For `required`, `optional` and `computed`: whether the resource's attribute is that.
+    /// For `required`, `optional` and `computed`: whether the resource's attribute is that. `undocumented` pins an
+    /// attribute that only a convention finds in every body.
     fn has_presence(&self, pointer: &Pointer, provider: &Provider) -> Option<bool> {
         let steps = Vec::from_iter(pointer.segments());
         let [_, address, key] = &steps[..] else {
@@ -270,10 +271,10 @@ impl Variations<'_> {
             .get(&self.position.pointer.last())?;
         let address = renaming::followed(address, entry);
         let mut resources = provider.resources.values();
-        let presence = resources
-            .find_map(|one| one.attributes.find(&address))?
-            .presence;
+        let attribute = resources.find_map(|one| one.attributes.find(&address))?;
+        let presence = attribute.presence;
         match key.as_str() {
+            "undocumented" if attribute.is_conventional() => Some(true),
             "required" => Some(presence == Presence::Required),
             "optional" => Some(presence::is_optional(presence)),
             "computed" => Some(presence::may_be_computed(presence)),

@@ -149,7 +149,35 @@ pub fn moved_properties(locked: &AttributeMap, inferred: &AttributeMap) -> BTree
     let steps = then
         .symmetric_difference(&now)
         .flat_map(|path| path.split('/'));
-    steps.map(str::to_owned).collect()
+    let mut moved: BTreeSet<String> = steps.map(str::to_owned).collect();
+    if count_local(inferred) > count_local(locked) {
+        add_paired_properties(inferred, &mut moved);
+    }
+    moved
+}
+
+/// The number of attributes with `inferred: keep`, at any depth.
+fn count_local(attributes: &AttributeMap) -> usize {
+    let mut count = 0;
+    for attribute in attributes.values() {
+        count += usize::from(attribute.is(Fact::KeepsInferred));
+        if let Some(members) = attribute.kind.object() {
+            count += count_local(members);
+        }
+    }
+    count
+}
+
+/// Adds the properties that conventions read. A new `inferred: keep` ends the duplicates that the lock has for them.
+fn add_paired_properties(attributes: &AttributeMap, properties: &mut BTreeSet<String>) {
+    for attribute in attributes.values() {
+        if attribute.is_conventional() {
+            properties.extend(attribute.wire.split('/').map(str::to_owned));
+        }
+        if let Some(members) = attribute.kind.object() {
+            add_paired_properties(members, properties);
+        }
+    }
 }
 
 /// What the mapping hides of an attribute, which need not be an inferred one.
