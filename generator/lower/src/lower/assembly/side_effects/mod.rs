@@ -204,7 +204,10 @@ impl<'a> Line<'a> {
                 let line = Suggestion::attribute(resource, address).set("inferred", "keep");
                 format!("write {line}")
             }
-            Self::Rule(_) => "add `inferred: keep` to the rule".to_owned(),
+            Self::Rule(_) => {
+                let key = Suggestion::at(Vec::<String>::new()).set("inferred", "keep");
+                format!("add {key} to the rule")
+            }
         };
         let mut listed = effects[..effects.len().min(LISTED)].join("; ");
         if effects.len() > LISTED {
