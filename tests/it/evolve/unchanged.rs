@@ -12,12 +12,13 @@ use std::path::Path;
 const EXAMPLES: &str = include_str!("../../../generator/input/src/mapping/keys/examples.yaml");
 
 /// The edits of the examples that one document cannot fit together with the others. None removes a key.
-const ADAPTATIONS: [(&str, &str); 10] = [
+const ADAPTATIONS: [(&str, &str); 11] = [
     (
         "POST /widgets/edit,",
         "POST /widgets/edit, undocumented: true,",
     ),
     ("wrap: widgets.0", "wrap: widgets.0, undocumented: true"),
+    ("status.power", "engine.power"),
     ("{tenant}", "{shop}"),
     (
         r#"{id}", identity: [shop, id]"#,

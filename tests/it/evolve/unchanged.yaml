@@ -32,7 +32,7 @@ components:
         labels: &labels {type: object, additionalProperties: *text}, metadata: {type: object, properties: {labels: *labels, by: *text}},
         owner: &part {$ref: '#/components/schemas/BriefPart'}, parts: &parts {type: array, items: *part}, rules: *parts,
         limits: {type: object, properties: {soft: {type: boolean}, most: {type: integer}, marks: *labels}}, children: *children,
-        status: {type: object, readOnly: true, properties: {power: *text}}, source: {$ref: '#/components/schemas/Monitor'}
+        status: *computed, host: *computed, updated_at: *text, engine: {type: object, readOnly: true, properties: {power: *text}}, source: {$ref: '#/components/schemas/Monitor'}
       }
   responses:
     Widget: &widget {description: One., content: {application/json: {schema: {$ref: '#/components/schemas/Widget'}}}}
@@ -78,6 +78,11 @@ paths:
   /widgets/edit: {post: *write}
   /widgets/remove: {post: *empty}
   /widgets/{id}/remove: {post: *empty}
+  /widgets/{id}/activate: {post: *empty}
+  /widgets/{id}/deactivate: {post: *empty}
+  /widgets/{id}/attach:
+    post: {requestBody: {content: {application/json: {schema: {properties: {host: *text}}}}}, responses: {'204': {description: Done.}}}
+  /widgets/{id}/detach: {post: *empty}
   /widgets/{id}/note: {put: *empty}
   /widgets/{id}/stats: {get: &read_other {responses: {'200': *other}}}
   /widgets/{id}/rebuild: {post: &write_other {requestBody: *other, responses: {'200': *other}}}
