@@ -67,14 +67,16 @@ pub(super) fn cut(input: &Val, source: &Val, flags: &Val) -> ValR<Val> {
     Ok(Val::from_iter([Val::from_iter(gaps), groups]))
 }
 
+/// Of several groups with one name, one that took part in the match counts.
 fn named_groups(pattern: &Pattern, found: Match, text: &str) -> Val {
-    let groups = pattern.names.iter().zip(found.groups);
-    Val::object(groups.filter_map(|(name, range)| {
-        Some((
-            name.as_deref()?,
-            range.map_or(Val::Null, |range| Val::string(&text[range])),
-        ))
-    }))
+    let mut members = indexmap::IndexMap::new();
+    for (name, range) in pattern.names.iter().zip(found.groups) {
+        let member = name.as_deref().map(|name| members.entry(name).or_default());
+        if let Some((member, range)) = member.zip(range) {
+            *member = Val::string(&text[range]);
+        }
+    }
+    Val::object(members)
 }
 
 /// Joins the `gaps` by the first of each match's `replacements`, then by the second, and so on.

@@ -44,21 +44,32 @@ enum Item {
     Class(String),
 }
 
-pub(super) fn translate(source: &str, options: Options) -> Result<String, String> {
+pub(super) struct Translation {
+    pub text: String,
+    /// For each group. The matcher knows only the last of several with one name.
+    pub names: Vec<Option<String>>,
+}
+
+pub(super) fn translate(source: &str, options: Options) -> Result<Translation, String> {
     let mut reader = Reader {
         rest: source,
         options,
+        names: Vec::new(),
     };
     let mut translated = String::new();
     while let Some(first) = reader.next() {
         translated += &reader.term(first)?;
     }
-    Ok(translated)
+    Ok(Translation {
+        text: translated,
+        names: reader.names,
+    })
 }
 
 struct Reader<'a> {
     rest: &'a str,
     options: Options,
+    names: Vec<Option<String>>,
 }
 
 impl<'a> Reader<'a> {
@@ -96,10 +107,30 @@ impl<'a> Reader<'a> {
             '.' => self.atom("."),
             '$' if self.options.has_final_newline => r"(?:$|(?=\n\z))".to_owned(),
             '#' if self.options.is_extended => format!("#{}\n", self.until("\n")),
-            '(' if self.eat("?#") => format!("(?#{})", self.until(")")),
-            '(' if self.eat("?") => format!("(?{}", self.inline_flags()?),
+            '(' => self.start_of_group()?,
             other => other.to_string(),
         })
+    }
+
+    fn start_of_group(&mut self) -> Result<String, String> {
+        if self.eat("?#") {
+            return Ok(format!("(?#{})", self.until(")")));
+        }
+        if let Some(kind) = ["?<=", "?<!", "?(", "*"].iter().find(|kind| self.eat(kind)) {
+            return Ok(format!("({kind}"));
+        }
+        for (open, close) in [("?<", ">"), ("?'", "'")] {
+            if self.eat(open) {
+                let name = self.until(close);
+                self.names.push(Some(name.to_owned()));
+                return Ok(format!("(?<{name}>"));
+            }
+        }
+        if self.eat("?") {
+            return Ok(format!("(?{}", self.inline_flags()?));
+        }
+        self.names.push(None);
+        Ok("(".to_owned())
     }
 
     fn atom(&self, class: &str) -> String {
@@ -162,7 +193,7 @@ impl<'a> Reader<'a> {
             'x' | 'u' if self.eat("{") => return character(self.until("}"), 16),
             'o' if self.eat("{") => return character(self.until("}"), 8),
             'x' => return self.code_point(16, 2),
-            'u' if self.digits(16, 4) == 4 => return self.code_point(16, 4),
+            'u' if self.digits(16, 4) == 4 => self.utf16(),
             'X' | 'y' | 'Y' => return Err(format!(r"`\{letter}` is not supported")),
             'c' if self.rest.starts_with(|next: char| next.is_ascii()) => {
                 char::from(self.take(1).as_bytes()[0] & 0x1f)
@@ -187,6 +218,19 @@ impl<'a> Reader<'a> {
 
     fn code_point(&mut self, radix: u32, most_digits: usize) -> Result<Item, String> {
         character(self.take(self.digits(radix, most_digits)), radix)
+    }
+
+    /// The digits of `\u0041` or of a surrogate pair. No text has a lone surrogate, so its unassigned neighbour stands for it.
+    fn utf16(&mut self) -> char {
+        let unit = |text: &str| u16::from_str_radix(text.get(..4)?, 16).ok();
+        let first = unit(self.take(4));
+        let second = self.rest.strip_prefix(r"\u").and_then(unit);
+        let decoded = char::decode_utf16(first.into_iter().chain(second)).next();
+        let character = decoded.and_then(Result::ok).unwrap_or('\u{D7FF}');
+        if character.len_utf16() == 2 {
+            self.take(r"\uDC00".len());
+        }
+        character
     }
 
     fn property(&mut self, is_negated: bool) -> Result<Item, String> {

@@ -13,7 +13,9 @@ const FLAGS: &str = "gimnpsx";
 pub(crate) const WANTED_FLAGS: &str = "flags, which are `g`, `i`, `m`, `n`, `p`, `s` and `x`";
 
 const MOST_CACHED: usize = 64;
-const LARGEST_AUTOMATON: usize = 1 << 20;
+const USUAL_AUTOMATON: usize = 1 << 20;
+/// For a look-behind, whose repetitions the matcher cannot count.
+const LARGEST_AUTOMATON: usize = 32 << 20;
 /// For a search that backtracks without reading its text, which the budget does not see.
 const MOST_BACKTRACKS: usize = 50_000_000;
 
@@ -60,30 +62,32 @@ impl Pattern {
     }
 
     fn build(source: &str, flags: &str, has_final_newline: bool) -> Result<Self, String> {
-        let attempt = |has_atomic_classes| {
+        let attempt = |has_atomic_classes, size_limit| {
             let options = Options {
                 is_extended: flags.contains('x'),
                 has_final_newline,
                 has_atomic_classes,
             };
-            RegexBuilder::new(&dialect::translate(source, options)?)
+            let translation = dialect::translate(source, options)?;
+            let regex = RegexBuilder::new(&translation.text)
                 .case_insensitive(flags.contains('i'))
                 .multi_line(flags.contains('m'))
                 .dot_matches_new_line(flags.contains(['s', 'p']))
                 .ignore_whitespace(options.is_extended)
                 .find_not_empty(flags.contains('n'))
-                .delegate_size_limit(LARGEST_AUTOMATON)
+                .delegate_size_limit(size_limit)
                 .backtrack_limit(MOST_BACKTRACKS)
                 .build()
-                .map_err(describe)
+                .map_err(describe)?;
+            Ok(Self {
+                regex,
+                is_global: flags.contains('g'),
+                names: translation.names,
+            })
         };
-        let regex = attempt(false).or_else(|why: String| attempt(true).map_err(|_| why))?;
-        let names = regex.capture_names().skip(1);
-        Ok(Self {
-            names: names.map(|name| name.map(str::to_owned)).collect(),
-            is_global: flags.contains('g'),
-            regex,
-        })
+        attempt(false, USUAL_AUTOMATON)
+            .or_else(|_| attempt(true, USUAL_AUTOMATON))
+            .or_else(|_| attempt(false, LARGEST_AUTOMATON))
     }
 
     /// The first match, or all with the flag `g`. As in jq, an empty match may directly follow another match.

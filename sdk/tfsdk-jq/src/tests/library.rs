@@ -85,6 +85,7 @@ const RELEASED: &str = r#"
 "a\nb" ; [test("a[^]b"), test("a[]"), test("\\u0061"), test("^b"; "m"), test("a.b"; "s")] => [true,false,true,true,true]
 "id:  7.a-b" ; [scan("(?<=id:\\s+)\\d"), scan("(?<=^|\\.)[\\w-.]+"), scan("(?<=\\b\\w+:) ")] => ["7","id","a-b"," "]
 "abc" ; [gsub("b*"; "-"), gsub(""; "-"), gsub("^"; ">"), sub("b"; null), sub("b"; "1", "2")] => ["-a--c-","-a-b-c-",">abc","ac","a1c","a2c"]
+"ab😀" ; [capture("(?<n>a)|(?<n>x)"), test("\\uD83D\\uDE00", "[\\uD800-\\uDFFF]", "(?<=^\\w{1,200})b")] => [{"n":"a"},true,false,true]
 "{a}" ; [test("^{a}$"), test("^.{1,65535}$"), (def test(f): f; test("("))] => [true,true,"("]
 "#;
 
