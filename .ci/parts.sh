@@ -147,6 +147,12 @@ part_histories() {
   check "states after those changes" scripts/check/changed-states "$CORPUS"/histories/*/
 }
 
+part_lines() {
+  needs corpus optimised_gen
+  check "single mapping lines" scripts/check/local-lines --draws 30 generator/lower/tests/it/local_lines.yaml \
+    "$CORPUS"/labelled/{epilot,laravel,netskope,nuodb,singlestore,uberspace}.json.gz
+}
+
 part_styles() {
   needs programs optimised_gen
   check "a mapping for each style" scripts/check/styles each dense:1-40

@@ -372,3 +372,16 @@ fn an_extra_attribute_selects_its_own_member() {
     );
     assert_eq!(note.import, ["shop", "name"]);
 }
+
+#[test]
+fn the_source_of_a_member_leaves_its_namesake_outside_alone() {
+    let document = DOCUMENT
+        .replace("tint:", "owner_id:")
+        .replace("settings:", "shelf:");
+    let mapping = entry("kiln", "shelf.owner_id", &json!({"from": "owner_id"}));
+    let stated = Lowered::after(None, &document, &mapping);
+    assert_eq!(
+        stated.places("kiln", "owner_id"),
+        Some(("/owner/id", "/owner_id"))
+    );
+}

@@ -127,7 +127,7 @@ impl Scope {
         let placed = overrides.places.keys().filter_map(|one| self.member(one));
         let chosen = overrides.given.iter().filter(|(address, _)| {
             self.member(address)
-                .is_some_and(|name| !disregarded.contains(&name))
+                .is_some_and(|name| !name.contains('.') && !disregarded.contains(&name))
         });
         let mentioned = overrides.mentioned.iter().chain(&overrides.named);
         let mentioned = mentioned.filter_map(|address| self.member(address));
