@@ -37,7 +37,7 @@ pub fn find(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec<S
             Some(update) if !update.sends_object() => true,
             Some(_) if is_option && subject.context.mapping.follows(Rule::CreateOptions) => {
                 let note = match was_updated {
-                    true => sent_note(subject, resource, &address),
+                    true => sent_note(subject, resource, key, &address),
                     false => unsent_note(subject, key, &address),
                 };
                 sink.push(note.at(&stated.position.child("replace"), ""));
@@ -87,13 +87,16 @@ fn unsent_note(subject: Subject<'_>, key: &str, address: &str) -> Diagnostic {
         .help(format!("if the update takes it too, write {line}"))
 }
 
-fn sent_note(subject: Subject<'_>, resource: &Resource, address: &str) -> Diagnostic {
+fn sent_note(subject: Subject<'_>, resource: &Resource, key: &str, address: &str) -> Diagnostic {
     let message = format!(
         "updates send `{address}` because the lock does, although the document has it only in the create"
     );
     let remedy = match body_without(subject, resource, address) {
         Some(line) => format!("write {line}"),
-        None => "generate once with `replace: true`, and then restore `false`".to_owned(),
+        None => {
+            let line = Suggestion::attribute(&subject.proposal.name, key).set("replace", true);
+            format!("generate once with {line}, and then restore `false`")
+        }
     };
     Diagnostic::note(Code::MappingValue, message)
         .help(format!("to let a change of it do nothing, {remedy}"))
