@@ -1,8 +1,8 @@
 //! An apply names each argument that it has changed although its plan showed no change.
 
-use super::api::{Api, Store, api, document, text_of};
+use super::api::{Api, Store, api, content, document, text_of};
 use super::mismatches::text;
-use super::writes::{mapping, with_part};
+use super::writes::{hiding, mapping, with_part};
 use serde_json::{Value as Json, json};
 
 /// Applies `config`, after `meanwhile` has happened since the plan. Returns the warnings.
@@ -211,4 +211,98 @@ async fn an_update_that_fails_after_its_write_names_what_it_may_have_overwritten
         format!("{failure:?}").contains("may have overwritten `note`"),
         "{failure:?}"
     );
+}
+
+#[tokio::test]
+async fn their_part_of_a_removed_value_or_an_edited_document_is_named() {
+    let labels = json!({"type": "object", "additionalProperties": text()});
+    let (ours, extended) = (json!({"name": "r"}), json!({"name": "r", "note": "theirs"}));
+    for (schema, old, theirs, new) in [
+        (
+            rules(),
+            json!([ours]),
+            json!([ours, {"name": "theirs"}]),
+            Json::Null,
+        ),
+        (labels, ours.clone(), extended.clone(), Json::Null),
+        (
+            json!({"type": "object"}),
+            json!(ours.to_string()),
+            extended,
+            json!(r#"{"name":"s"}"#),
+        ),
+    ] {
+        let mut api = api(
+            &document("patch", json!({"it": schema})),
+            "",
+            Store::respond,
+        )
+        .await;
+        api.converges(&json!({"name": "a", "it": old})).await;
+        let warning = race(&mut api, &json!({"name": "a", "it": new}), |api| {
+            api.set("it", theirs)
+        })
+        .await;
+        assert!(warning.contains("For `it`"), "{schema}: {warning}");
+    }
+}
+
+#[tokio::test]
+async fn a_raw_object_behind_a_converted_number_is_compared() {
+    let mapping = mapping(
+        "{to: {jq: '.quota |= {bytes: (. * 1024)}'}, from: {jq: '.quota |= (.bytes / 1024 | floor)'}}",
+    );
+    let document = document("put", json!({"quota": {"type": "integer"}}));
+    let mut api = api(&document, &mapping, Store::respond).await;
+    api.converges(&json!({"name": "a", "quota": 1})).await;
+    api.set("quota", json!({"bytes": 2000}));
+    let warning = api.apply(&json!({"name": "b", "quota": 1})).await;
+    assert!(warning.contains("For `quota`"), "{warning}");
+}
+
+#[tokio::test]
+async fn a_repeated_value_of_a_further_read_is_compared() {
+    let mut document = document("put", json!({"note": text()}));
+    let item = &mut document["paths"]["/widgets/{id}"];
+    let schema = &mut item["get"]["responses"]["200"]["content"]["application/json"]["schema"];
+    schema["properties"].as_object_mut().unwrap().remove("note");
+    let part = content(&json!({"type": "object", "properties": {"note": text()}}));
+    let read = json!({"parameters": item["parameters"], "get": {"responses": {"200": part}}});
+    document["paths"]["/widgets/{id}/part"] = read;
+    let mapping = mapping("{read: ['GET /widgets/{id}', 'GET /widgets/{id}/part']}");
+    let mut api = api(&document, &mapping, |store, line, body| {
+        store.respond(line.trim_end_matches("/part"), body)
+    })
+    .await;
+    let config = |name| json!({"name": name, "note": "ours"});
+    api.converges(&config("a")).await;
+    let warning = race(&mut api, &config("b"), |api| {
+        api.set("note", json!("theirs"))
+    })
+    .await;
+    assert!(warning.contains("For `note`"), "{warning}");
+}
+
+#[tokio::test]
+async fn a_full_update_keeps_a_cleared_value_and_a_rotated_secret() {
+    let document = document("put", json!({"forward": text(), "relay_secret": text()}));
+    let mapping =
+        mapping("{attributes: {forward: {default: server}, relay_secret: {default: server}}}");
+    for (name, theirs) in [
+        ("forward", Json::Null),
+        ("relay_secret", json!("second-word")),
+    ] {
+        let mut api = api(&document, &mapping, hiding).await;
+        api.converges(&json!({"name": "a"})).await;
+        api.set(name, json!("first-word"));
+        let warning = race(&mut api, &json!({"name": "b"}), |api| {
+            api.set(name, theirs.clone())
+        })
+        .await;
+        assert_eq!(api.first()[name], theirs);
+        assert!(
+            warning.contains("someone else has changed it") && !warning.contains("second-word"),
+            "{warning}"
+        );
+    }
 }

@@ -4,10 +4,11 @@
 use super::plan::is_version;
 use super::visit::{Peers, visit};
 use crate::declaration::Attribute;
-use crate::value::secrets::may_be_secret;
+use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{changed, is_zero, member};
 use crate::wire::request::Content;
-use tfsdk::Value;
+use std::collections::BTreeSet;
+use tfsdk::{AttributePath, Value};
 
 /// The changes of others to one object.
 #[derive(Clone, Debug)]
@@ -16,6 +17,8 @@ pub(crate) struct Theirs {
     prior: Value,
     /// The prior state with those changes.
     current: Value,
+    /// The memory keys of the values that they have cleared.
+    cleared: BTreeSet<String>,
 }
 
 impl Theirs {
@@ -27,6 +30,7 @@ impl Theirs {
         is_ignored: impl Fn(&str) -> bool,
     ) -> Option<Self> {
         let (root, mut has_any) = (Peers::root(prior, config), false);
+        let mut cleared = BTreeSet::new();
         visit(
             attributes,
             &mut current,
@@ -36,13 +40,22 @@ impl Theirs {
                     || is_ignored(&peers.address());
                 // An element that they have added is not one of the plan, however similar the two are.
                 let is_in_their_element = peers.listed && !peers.has_prior_object();
+                let is_cleared = value.is_null()
+                    && peers.other.is_null()
+                    && !is_zero(peers.prior)
+                    && !attribute.may_be_withheld();
                 let is_theirs = is_open
                     && !is_in_their_element
                     && !peers.guessed
                     && can_be_theirs(attribute)
-                    && !value.is_null()
+                    && (!may_be_secret(attribute)
+                        || is_readable(attribute, [&*value, peers.prior]))
+                    && (!value.is_null() || is_cleared)
                     && changed(attribute, value, peers.prior);
                 has_any |= is_theirs;
+                if is_theirs && is_cleared {
+                    cleared.insert(peers.key.clone());
+                }
                 let has_parts = !is_open && !attribute.kind.members().is_empty();
                 if !is_theirs && !has_parts {
                     value.clone_from(peers.prior);
@@ -54,6 +67,7 @@ impl Theirs {
             attributes,
             prior: prior.clone(),
             current,
+            cleared,
         })
     }
 
@@ -70,7 +84,7 @@ impl Theirs {
             &root,
             &mut |attribute, value, peers| {
                 let is_open = value.is_null() || value.is_unknown();
-                let is_chosen = !peers.prior.is_null() && !is_zero(peers.prior);
+                let is_chosen = !is_zero(peers.prior) && !may_be_secret(attribute);
                 if is_open && is_chosen && can_be_theirs(attribute) && !peers.renamed {
                     value.clone_from(peers.prior);
                 }
@@ -81,6 +95,7 @@ impl Theirs {
             attributes,
             prior: create.plan.clone(),
             current: completed,
+            cleared: BTreeSet::new(),
         }
     }
 
@@ -88,6 +103,10 @@ impl Theirs {
     pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
         let names = self.attributes.iter().map(|one| one.name);
         names.filter(|name| member(&self.current, name) != member(&self.prior, name))
+    }
+
+    pub(crate) fn has_changed(&self, path: &AttributePath) -> bool {
+        self.current.get(path) != self.prior.get(path)
     }
 
     /// Puts their values into `object`, a plan or a prior state, where that has the prior one.
@@ -98,6 +117,9 @@ impl Theirs {
             object,
             &root,
             &mut |attribute, value, peers| {
+                if self.cleared.contains(&peers.key) && value == peers.prior && !peers.renamed {
+                    *value = Value::Null;
+                }
                 if peers.other == peers.prior || peers.other.is_null() || peers.renamed {
                     return false;
                 }
@@ -113,10 +135,19 @@ impl Theirs {
 }
 
 fn can_be_theirs(attribute: &Attribute) -> bool {
-    let is_hidden = |one: &Attribute| !one.returned || may_be_secret(one);
     attribute.is_argument()
         && !attribute.inline
         && !attribute.has_exclusions()
         && !is_version(attribute)
-        && !is_hidden(attribute)
+        && attribute.returned
+}
+
+/// Whether each of `values` is the secret itself, and not a mask or a hash of it.
+fn is_readable(secret: &Attribute, values: [&Value; 2]) -> bool {
+    let is_plain = |text: &str| {
+        !text.is_empty() && !mask::is_stand_in(text) && !mask::stands_in(secret.name, text)
+    };
+    values
+        .iter()
+        .all(|value| value.as_str().is_some_and(is_plain))
 }

@@ -1,9 +1,9 @@
 //! Compares the object before the writes of an RPC with the object after them, and finds each argument that has changed
 //! although the plan showed no change. Two reads have the same shape, whatever hooks and expressions do to requests.
 
-use super::comparison::folded;
+use super::comparison::{folded, parsed};
 use super::plan::{is_version, stale_members};
-use crate::declaration::{Attribute, Kind};
+use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::changes::value_changed;
 use crate::value::followers::Changes;
 use crate::value::secrets::may_be_secret;
@@ -13,7 +13,7 @@ use crate::wire::request::{Content, Phase, address, is_of_another_variant};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::{secret, stamp};
+use tfsdk_conventions::{id, secret, stamp};
 
 /// By address, what the reads before and after showed; `None` if that may be secret.
 pub(crate) type Unplanned = BTreeMap<String, Option<[Value; 2]>>;
@@ -127,6 +127,9 @@ impl Search {
                     self.whole(chain, kind, sides);
                 }
             }
+            _ if self.phase == Phase::Update && loses_their_part(kind, sides) => {
+                self.add(chain, [sides.before, sides.after]);
+            }
             _ => self.whole(chain, kind, sides),
         }
     }
@@ -190,12 +193,7 @@ impl Search {
                 _ => {}
             }
         }
-        let [in_prior, in_after] = [prior, after].map(|other| counterparts(kind, refreshed, other));
-        if in_prior
-            .into_iter()
-            .zip(in_after)
-            .any(|places| places == (None, None))
-        {
+        if loses_their_element(kind, list) {
             self.add(chain, [list.before, list.after]);
         }
     }
@@ -241,6 +239,65 @@ impl Search {
             .entry(address(chain))
             .or_insert_with(|| (!is_secret).then(|| values.map(Value::clone)));
     }
+}
+
+/// Whether the write has undone what someone else did to a part of a removed value or an edited document. The plan showed
+/// a change of the whole, but not of that part.
+fn loses_their_part(kind: &Kind, sides: Sides<'_>) -> bool {
+    if sides.refreshed == sides.prior {
+        return false;
+    }
+    let is_lost = |kind: &Kind, name: &str| {
+        let part = sides.member(name);
+        let is_left_alone =
+            part.plan == part.prior || part.plan.is_unknown() && part.prior.is_null();
+        let differs = |other: &Value| {
+            let is_unset = is_zero(other) && is_zero(part.refreshed);
+            !is_unset && value_changed(kind, Equality::Exact, part.refreshed, other)
+        };
+        is_left_alone && differs(part.prior) && differs(part.after) || loses_their_part(kind, part)
+    };
+    let inner = kind.element().unwrap_or(kind);
+    match (kind, sides.refreshed.undynamic()) {
+        (Kind::Json, _) => {
+            let documents = [
+                sides.plan,
+                sides.prior,
+                sides.refreshed,
+                sides.before,
+                sides.after,
+            ]
+            .map(parsed);
+            let [plan, prior, refreshed, before, after] = documents.each_ref();
+            loses_their_part(
+                &Kind::Dynamic,
+                Sides {
+                    plan,
+                    prior,
+                    refreshed,
+                    before,
+                    after,
+                },
+            )
+        }
+        (Kind::Object(members), _) => members
+            .iter()
+            .any(|member| is_compared(member) && is_lost(&member.kind, member.name)),
+        (_, Value::Map(entries) | Value::Object(entries)) => entries
+            .keys()
+            .any(|key| !stamp::is_of_server(key) && is_lost(inner, key)),
+        _ => loses_their_element(inner, sides),
+    }
+}
+
+/// Whether the write has removed an element of `kind` that someone else had added since the plan.
+fn loses_their_element(kind: &Kind, list: Sides<'_>) -> bool {
+    let [in_prior, in_after] = [list.prior, list.after]
+        .map(|other| counterparts(kind, elements(list.refreshed), elements(other)));
+    in_prior
+        .into_iter()
+        .zip(in_after)
+        .any(|places| places == (None, None))
 }
 
 fn is_compared(attribute: &Attribute) -> bool {
@@ -330,8 +387,7 @@ fn leaves(
     found
 }
 
-/// The raw values of the attribute at `address`, by what each was converted to. Only scalars and lists of them count,
-/// in any order: a raw object may have properties that are no part of the argument.
+/// The raw values of the attribute at `address`, by what each was converted to.
 fn raw_by_converted(
     attributes: &[Attribute],
     address: &str,
@@ -339,7 +395,7 @@ fn raw_by_converted(
 ) -> BTreeMap<Value, Vec<Value>> {
     let mut found = BTreeMap::<_, Vec<_>>::new();
     for place in places::of(attributes, address, read.json, places::in_response) {
-        let raw = read.raw.pointer(&place).and_then(scalars);
+        let raw = read.raw.pointer(&place).and_then(comparable);
         if let Some((raw, converted)) = raw.zip(read.json.pointer(&place)) {
             found
                 .entry(decode_quietly(&Kind::Dynamic, converted))
@@ -350,11 +406,21 @@ fn raw_by_converted(
     found
 }
 
-fn scalars(json: &Json) -> Option<Value> {
+/// A raw value without its order and its timestamps. An object with an id is another object, which changes by itself.
+fn comparable(json: &Json) -> Option<Value> {
     match json {
-        Json::Null | Json::Object(_) => None,
+        Json::Null => None,
+        Json::Object(_) if id::PLAIN.iter().any(|name| json.get(name).is_some()) => None,
+        Json::Object(properties) => {
+            let lasting = properties
+                .iter()
+                .filter(|(name, _)| !stamp::is_of_server(name));
+            let values =
+                lasting.filter_map(|(name, value)| Some((name.clone(), comparable(value)?)));
+            Some(Value::map(values))
+        }
         Json::Array(all) => {
-            let mut values = all.iter().map(scalars).collect::<Option<Vec<_>>>()?;
+            let mut values = all.iter().map(comparable).collect::<Option<Vec<_>>>()?;
             values.sort();
             Some(Value::List(values))
         }

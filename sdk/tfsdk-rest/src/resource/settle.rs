@@ -370,7 +370,16 @@ impl RestResource {
             || ledger
                 .edited_collections()
                 .any(|name| difference.is_in(name));
+        let theirs = exchange.concurrent_changes().unconfigured().cloned();
+        let is_kept_for_others = !is_similar
+            && prior.is_some()
+            && plan == prior
+            && theirs.is_some_and(|theirs| theirs.has_changed(path));
         let (summary, cause) = match (is_similar, is_removed || is_sent) {
+            _ if is_kept_for_others => (
+                "The API has a value that was not planned",
+                " The read before the update showed that someone else has changed it since the plan.",
+            ),
             (true, _) => (
                 "The API stored a similar value",
                 " The provider cannot prove that both mean the same.",
@@ -391,7 +400,7 @@ impl RestResource {
                 "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
                  a value that the API keeps."
             }
-            (Some(_), _) => {
+            (Some(_), _) if !is_kept_for_others => {
                 "Check the value in the API. If the next plan shows a diff, configure a value that the API keeps, or \
                  report this to the provider's maintainer. Use `ignore_changes` only if the difference is harmless."
             }
@@ -399,7 +408,7 @@ impl RestResource {
                 "If the next plan shows a diff, configure the API's value, or clear it \
                  outside Terraform."
             }
-            (None, false) => "Run `terraform apply -refresh-only` to record the API's value.",
+            _ => "Run `terraform apply -refresh-only` to record the API's value.",
         };
         let detail = format!(
             "`{}` {contrast}.{cause} {action}{}",

@@ -24,7 +24,7 @@ mod tolerance;
 mod walk;
 
 pub(crate) use carried::Carried;
-pub(super) use tolerance::folded;
+pub(super) use tolerance::{folded, parsed};
 pub(crate) use tolerance::{has_same_letters, is_proven_equal, is_respelled};
 
 use super::Memory;

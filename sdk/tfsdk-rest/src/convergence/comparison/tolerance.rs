@@ -399,7 +399,7 @@ fn worst(parts: impl Iterator<Item = Resemblance>) -> Resemblance {
     parts.min().unwrap_or(Resemblance::Equal)
 }
 
-fn parsed(text: &Value) -> Value {
+pub(in crate::convergence) fn parsed(text: &Value) -> Value {
     let json = text.as_str().and_then(|text| Json::parse(text).ok());
     decode_quietly(&Kind::Dynamic, &json.unwrap_or_default())
 }

@@ -76,7 +76,21 @@ impl RestResource {
         let repeats_converted = replaced.any(|attribute| {
             is_converted_part(attribute) && decision.effect(attribute) == Effect::Keep
         });
-        if repeats_converted || blanks_omitted && self.in_body(operation).any(is_part) {
+        // A full body needs the main read anyway, so one further read is all that its comparison costs.
+        let has_one_part = further_reads::of(self.declaration).count() == 1;
+        let is_repeated_part = |attribute: &Attribute| {
+            is_part(attribute)
+                && !self.has_members(attribute)
+                && decision.effect(attribute) == Effect::Keep
+        };
+        let repeats_part = is_full
+            && has_one_part
+            && is_json_object(operation)
+            && self.in_body(operation).any(is_repeated_part);
+        if repeats_converted
+            || repeats_part
+            || blanks_omitted && self.in_body(operation).any(is_part)
+        {
             exchange.pre_read().require_parts();
         }
         // A form has only what the document describes.

@@ -3,10 +3,10 @@
 
 use crate::convergence::Theirs;
 use crate::declaration::{Attribute, Body, IfMatch, Kind};
-use crate::exchange::Exchange;
+use crate::exchange::{Exchange, further_reads};
 use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
-use crate::value::{at, changed, is_empty_for, member};
+use crate::value::{at, changed, is_empty_for, member, put};
 use crate::wire::request::{Decision, View, kind};
 use tfsdk::Value;
 
@@ -70,7 +70,14 @@ impl RestResource {
         if !exchange.ledger().entries().is_empty() {
             return;
         }
-        let current = self.refreshed(&prior, current.clone());
+        exchange.mask_secrets_of(current);
+        let mut current = self.refreshed(&prior, current.clone());
+        // The read may lack these without anyone having cleared them.
+        for name in further_reads::of(self.declaration).flat_map(further_reads::supplied) {
+            if member(&current, name).is_null() {
+                put(&mut current, name, member(&prior, name).clone());
+            }
+        }
         // Their values must not be learned as the server's defaults.
         let sides = [decision.content().plan, decision.content().prior];
         let attributes = self.declaration.attributes.iter();

@@ -8,7 +8,7 @@ use super::decide::Way;
 use super::send::LastResort;
 use crate::client::observe::Adaptation;
 use crate::convergence::removal::null_members;
-use crate::declaration::{Attribute, Operation, Step};
+use crate::declaration::{Attribute, Operation, Presence, Step};
 use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::settle::Written;
@@ -62,7 +62,14 @@ impl RestResource {
             ways.push(way(decision, &[Adaptation::ClearRejected]));
         }
         let write = Write::new(exchange, repair.update, known, &repair.decision);
-        if written.content.phase == Phase::Create && !exchange.pre_read().was_tried() {
+        // A response that lacks a required argument may be an unknown envelope, which must not be sent back.
+        let is_understood = !attributes.iter().any(|attribute| {
+            attribute.presence == Presence::Required && repair.lost.contains(&attribute.name)
+        });
+        if written.content.phase == Phase::Create
+            && is_understood
+            && !exchange.pre_read().was_tried()
+        {
             // The object exists by now, so a failed read is no reason to leave it incomplete.
             let _ = Box::pin(self.read_before_write(write)).await;
         }
