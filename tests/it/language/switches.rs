@@ -143,6 +143,23 @@ async fn the_state_decides_for_a_value_that_no_read_shows() {
     assert_eq!(verbs(api, json!({"name": "a"})).await, "");
 }
 
+#[tokio::test]
+async fn a_value_that_the_create_sets_late_is_not_sent_again() {
+    let calls = "crud /widgets name!,host W=id,name,host\npost /widgets/{id}/attach host! -";
+    let entry = "then: [{call: 'POST /widgets/{id}/attach', sets: {host: '{host}'}}]";
+    let mut api = serving(&document(calls), &mapping(5, entry), |reads, line, _| {
+        match line {
+            "POST /widgets" => *reads = json!(0),
+            "GET /widgets/w1" => *reads = json!(reads.as_u64()? + 1),
+            _ => return None,
+        }
+        let host = (reads.as_u64()? > 3).then_some("h");
+        Some((200, json!({"id": "w1", "name": "a", "host": host})))
+    })
+    .await;
+    assert_eq!(verbs(&mut api, json!({"name": "a", "host": "h"})).await, "");
+}
+
 #[test]
 fn a_statement_that_cannot_hold_is_an_error() {
     for (keys, rest, expected) in [

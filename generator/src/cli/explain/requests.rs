@@ -3,7 +3,7 @@
 use crate::declared;
 use crate::diagnostic::harmless;
 use crate::mock_steps::pointer;
-use crate::model::Provider;
+use crate::model::{Provider, Switch};
 use crate::source::Pointer;
 use serde::Serialize;
 use std::fmt;
@@ -63,7 +63,11 @@ impl Walkthrough {
             .iter()
             .filter(|one| is("", one.type_name))
         {
-            all.add_resource(resource, &declared::extensions(model));
+            let lowered = model.resources.get(resource.type_name);
+            let switches = lowered
+                .map(|lowered| lowered.switches())
+                .unwrap_or_default();
+            all.add_resource(resource, &declared::extensions(model), &switches);
         }
         for source in provider
             .data_sources
@@ -127,7 +131,12 @@ impl Walkthrough {
             .push(Step::new(step.to_owned(), operation, request));
     }
 
-    fn add_resource(&mut self, resource: &'static Resource, extensions: &Extensions) {
+    fn add_resource(
+        &mut self,
+        resource: &'static Resource,
+        extensions: &Extensions,
+        switches: &[Switch],
+    ) {
         let samples = dry_run::of_extended_resource(resource, extensions);
         for sample in &samples {
             let mut step = Step::new(
@@ -136,6 +145,8 @@ impl Walkthrough {
                 sample.request.clone(),
             );
             step.notes = notes(resource, sample.purpose, sample.operation);
+            step.notes
+                .extend(switch_note(resource, switches, sample.operation));
             if resource.binding.element.is_some() {
                 step.body = None;
             }
@@ -224,6 +235,15 @@ impl Step {
         }
         shown
     }
+}
+
+/// The condition of a request that switches a value, since the sample shows each of them.
+fn switch_note(resource: &Resource, switches: &[Switch], operation: &Operation) -> Option<String> {
+    let mut requests = resource.binding.then.iter();
+    let index = requests.position(|then| std::ptr::eq(&then.operation, operation))?;
+    let switch = switches.iter().find(|switch| switch.then == index)?;
+    let effect = switch.to_string();
+    Some(format!("sent only if needed: it {}", harmless(&effect)))
 }
 
 fn title(purpose: Purpose) -> String {

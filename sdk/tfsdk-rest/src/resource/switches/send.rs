@@ -55,6 +55,7 @@ impl<'a> Switching<'a> {
     ) -> Result<(), Failure> {
         if self.decision.phase == Phase::Create && self.touched.is_empty() {
             self.take_created_values();
+            self.await_created_values(object).await?;
         }
         if !self.read_if_outdated(object).await? {
             return Err(not_found());
@@ -64,7 +65,19 @@ impl<'a> Switching<'a> {
         let Some(route) = self.routes.find(&self.current, &goal) else {
             return Err(self.no_route(switch, &goal));
         };
-        self.follow(&route, &goal, object).await
+        let found = self.current.clone();
+        let followed = self.follow(&route, &goal, object).await;
+        followed.map_err(|failure| self.with_progress(failure, &found))
+    }
+
+    /// Adds the values that differ from those `found` before the route, as after half a move.
+    fn with_progress(&self, mut failure: Failure, found: &Values) -> Failure {
+        for (address, value) in &self.current {
+            if !self.routes.has(found, address, value) {
+                failure = failure.and(&format!("Now {}.", self.describe(address, value)));
+            }
+        }
+        failure
     }
 
     /// Sends `switch`, which precedes a delete, unless the object has its values. If its requirements cannot be met, the
@@ -112,6 +125,21 @@ impl<'a> Switching<'a> {
                 value.clone_from(at(plan, address));
             }
         }
+    }
+
+    /// Reads for a while if the new object has nothing where the create has sent a value. The server may still be attaching
+    /// it, and would refuse a second request.
+    async fn await_created_values(&mut self, object: &Value) -> Result<(), Failure> {
+        let (exchange, mut sent) = (self.exchange, self.current.clone());
+        sent.retain(|_, value| !is_zero(value));
+        let mut retries = Retries::new(exchange, Some(self.resource.lag(exchange)));
+        while self.read(object).await? {
+            let is_pending = sent.keys().any(|address| self.current[address].is_null());
+            if !is_pending || !retries.pause().await {
+                return Ok(());
+            }
+        }
+        Err(not_found())
     }
 
     /// The wanted values around `switch`. One that the plan leaves alone is put back only if this write has reset it, and

@@ -11,6 +11,7 @@ use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Placed, ResourceMapping};
 use crate::model::{Attribute, Fact, Kind, Presence, Resource, Sent, Switched, Then};
 use crate::openapi::{Api, Schema};
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// A problem and its fix.
 type Fault = (String, String);
@@ -113,17 +114,23 @@ impl<'a> Statement<'a> {
                 "remove its `computed`, `hide` or `write_only`, or remove `sets`".to_owned(),
             ));
         }
+        let with_placeholder = |key: &str, name: &str| {
+            let value = Value::object([(name, Value::from(format!("{{{address}}}")))]);
+            Suggestion::at::<&str>([]).set(key, value)
+        };
         match &self.value.value {
             Switched::Configured if !self.is_sent_by(then) => Some((
                 format!("`{call}` does not send `{address}`"),
                 format!(
-                    "say where the request has it, as in `body: {{PROPERTY: \"{{{address}}}\"}}`"
+                    "say where the request has it, as in {}",
+                    with_placeholder("body", "PROPERTY")
                 ),
             )),
             Switched::Null if !self.can_be_set() => Some((
                 format!("`{call}` removes `{address}`, but no request under `then` sets it"),
                 format!(
-                    "add an entry for the operation that does, with `sets: {{{address}: \"{{{address}}}\"}}`"
+                    "add an entry for the operation that does, with {}",
+                    with_placeholder("sets", address)
                 ),
             )),
             Switched::To(text) if self.means_deleted(text) => Some((
