@@ -119,7 +119,9 @@ proptest! {
         let stored = stored(&config, &other, &mut || picks.next().unwrap());
         let written = write(attributes, [&config, &Value::Null, &stored]);
         prop_assert_eq!(&written.value, &config);
-        if written.differences.is_empty() {
+        // Reads show the elements that the server has added, until a write has tried to remove them.
+        let has_additions = attributes.iter().any(|attribute| written.learned.has_additions(attribute));
+        if written.differences.is_empty() && !has_additions {
             let read = compare_read(attributes, &written.learned, &config, &stored);
             prop_assert_eq!(&read, &config, "with {:?}", written.learned.encode().map(|json| json.to_string()));
         }
