@@ -183,3 +183,34 @@ async fn settings_keep_a_secret_until_it_is_configured_and_removed() {
         }
     }
 }
+
+#[tokio::test]
+async fn a_new_element_names_what_a_sibling_has_lost() {
+    let text = json!({"type": "string"});
+    let rule = json!({"type": "object", "required": ["name"],
+        "properties": {"name": text, "filler": text, "password": text}});
+    let document = document("put", json!({"rules": {"type": "array", "items": rule}}));
+    let mapping = "version: 5\nresources: {widget: {attributes: {rules: {ignore: true}}}, \
+        rule: {element: {of: 'GET /widgets/{id}', write: 'PUT /widgets/{id}', at: rules, key: name}}}";
+    let mut api = api(&document, mapping, |store, line, body| {
+        let mut body = body.clone();
+        if line.starts_with("PUT") {
+            body["rules"][0]["filler"] = json!("-");
+        }
+        masking(store, line, &body)
+    })
+    .await;
+    api.converges(&json!({"name": "a"})).await;
+    api.set(
+        "rules",
+        json!([{"name": "x", "filler": "***", "password": "theirs"}]),
+    );
+    let config = json!({"widget_id": "w1", "name": "y"});
+    let plan = api.core.plan("acme_rule.r", config.clone()).await.unwrap();
+    let warnings = api.core.apply_plan(&plan, config).await.unwrap();
+    let summary = &warnings[0].summary;
+    assert!(
+        summary.contains("`rules/x/filler`, `rules/x/password`"),
+        "{summary}"
+    );
+}

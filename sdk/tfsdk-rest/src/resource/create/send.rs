@@ -25,7 +25,7 @@ impl RestResource {
     ) -> Result<Reply, Failure> {
         let plan = decision.content().plan;
         let write = Write::new(exchange, create, plan, decision);
-        if *before != Before::Unknown || !self.is_created_in_place() || self.needs_free_id() {
+        if *before != Before::Unknown || !self.always_exists() {
             return self.send_create(write, before).await;
         }
         // A singleton exists already, and others may have elements in it.

@@ -7,7 +7,6 @@ use crate::convergence::{Difference, observations};
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Entry;
-use crate::failure::FOR_MAINTAINER;
 use crate::resource::RestResource;
 use crate::resource::settle::Written;
 use crate::value::secrets::mask;
@@ -32,7 +31,7 @@ impl RestResource {
         for address in reset {
             let detail = format!(
                 "The API has reset values that the update of an element omitted, and no read shows whether `{address}` is \
-                 among them. Check it in the API.\n\n{FOR_MAINTAINER} give that `update` under `members` a `body: full`."
+                 among them. Check it in the API."
             );
             diagnostics.warning(erased_summary(&address), detail);
         }

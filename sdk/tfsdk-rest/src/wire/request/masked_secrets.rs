@@ -18,6 +18,14 @@ pub(crate) struct Masks {
     pub is_foreign: bool,
 }
 
+/// When a masked property counts as lost.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Loss {
+    Emptied,
+    /// It is empty, or has any value but a mask.
+    Unmasked,
+}
+
 impl Masks {
     /// Learns from Terraform's own values which attributes the read `stored` shows as they are.
     pub(crate) fn of(
@@ -64,7 +72,12 @@ impl Masks {
     /// The paths of the properties that `strip_value` takes out of `json`.
     pub(crate) fn masked_in(&self, json: &Json, attribute: &'static Attribute) -> Vec<String> {
         let (mut names, stripped) = (Vec::new(), self.strip_value(json, attribute));
-        collect_erased([json, &stripped, &stripped, &stripped], "", &mut names);
+        collect_erased(
+            [json, &stripped, &stripped, &stripped],
+            "",
+            Loss::Emptied,
+            &mut names,
+        );
         names
     }
 
@@ -111,9 +124,23 @@ impl Masks {
 
     /// The paths of the properties that `before` has only as a mask or hash, and that `after` has lost.
     pub(crate) fn erased(&self, before: &Json, after: &Json) -> Vec<String> {
+        self.lost(before, after, Loss::Emptied)
+    }
+
+    /// Like `erased`, also for those that now have a plain value, such as a default.
+    pub(crate) fn overwritten(&self, before: &Json, after: &Json) -> Vec<String> {
+        self.lost(before, after, Loss::Unmasked)
+    }
+
+    fn lost(&self, before: &Json, after: &Json, loss: Loss) -> Vec<String> {
         let mut names = Vec::new();
         let stripped = [before, after].map(|json| self.strip(json));
-        collect_erased([before, &stripped[0], after, &stripped[1]], "", &mut names);
+        collect_erased(
+            [before, &stripped[0], after, &stripped[1]],
+            "",
+            loss,
+            &mut names,
+        );
         names
     }
 }
@@ -160,13 +187,18 @@ fn find(members: &'static [Attribute], name: &str) -> Option<&'static Attribute>
 }
 
 /// Each of the two objects comes with its stripped copy, by which the elements of arrays are matched.
-fn collect_erased([before, shown, after, left]: [&Json; 4], path: &str, names: &mut Vec<String>) {
+fn collect_erased(
+    [before, shown, after, left]: [&Json; 4],
+    path: &str,
+    loss: Loss,
+    names: &mut Vec<String>,
+) {
     if let (Json::Array(all), Json::Array(later)) = (before, after) {
         let [shown, left] = [shown, left].map(|one| one.as_array().unwrap_or_default());
         for (one, shown) in all.iter().zip(shown).filter(|(one, shown)| one != shown) {
             if let Some((at, key)) = successor(shown, left) {
                 let path = format!("{path}{}/", key.unwrap_or_else(|| at.to_string()));
-                collect_erased([one, shown, &later[at], &left[at]], &path, names);
+                collect_erased([one, shown, &later[at], &left[at]], &path, loss, names);
             }
         }
     }
@@ -175,8 +207,9 @@ fn collect_erased([before, shown, after, left]: [&Json; 4], path: &str, names: &
         match [shown, after, left].map(|object| object.get(name)) {
             [None, None | Some(Json::Null), _] => names.push(path),
             [None, Some(now), _] if now.as_str() == Some("") => names.push(path),
+            [None, Some(_), Some(_)] if loss == Loss::Unmasked => names.push(path),
             [Some(shown), Some(after), Some(left)] if shown != one => {
-                collect_erased([one, shown, after, left], &(path + "/"), names)
+                collect_erased([one, shown, after, left], &(path + "/"), loss, names)
             }
             _ => {}
         }

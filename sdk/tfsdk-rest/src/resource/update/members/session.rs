@@ -201,13 +201,9 @@ impl<'a> Session<'a> {
             return failure;
         }
         let name = self.list.attribute.name;
-        failure
-            .and(&format!(
-                "Removals come last, so if `{name}` is full, apply them first."
-            ))
-            .for_maintainer(&format!(
-                "if the API limits the list, state `validate: {{max_items: N}}` for `{name}`."
-            ))
+        failure.and(&format!(
+            "Removals come last, so if `{name}` is full, apply them first."
+        ))
     }
 
     async fn make_room(&mut self, removal: usize) -> Result<(), Failure> {
