@@ -46,8 +46,6 @@ resources:
         returned: always
         reset: empty
         equality: exact
-        validators:
-        - pattern: ^[a-z]+$
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
