@@ -63,6 +63,7 @@ pub fn extensions(text: &str) -> Extensions {
     };
     let (mut digest, mut oauth) = (SchemeExtension::default(), SchemeExtension::default());
     digest.digest = true;
+    oauth.basic_login = true;
     oauth.private_key_jwt = Some(source("key_id"));
     oauth.oidc = Some(Oidc::new(
         ["oidc_token", "oidc_token_file"].map(source),
@@ -80,6 +81,7 @@ pub fn extensions(text: &str) -> Extensions {
     let mut extensions = Extensions::default();
     extensions.schemes = [("username".to_owned(), digest), ("first".to_owned(), oauth)].into();
     extensions.before_request = true;
+    extensions.hook_points = Some(HookPoints::Basic);
     extensions.arguments = [("region".to_owned(), argument)].into();
     extensions.default_values = [(
         "labels".to_owned(),
