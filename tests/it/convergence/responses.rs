@@ -59,7 +59,8 @@ async fn a_filtered_page_does_not_end_the_list() {
             r#"{items: [.items[] | select(.id != "b1")] | reverse}"#,
         ] {
             let keys = format!(
-                "read: {{list: GET /widgets, unwrap: items, pagination: {{{scheme}: {parameter}}}, from: {{jq: '{source}'}}}}"
+                "list: {{call: GET /widgets, pagination: {{{scheme}: {parameter}}}}}, \
+                 read: {{list: GET /widgets, unwrap: items, from: {{jq: '{source}'}}}}"
             );
             let (document, server) = (enveloped(&[parameter, "limit"]), paginated());
             let core = attach(&document, &mapping(&keys), &server.url).await;
@@ -189,4 +190,17 @@ async fn a_scope_is_sent_in_every_spelling_of_its_header() {
     for request in api.server.requests() {
         assert_eq!(request.header("x-teamid"), "north", "{}", request.line);
     }
+}
+
+#[tokio::test]
+async fn a_notice_stops_the_first_write_of_settings() {
+    let text = json!({"type": "string"});
+    let settings = content(&json!({"type": "object", "properties": {"host": text, "relay": text}}));
+    let mut document = widgets();
+    document["paths"] = json!({"/widget": {"get": {"responses": {"200": settings}},
+        "put": {"requestBody": settings, "responses": {"200": settings}}}});
+    let notice = |_: &mut Store, _: &str, _: &Json| (200, json!({"status": "maintenance"}));
+    let mut api = api(&document, &mapping("at: /widget"), notice).await;
+    api.try_apply(&json!({"host": "a"})).await.unwrap_err();
+    assert_eq!(api.server.count("PUT /widget"), 0);
 }

@@ -77,7 +77,7 @@ impl Exchange<'_> {
                     observation => self.suggest(failure.advise(REMOVE), observation),
                 }
             }
-            Some(_) => failure,
+            Some(_) => response.classified(failure),
         }
     }
 

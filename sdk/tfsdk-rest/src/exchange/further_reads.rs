@@ -261,8 +261,8 @@ async fn value(
     };
     let is_unusable = found.is_none_or(|found| read.wraps.is_empty() && !has_attribute(found));
     let is_no_object = read.wraps.is_empty() && found.is_some_and(|one| one.as_object().is_none());
-    let is_report =
-        response::reports_error(&json) || !response::parent_omits_collection(read, &json);
+    let is_report = response::reports_error(&json)
+        || response::is_notice(&json) && !response::parent_omits_collection(read, &json);
     match is_no_object || is_unusable && is_report {
         true => Err(exchange.error_in_success(&accepted, "the expected object")),
         false => Ok(found.cloned()),

@@ -186,7 +186,7 @@ impl<'a> Exchange<'a> {
         let said = self
             .explanation(&accepted.response)
             .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
-        Failure::new(format!(
+        let failure = Failure::new(format!(
             "{} returned {}, but not {wanted}{said}",
             accepted.call,
             accepted.response.status_text()
@@ -194,7 +194,8 @@ impl<'a> Exchange<'a> {
         .or_advise(
             "Check the provider's `endpoint` and credentials. If they are correct, contact the \
              API's operator.",
-        )
+        );
+        accepted.response.classified(failure)
     }
 
     /// The server's own message in a response.

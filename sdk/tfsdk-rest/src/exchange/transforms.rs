@@ -70,7 +70,7 @@ impl<'a> Exchange<'a> {
                 if let Some(message) = self.explanation(response).filter(|_| has_error) {
                     note += &format!(", which reports: {message}");
                 }
-                response.unreadable = Some(failure.and(&(note + ".")));
+                response.unreadable = Some(response.classified(failure.and(&(note + "."))));
             }
         }
     }

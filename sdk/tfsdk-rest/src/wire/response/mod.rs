@@ -13,7 +13,9 @@ pub(crate) use gone::{
     deletion_mark, has_nothing, is_deleted, is_empty_for_null, lacks_object, may_lack_object,
     read_has, says_gone,
 };
-pub(crate) use notice::{is_notice, is_only_error, omits_collection, parent_omits_collection};
+pub(crate) use notice::{
+    has_condition, is_notice, is_only_error, omits_collection, parent_omits_collection,
+};
 pub(crate) use paging::sign_of_more;
 pub(crate) use received::Response;
 pub(crate) use walk::{Next, Page, Walk};
@@ -109,7 +111,8 @@ pub(crate) fn is_error_body(
     };
     let expected = Vec::from_iter(attributes.iter().filter(is_expected));
     let is_omitted = |attribute: &&Attribute| decoded.lacks.contains(&attribute.name);
-    if !decoded.lacks.is_empty() && expected.iter().all(is_omitted) && reports_error(&json) {
+    let lacks_all = !decoded.lacks.is_empty() && expected.iter().all(is_omitted);
+    if lacks_all && (reports_error(&json) || has_condition(&json) && !expected.is_empty()) {
         return true;
     }
     if expected.is_empty() || !is_notice(&json) {

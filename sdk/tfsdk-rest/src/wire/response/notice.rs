@@ -4,7 +4,7 @@
 use super::{paging, reports_error, reports_success};
 use crate::declaration::Operation;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::{PropertyPath, envelope, fold, id, is_listed, status};
+use tfsdk_conventions::{PropertyPath, Template, envelope, fold, id, is_listed, status};
 
 /// The folded names of the properties in which a server reports its condition.
 const CONDITIONS: &str = "status statuscode state code message msg detail reason notice warning \
@@ -32,6 +32,30 @@ pub(crate) fn is_notice(json: &Json) -> bool {
         }
     }
     has_condition && !says_all_is_well(json)
+}
+
+/// Whether `json` reports a condition other than success, whatever else it has. It then needs evidence to count as more
+/// than a notice.
+pub(crate) fn has_condition(json: &Json) -> bool {
+    let is_condition = |(name, value): (&String, &Json)| {
+        let is_set =
+            *value == Json::Bool(true) || value.as_str().is_some_and(|text| !text.is_empty());
+        is_set && is_listed(&fold(name), CONDITIONS)
+    };
+    json.as_object().into_iter().flatten().any(is_condition) && !says_all_is_well(json)
+}
+
+/// Whether `json` has the key of an object, a parameter of `read`, or pagination, none of which a notice has.
+fn answers(read: &Operation, json: &Json) -> bool {
+    let mut members = json.as_object().into_iter().flatten();
+    members.any(|(name, _)| {
+        let folded = fold(name);
+        let is_key = id::KEYS.contains(&folded.as_str()) && !is_listed(&folded, CONDITIONS);
+        let mut parameters = Template::new(read.path).parameters();
+        is_key
+            || parameters.any(|parameter| fold(parameter) == folded)
+            || paging::is_metadata(read.pages, name)
+    })
 }
 
 /// Whether `json` reports an error and nothing else. An object that keeps its last error has more.
@@ -85,7 +109,8 @@ pub(crate) fn parent_omits_collection(read: &Operation, json: &Json) -> bool {
             None => break,
         }
     }
-    !is_notice(holder)
+    let is_answer = answers(read, json) || answers(read, holder);
+    !is_notice(holder) && (is_answer || !has_condition(holder))
 }
 
 /// Whether the response to `read` only wraps its `property`, as that to `GET /boxes` wraps `boxes` or `items`.
@@ -100,14 +125,12 @@ fn describes_list(read: &Operation, json: &Json) -> bool {
     let Some(members) = json.as_object() else {
         return json.is_null();
     };
-    let is_of_list = |name: &String| {
-        let folded = fold(name);
-        is_listed(&folded, OF_LISTS)
-            || id::KEYS.contains(&folded.as_str()) && !is_listed(&folded, CONDITIONS)
-            || envelope::is_metadata(name)
-            || paging::is_metadata(read.pages, name)
-    };
-    members.is_empty() || members.keys().any(is_of_list) || says_all_is_well(json)
+    let is_of_list =
+        |name: &String| is_listed(&fold(name), OF_LISTS) || envelope::is_metadata(name);
+    members.is_empty()
+        || answers(read, json)
+        || members.keys().any(is_of_list)
+        || says_all_is_well(json)
 }
 
 #[cfg(test)]
@@ -134,6 +157,8 @@ mod tests {
             (r#"{"maintenance": true}"#, false, false),
             (r#"{"status": "maintenance"}"#, false, false),
             (r#"{"message": "Later", "request_id": "a"}"#, false, false),
+            (r#"{"status": "maintenance", "eta": "10m"}"#, false, false),
+            (r#"{"status": "maintenance", "url": "/a"}"#, false, false),
             (r#"{"spec": "unavailable"}"#, false, false),
             (r#"{"spec": {"status": "loading"}}"#, false, false),
         ] {

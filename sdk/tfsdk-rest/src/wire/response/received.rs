@@ -1,6 +1,7 @@
 //! An HTTP response of any status, with its body.
 
-use super::{is_notice, parse_quietly, rate_limit, reports_error};
+use super::{has_condition, is_notice, parse_quietly, rate_limit, reports_error};
+use crate::failure::Failure;
 use crate::value::secrets::{Ending, Secrets, Shown};
 use http::HeaderMap;
 use http::header::{self, AsHeaderName};
@@ -23,7 +24,7 @@ pub(crate) struct Response {
     /// Why the body is truncated. The truncated body of a successful write is dropped.
     pub cut_off: Option<Shown>,
     /// Why its expression has left it without a body.
-    pub unreadable: Option<crate::failure::Failure>,
+    pub unreadable: Option<Failure>,
     /// Whether an earlier attempt of the same request may have been applied.
     pub doubtful: bool,
     /// A sentence on why the request was not retried although the server named a time.
@@ -109,6 +110,16 @@ impl Response {
             }
             _ => &self.body,
         }
+    }
+
+    /// The `failure` to use this response, as a transient one after a notice. An error in its place may be the API's
+    /// usual response for a missing object.
+    pub(crate) fn classified(&self, failure: Failure) -> Failure {
+        let json = parse_quietly(self.report()).unwrap_or_default();
+        if has_condition(&json) && !reports_error(&json) {
+            return failure.transient();
+        }
+        failure
     }
 
     /// The server's message in an error response.
