@@ -79,6 +79,11 @@ impl RestResource {
                     let attributes = self.declaration.attributes;
                     erased.extend(unseen_secrets(attributes, &shown, element.at));
                 }
+                if let Some(after) = after {
+                    let mut paths = masks.overwritten(&shown, after);
+                    paths.retain(|path| self.is_in_foreign_element(path, write.arguments));
+                    erased.extend(paths);
+                }
                 erased.extend(of_siblings);
                 exchange.omitted_secrets().add_paths(erased);
             };
