@@ -141,7 +141,15 @@ pub async fn play(
         let replaced = Vec::from_iter(configuration.keys().map(String::as_str));
         let configuration = second.with_neighbours(creates_first);
         let planned = terraform.plan(&configuration, &replaced).await?;
-        terraform.apply(planned).await?.succeeded()?;
+        let outcome = terraform.apply(planned).await?.succeeded()?;
+        if creates_first && outcome.names("admins") {
+            // An adoption removes no member, so that takes the next plan.
+            let mut both = NAMES.to_vec();
+            both.retain(|name| first.admins.contains(name) || second.admins.contains(name));
+            let admins = api.state().team["admins"].clone();
+            require_equal("admins", sorted(&admins), both)?;
+            terraform.run(&configuration).await?.succeeded()?;
+        }
         return judge_replaced(second, shape, &api.state());
     }
     terraform.run(&first.team()).await?.succeeded()?;
