@@ -162,7 +162,9 @@ impl Draw {
         if self.has(Feature::Shared) {
             attributes["pools"] = json!({"own": "listed"});
         }
-        if self.limit == Limit::InMapping {
+        // The `maxItems` of a list operation limits a page, and not the collection.
+        let limits_page = self.limit == Limit::Documented && self.has(Feature::Listed);
+        if self.limit == Limit::InMapping || limits_page && !self.has(Feature::InCreate) {
             attributes["pools"]["validate"] = json!({"max_items": LIMIT});
         }
         if self.has(Feature::NewIds) {
