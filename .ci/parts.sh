@@ -88,6 +88,16 @@ part_sweeps() {
   fixed_seeds sweeps
 }
 
+part_episodes() {
+  needs linted_tests
+  fixed_seeds episodes
+}
+
+part_conversions() {
+  needs linted_tests
+  fixed_seeds conversions
+}
+
 part_versions() {
   needs programs linted_tests
   check "Terraform 1.11" .ci/compatibility terraform-1.11

@@ -162,7 +162,8 @@ fn each_key_in_each_position_takes_effect_or_is_reported() {
         let (without, known) = lower("");
         let without = behaviour(&without.unwrap_or_else(|| panic!("{position}: {known:#?}")));
         for (key, values) in schema["$defs"][block]["properties"].as_object().unwrap() {
-            let is_pin = PINS.contains(&key.as_str()) && block != "attribute";
+            // Alone, `inferred` keeps what is inferred anyway. `local_lines` tests it beside the keys that it qualifies.
+            let is_pin = PINS.contains(&key.as_str()) && block != "attribute" || key == "inferred";
             let (mut restated, mut has_effect) = (Vec::new(), false);
             for value in samples(values)
                 .iter()
