@@ -347,6 +347,45 @@ pub(crate) struct Converted<'a> {
     pub json: &'a Json,
 }
 
+impl<'a> Converted<'a> {
+    /// The raw value from which the one at the pointer `place` was converted.
+    fn raw_at(mut self, place: &str) -> Option<&'a Json> {
+        for step in place.split('/').skip(1) {
+            let pointer = format!("/{step}");
+            let json = self.json.pointer(&pointer)?;
+            let raw = match self.raw.as_array().zip(self.json.as_array()) {
+                Some((raw, converted)) => source_of(step.parse().ok()?, converted, raw)?,
+                None => self.raw.pointer(&pointer)?,
+            };
+            self = Self { raw, json };
+        }
+        Some(self.raw)
+    }
+}
+
+/// The element of `raw` that became `converted[index]`. An expression may filter or sort a list, so that is the one with
+/// the most equal properties. Among several, the position decides if no element has left the list.
+fn source_of<'a>(index: usize, converted: &[Json], raw: &'a [Json]) -> Option<&'a Json> {
+    let element = converted.get(index)?;
+    if raw.get(index) == Some(element) {
+        return raw.get(index);
+    }
+    let equal_properties = |candidate: &Json| {
+        let properties = element.as_object().into_iter().flatten();
+        properties
+            .filter(|(name, value)| candidate.get(name).is_some_and(|other| other.eq(value)))
+            .count()
+    };
+    let counts = Vec::from_iter(raw.iter().map(equal_properties));
+    let most = *counts.iter().max()?;
+    let best = Vec::from_iter((0..raw.len()).filter(|at| counts[*at] == most));
+    match best[..] {
+        [only] => raw.get(only),
+        _ if raw.len() == converted.len() && best.contains(&index) => raw.get(index),
+        _ => None,
+    }
+}
+
 /// The changes that a conversion hides, as whole minutes hide that 90 seconds have become 60.
 pub(crate) fn find_raw(attributes: &'static [Attribute], reads: [Converted<'_>; 2]) -> Unplanned {
     let mut found = Unplanned::new();
@@ -395,7 +434,7 @@ fn raw_by_converted(
 ) -> BTreeMap<Value, Vec<Value>> {
     let mut found = BTreeMap::<_, Vec<_>>::new();
     for place in places::of(attributes, address, read.json, places::in_response) {
-        let raw = read.raw.pointer(&place).and_then(comparable);
+        let raw = read.raw_at(&place).and_then(comparable);
         if let Some((raw, converted)) = raw.zip(read.json.pointer(&place)) {
             found
                 .entry(decode_quietly(&Kind::Dynamic, converted))
