@@ -8,7 +8,7 @@ unset LIFECYCLE_TERRAFORM TERRAFORM_BINARY UPDATE
 unset SEED DRAWS SEQUENCES HAZARDS MUTATIONS KEYS EPISODE PROPTEST_CASES
 export PROPTEST_RNG_SEED=0
 # Tests run in the folders of their crates.
-[[ -z ${CORPUS:-} ]] || CORPUS=$(realpath -e "$CORPUS")
+[[ -z ${CORPUS:-} ]] || CORPUS=$(realpath -m "$CORPUS")
 # Many tests wait for a retry or a poll.
 export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 3))}
 # Terraform runs thousands of times, for a moment each. This spares it most of its garbage collections.

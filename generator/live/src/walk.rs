@@ -32,4 +32,3 @@ pub fn select(object: &Json, keys: &[String]) -> Json {
         (Some((key, rest)), _) => object.get(key).map_or(Json::Null, |one| select(one, rest)),
     }
 }
-

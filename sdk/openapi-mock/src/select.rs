@@ -30,4 +30,3 @@ pub fn select(value: &Value, steps: &[String]) -> Option<Value> {
         _ => select(value.get(step)?, rest),
     }
 }
-

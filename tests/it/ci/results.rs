@@ -37,6 +37,7 @@ fn an_edit_voids_only_the_results_that_can_depend_on_it() {
     assert_eq!(parts_run(&repository, 0), "code manual");
     for (name, content, expected) in [
         ("README.md", "second", ""),
+        ("docs/new.md", "first", ""),
         ("docs/guide.md", "second", "manual"),
         ("lib.rs", "second", "code manual"),
         ("lib.rs", "first", ""),
@@ -73,6 +74,7 @@ fn a_missing_prerequisite_fails_only_its_part() {
     repository.run(".ci/full code", 0);
     repository.run(".ci/full manual", 1);
     repository.run(".ci/full manuel", 2);
+    assert!(repository.run(".ci/full --status", 1).contains("pending"));
 }
 
 #[test]
