@@ -159,8 +159,9 @@ part_histories() {
 
 part_lines() {
   needs corpus optimised_gen
-  check "single mapping lines" scripts/check/local-lines --draws 30 generator/lower/tests/it/local_lines.yaml \
-    "$CORPUS"/labelled/{epilot,laravel,netskope,nuodb,singlestore,uberspace}.json.gz
+  local documents=(generator/lower/tests/it/local_lines.yaml "$CORPUS"/labelled/{epilot,laravel,netskope,nuodb,singlestore,uberspace}.json.gz)
+  check "single mapping lines" scripts/check/local-lines --draws 30 "${documents[@]}"
+  check "lines on moved arguments" scripts/check/local-lines --draws 30 --only moved "${documents[@]}"
 }
 
 part_styles() {
