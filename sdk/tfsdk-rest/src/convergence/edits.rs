@@ -23,6 +23,7 @@ impl Decision {
 
     /// Keeps the unconfigured values that someone else has changed since the plan.
     pub(crate) fn keep_theirs(&mut self, theirs: &Theirs) {
+        let theirs = theirs.beside(self.content().plan);
         for object in self.sides_mut() {
             theirs.put_into(object);
         }

@@ -42,6 +42,7 @@ impl Theirs {
                 let is_in_their_element = peers.listed && !peers.has_prior_object();
                 let is_cleared = value.is_null()
                     && peers.other.is_null()
+                    && attribute.may_be_computed()
                     && !is_zero(peers.prior)
                     && !attribute.may_be_withheld();
                 let is_theirs = is_open
@@ -107,6 +108,24 @@ impl Theirs {
 
     pub(crate) fn has_changed(&self, path: &AttributePath) -> bool {
         self.current.get(path) != self.prior.get(path)
+    }
+
+    /// Without the cleared values that `plan` changes. A planned removal is sent whatever a read shows, because it may lag.
+    pub(crate) fn beside(&self, plan: &Value) -> Self {
+        let (mut theirs, root) = (self.clone(), Peers::root(&self.prior, &self.current));
+        visit(
+            self.attributes,
+            &mut plan.clone(),
+            &root,
+            &mut |_, value, peers| {
+                let is_changed = value != peers.prior;
+                if is_changed {
+                    theirs.cleared.remove(&peers.key);
+                }
+                is_changed
+            },
+        );
+        theirs
     }
 
     /// Puts their values into `object`, a plan or a prior state, where that has the prior one.

@@ -75,8 +75,8 @@ async fn only_what_was_sent_can_be_refused_silently() {
          that the API keeps, or report this to the provider's maintainer. Use `ignore_changes` only \
          if the difference is harmless.";
     let unsent = "The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
-         returns \"manual\". The request did not include the value, so the API or someone else has set \
-         it. Run `terraform apply -refresh-only` to record the API's value.";
+         returns \"manual\". The read before the update showed that someone else has changed it since \
+         the plan. Run `terraform apply -refresh-only` to record the API's value.";
     let changed = TEA.replace("Tea", "Coffee").replace("auto", "manual");
     for (answered, warning) in [(TEA.to_owned(), refused), (changed, unsent)] {
         let mock = Mock::start(move |_| answer(200, answered.clone())).await;
