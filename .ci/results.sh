@@ -60,7 +60,7 @@ run_part() {
   ((status == 0)) || verdict=failed
   if [[ $(digest "$part") != "$before" ]]; then
     echo "The part $part has $verdict, but files changed while it ran, so that is not stored. Run it again." >&2
-    return 1
+    return "$status"
   fi
   mv "$file.partial.log" "$file.log"
   echo "$verdict in $((SECONDS - start)) s (${file#"$PWD"/}.log)" >"$file.result"
