@@ -226,7 +226,7 @@ impl Search {
         if differs(sides.refreshed, sides.prior) {
             return true;
         }
-        // A planned value has only been spelled anew, as a salted hash is. That leaves those that the state hides, which
+        // A planned value has only been encoded again, as a salted hash is. That leaves those that the state hides, which
         // the server fills in again to fit an edit around them.
         let is_refilled = self.is_edited && !is_zero(sides.after);
         let follows_plan = self.planned.tie_of(attribute, sides.before).is_some();

@@ -116,7 +116,7 @@ impl Elements<'_> {
         longest.into_iter().cloned().collect()
     }
 
-    /// Adds the properties that the expression has dropped. The `count` of a parent object says nothing of its list.
+    /// Adds the properties that the expression has dropped. The `count` of a parent object does not apply to its list.
     fn restore_metadata(&self, envelope: &mut Json, unconverted: Json) {
         let is_parent = self.operation.pages.is_none()
             && Template::new(self.operation.path).ends_in_parameter();
