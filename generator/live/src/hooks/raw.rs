@@ -12,7 +12,7 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tfsdk_rest::Client;
 use tfsdk_rest::declaration::{self, Operation};
-use tfsdk_rest::observe::{Codec, HttpRequest, HttpResponse, Observer};
+use tfsdk_rest::observe::{Adaptation, Codec, HttpRequest, HttpResponse, Observer};
 
 /// The observer of `server`, which also amends the raw requests for the resources of `model`.
 pub fn observer(server: &Arc<Server>, model: &Provider) -> Arc<dyn Observer> {
@@ -155,6 +155,10 @@ impl Observer for Amending {
             .and_then(|response| self.amend_response(request, response));
         self.inner
             .after(request, amended.as_ref().map_or(response, Ok));
+    }
+
+    fn adapted(&self, type_name: &str, adaptation: Adaptation) {
+        self.inner.adapted(type_name, adaptation);
     }
 
     fn known_response(&self, request: &HttpRequest) -> Option<HttpResponse> {

@@ -83,6 +83,7 @@ impl Lifecycle<'_> {
         let result = self.fixture.create(self.test_plan, &mut subject).await;
         (self.base, self.subject) = (subject.config.clone(), subject);
         let applied = result?;
+        self.record_adaptations(&self.configured_rows(""));
         // An object cannot be read before its task has ended.
         let awaited = self.expect_awaited().await;
         self.fixture
@@ -270,6 +271,8 @@ impl Lifecycle<'_> {
         let applied = applied.map_err(|failure| self.with_evidence(failure));
         self.fixture.is_rejected(&self.subject).await;
         let warning = self.unless_reported(applied?.warning);
+        let paths = Vec::from_iter(samples.iter().map(|sample| sample.path.clone()));
+        self.record_adaptations(&paths);
         self.fixture.settle(&self.subject).await;
         self.fixture
             .expect_identified(self.test_plan, &self.subject)

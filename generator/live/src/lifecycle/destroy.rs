@@ -39,6 +39,7 @@ impl Lifecycle<'_> {
         let (result, warning) = match self.fixture.terraform.destroy(&address).await {
             Err(failure) if failure.cause != Cause::ProviderWarning => (Err(failure), Ok(())),
             warning => {
+                self.record_adaptations(&[]);
                 let read = self.expect_destroyed(before.as_ref()).await;
                 after = read.as_ref().ok().cloned();
                 (read.map(drop), warning)

@@ -276,6 +276,16 @@ impl Lifecycle<'_> {
         }
     }
 
+    /// Records the adaptations of the apply that has just succeeded, and has changed the arguments at `paths`.
+    fn record_adaptations(&mut self, paths: &[String]) {
+        for (type_name, adaptation) in self.context.server.take_adaptations() {
+            if type_name == self.test_plan.type_name {
+                let known = self.outcome.adaptations.entry(adaptation).or_default();
+                known.extend(paths.iter().cloned());
+            }
+        }
+    }
+
     async fn look(&self) -> Lookup {
         match self.context.server.latest(&self.subject.marker) {
             Some(index) => self.context.server.look_up(index).await,

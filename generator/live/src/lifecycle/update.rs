@@ -7,6 +7,7 @@ use crate::fixture::{Applied, Instance, Planned};
 use crate::outcome::{Cause, Checked, Failure, Step};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
+use tfsdk_testing::changes::Summary;
 
 pub(super) const REPLACES: &str = "a change replaces the object";
 
@@ -42,6 +43,7 @@ impl Lifecycle<'_> {
             .terraform
             .apply_planned(&address, &config)
             .await?;
+        self.record_adaptations(&self.changed_arguments(&plan));
         self.expect_awaited().await?;
         if self.id() != id || self.read().await.is_null() {
             self.fixture
@@ -52,6 +54,16 @@ impl Lifecycle<'_> {
             .unless_reported(applied.warning)
             .and(self.unless_reported(warning));
         Ok(Applied { warning })
+    }
+
+    fn changed_arguments(&self, plan: &Summary) -> Vec<String> {
+        let mut rows = self.rows();
+        rows.retain(|row| {
+            plan.changes
+                .iter()
+                .any(|(path, ..)| body::is_related(path, row))
+        });
+        rows
     }
 
     /// Puts the value into the subject's configuration, with those of its companions.

@@ -56,6 +56,14 @@ impl Outcome {
                     |step: &Step| other.has_failed(*step, &key.1) && self.is_proven(*step, &key.1);
                 !Step::CHECKS.iter().any(is_repaired)
             }
+            // A data source can lack a value of its resource only once the resource reads that value.
+            (Cell::Proven, Some(Cell::Failed(failure)))
+                if matches!(key.0, Step::DataSource | Step::List)
+                    && failure.cause == Cause::NotRead =>
+            {
+                let is_read = |outcome: &Self| outcome.is_proven(Step::Import, &failure.attribute);
+                is_read(other) || !is_read(self)
+            }
             (Cell::Proven, Some(new)) => !matches!(new, Cell::Proven),
             (Cell::NotApplicable(_), Some(Cell::Failed(_))) => key.0 == Step::Update,
             _ => false,
@@ -80,7 +88,20 @@ impl Outcome {
         outcome
             .cells
             .extend(cells.map(|(key, cell)| (key.clone(), cell.clone())));
+        outcome.update_adaptations(&later);
         outcome
+    }
+
+    /// Keeps an adaptation for the arguments that `later` has not tried again, and adds those of `later`.
+    fn update_adaptations(&mut self, later: &Self) {
+        self.adaptations.retain(|_, paths| {
+            paths.retain(|path| !later.includes(&(Step::Update, path.clone())));
+            !paths.is_empty()
+        });
+        for (adaptation, paths) in &later.adaptations {
+            let known = self.adaptations.entry(*adaptation).or_default();
+            known.extend(paths.iter().cloned());
+        }
     }
 
     /// Whether the scope has let the lifecycle check the cell.

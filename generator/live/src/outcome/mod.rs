@@ -7,6 +7,7 @@ pub use failure::{Cause, Checked, Failure};
 
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_rest::observe::Adaptation;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -138,6 +139,9 @@ pub struct Outcome {
     pub unreturned: BTreeSet<String>,
     /// Properties of the create that have no argument.
     pub lacking: Vec<String>,
+    /// How the runtime departed from its planned requests in applies that succeeded, each with the arguments that those
+    /// applies changed.
+    pub adaptations: BTreeMap<Adaptation, BTreeSet<String>>,
     /// Whether all steps were reached.
     pub is_finished: bool,
 }

@@ -117,6 +117,9 @@ pub struct ResourceReport {
     pub arguments: BTreeMap<String, BTreeMap<Step, Check>>,
     /// The steps of the whole object that the overrides rule out, with the reason.
     pub waived: BTreeMap<Step, String>,
+    /// The runtime's adaptations by name, each with the arguments that the adapted applies changed.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    adaptations: BTreeMap<&'static str, BTreeSet<String>>,
     /// The operations near it that no resource uses.
     pub unused: Vec<String>,
     pub notes: Vec<String>,

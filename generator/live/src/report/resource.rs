@@ -36,6 +36,11 @@ impl Writer<'_> {
         let mut report = ResourceReport {
             steps: steps.collect(),
             arguments: self.arguments(),
+            adaptations: outcome
+                .adaptations
+                .iter()
+                .map(|(adaptation, paths)| (adaptation.name(), paths.clone()))
+                .collect(),
             unused: self.tested.unused.clone(),
             notes: outcome
                 .notes

@@ -8,6 +8,8 @@ use gen_model::diagnostic::harmless;
 use std::collections::{BTreeMap, BTreeSet};
 
 const LONGEST_VERDICT: usize = 240;
+/// An apply with more arguments does not show which of them needed an adaptation.
+const MOST_ADAPTED: usize = 4;
 
 impl Report {
     /// `verbose` adds all arguments, each failed check with its requests, and why steps do not apply.
@@ -223,6 +225,7 @@ fn details(
     let mut lines = Vec::from_iter(skipped.map(|why| format!("skipped: {why}")));
     lines.extend(arguments(resource, verbose));
     lines.extend(faults(type_name, resource, causes, verbose));
+    lines.extend(adaptations(resource));
     let notes = resource
         .notes
         .iter()
@@ -244,6 +247,20 @@ fn details(
         if let Verdict::NotApplicable(why) = verdict {
             lines.push(format!("{step} does not apply: {why}"));
         }
+    }
+    lines
+}
+
+/// One line for each way in which the runtime had to depart from a planned request.
+fn adaptations(resource: &ResourceReport) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (name, paths) in &resource.adaptations {
+        let mut line = format!("adaptation: `{name}`: the provider had to change or add a request");
+        if (1..=MOST_ADAPTED).contains(&paths.len()) {
+            let paths = Vec::from_iter(paths.iter().map(|path| format!("`{path}`")));
+            line += &format!(" when it wrote {}", paths.join(", "));
+        }
+        lines.push(line);
     }
     lines
 }

@@ -52,7 +52,7 @@ use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tfsdk_rest::Client;
-use tfsdk_rest::observe::{HttpRequest, Observer};
+use tfsdk_rest::observe::{Adaptation, HttpRequest, Observer};
 use tokio::sync::RwLock;
 
 /// The server as one worker sees it. A worker runs one test at a time, concurrently with other workers.
@@ -111,6 +111,8 @@ struct Worker {
     /// Operations that read although their method is not `GET`.
     searches: Vec<Route>,
     traffic: Vec<Exchange>,
+    /// The adaptations of the provider's latest command that writes.
+    adaptations: Vec<(String, Adaptation)>,
     /// The latest exchange, which outlasts `traffic`.
     latest: Option<Exchange>,
     /// Whether `latest` may serve as the response to the next raw read.

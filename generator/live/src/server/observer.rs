@@ -5,7 +5,7 @@ use async_trait::async_trait;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tfsdk_rest::Client;
-use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
+use tfsdk_rest::observe::{Adaptation, HttpRequest, HttpResponse, Observer};
 
 /// Weak, because the worker owns the client that owns its observer.
 #[derive(Debug)]
@@ -25,6 +25,15 @@ impl Observer for WorkerObserver {
         server.admit(request).await
     }
 
+    fn adapted(&self, type_name: &str, adaptation: Adaptation) {
+        if let Some(server) = self.0.upgrade() {
+            server
+                .worker()
+                .adaptations
+                .push((type_name.to_owned(), adaptation));
+        }
+    }
+
     fn known_response(&self, request: &HttpRequest) -> Option<HttpResponse> {
         self.0.upgrade()?.repeated_response(request)
     }
@@ -42,5 +51,12 @@ impl Observer for WorkerObserver {
             server.record(exchange.clone());
             server.conclude(&exchange);
         }
+    }
+}
+
+impl Server {
+    /// The provider's adaptations since the last call, each with its resource type.
+    pub fn take_adaptations(&self) -> Vec<(String, Adaptation)> {
+        std::mem::take(&mut self.worker().adaptations)
     }
 }
