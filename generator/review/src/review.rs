@@ -1,16 +1,20 @@
 //! One run of `gen review`: finds what the user has named, and builds each sheet with its state and its questions.
 
-use crate::decisions::{self, Managed, Shapes};
+mod risks;
+mod unmanaged;
+
+use crate::decisions::{self, Managed, Shapes, Unmanaged};
 use crate::evidence::Document;
 use crate::findings::{Entry, Findings};
 use crate::record::{Accepted, Change, Record};
 use crate::row::{Detail, Label, Row};
 use crate::sheet::{Sheet, SheetKind, State};
-use crate::spelling::{count, first_words, word};
+use crate::spelling::{first_words, word};
 use crate::tally::Tally;
 use gen_lower::report::{Analysis, one_line};
 use gen_model::diagnostic::nearest;
-use gen_model::model::{Candidate, Method, OnDestroy};
+use gen_model::model::Candidate;
+use risks::risks;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,9 +22,9 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
     Provider,
-    /// By type name.
+    /// By type name. Another type has its mode before that, as in `data.acme_door`.
     Resource(String),
-    /// A type name, and the address of one of its attributes.
+    /// A type name, and the address of one of its attributes. Without an address, the data source of a resource.
     Attribute(String, String),
     Candidate(String),
     /// `/path` or `METHOD /path`.
@@ -78,9 +82,17 @@ impl<'a> Review<'a> {
     pub fn name(&self, subject: &Subject) -> String {
         match subject {
             Subject::Provider => "provider".to_owned(),
-            Subject::Resource(name) => self.analysis.short(name).to_owned(),
-            Subject::Attribute(name, address) => format!("{}.{address}", self.analysis.short(name)),
+            Subject::Resource(name) => self.short(name),
+            Subject::Attribute(name, address) if address.is_empty() => self.short(name),
+            Subject::Attribute(name, address) => format!("{}.{address}", self.short(name)),
             Subject::Candidate(name) | Subject::Operations(name) => name.clone(),
+        }
+    }
+
+    fn short(&self, type_name: &str) -> String {
+        match self.unmanaged(type_name) {
+            Some(unmanaged) => unmanaged.name(),
+            None => self.analysis.short(type_name).to_owned(),
         }
     }
 
@@ -101,19 +113,17 @@ impl<'a> Review<'a> {
                 return Ok(Subject::Resource(managed.type_name.to_owned()));
             }
             let rows = self.rows(managed, Detail::Full);
-            let addresses = rows
-                .iter()
-                .filter(|row| row.label == Label::Attribute)
-                .map(|row| row.subject.as_str());
-            return match addresses.clone().any(|known| known == address) {
-                true => Ok(Subject::Attribute(
+            return match unmanaged::find_attribute(&rows, type_name, address) {
+                Ok(()) => Ok(Subject::Attribute(
                     managed.type_name.to_owned(),
                     address.to_owned(),
                 )),
-                false => {
-                    Err(nearest(addresses, address).map(|address| format!("{type_name}.{address}")))
-                }
+                // A resource may be named `action`.
+                Err(guess) => self.find_unmanaged(name).unwrap_or(Err(guess)),
             };
+        }
+        if let Some(found) = self.find_unmanaged(name) {
+            return found;
         }
         let short = self.analysis.short(name);
         if let Some(name) = [name, short]
@@ -125,9 +135,19 @@ impl<'a> Review<'a> {
         if name == "provider" || name == model.name {
             return Ok(Subject::Provider);
         }
+        let in_mode = |mode: &str| self.find_unmanaged(&format!("{mode}.{name}"));
+        if let Some(found) = ["data", "action", "ephemeral"]
+            .into_iter()
+            .find_map(in_mode)
+        {
+            return found;
+        }
+        let others =
+            Unmanaged::all(model).chain(Managed::all(model).flat_map(Managed::data_sources));
+        let others = Vec::from_iter(others.map(Unmanaged::name));
         let known = Managed::all(model)
             .map(Managed::name)
-            .chain(model.candidates.keys().map(String::as_str));
+            .chain(model.candidates.keys().chain(&others).map(String::as_str));
         Err(nearest(known, short).map(str::to_owned))
     }
 
@@ -136,7 +156,11 @@ impl<'a> Review<'a> {
             true => Findings::new(self.analysis),
             false => Findings::of_some(self.analysis, &|name| {
                 let short = self.analysis.short(name).to_owned();
-                subjects.contains(&Subject::Resource(name.to_owned()))
+                let is_named =
+                    |mode: &str| subjects.contains(&Subject::Resource(format!("{mode}{name}")));
+                ["", "data.", "action.", "ephemeral."]
+                    .into_iter()
+                    .any(is_named)
                     || subjects.contains(&Subject::Candidate(short))
             }),
         };
@@ -156,6 +180,15 @@ impl<'a> Review<'a> {
             match subject {
                 Subject::Provider => {
                     sheets.extend(self.provider_sheets(findings, &asked, subjects, detail))
+                }
+                Subject::Resource(name) if let Some(unmanaged) = self.unmanaged(name) => {
+                    sheets.push(self.unmanaged_sheet(unmanaged, &asked, detail));
+                }
+                Subject::Attribute(name, address) if let Some(unmanaged) = self.unmanaged(name) => {
+                    sheets.push(match address.as_str() {
+                        "" => self.stateless_sheet(unmanaged, detail),
+                        _ => narrowed(self.stateless_sheet(unmanaged, Detail::Full), address),
+                    });
                 }
                 Subject::Resource(name) => {
                     sheets.extend(
@@ -242,14 +275,11 @@ impl<'a> Review<'a> {
     }
 
     fn attribute_sheet(&self, managed: Managed<'_>, address: &str) -> Sheet {
-        let mut rows = self.rows(managed, Detail::Full);
-        rows.retain(|row| {
-            let rest = row.subject.strip_prefix(address);
-            row.label == Label::Attribute
-                && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
-        });
-        let name = format!("{}.{address}", managed.type_name);
-        Sheet::new(SheetKind::Resource, &name, rows, Detail::Full)
+        let rows = self.rows(managed, Detail::Full);
+        narrowed(
+            Sheet::new(SheetKind::Resource, managed.type_name, rows, Detail::Full),
+            address,
+        )
     }
 
     /// The sheet that the resource would have if the mapping listed it, or else that of the operations at its path.
@@ -298,6 +328,10 @@ impl<'a> Review<'a> {
                 .map(|(name, candidate)| candidate_row(name, candidate)),
         );
         rows.extend(self.document.unused_rows(detail));
+        let others = Unmanaged::all(model)
+            .map(|unmanaged| self.unmanaged_sheet(unmanaged, asked, Detail::Brief));
+        let others = Vec::from_iter(others);
+        rows.extend(other_rows(&others, detail));
 
         let resources = Managed::all(model)
             .map(|managed| (managed, self.resource_sheet(managed, asked, Detail::Brief)));
@@ -330,7 +364,8 @@ impl<'a> Review<'a> {
         }
         rows.push(Row::new(Label::Resource, "", &format!("in all: {tally}")));
 
-        let mut questions = findings.entries();
+        let mut questions = crate::findings::of_provider(self.analysis);
+        questions.extend(findings.entries());
         questions.retain(|question| {
             let is_elsewhere = |name: &String| {
                 model.resources.contains_key(name)
@@ -348,6 +383,7 @@ impl<'a> Review<'a> {
         let changed = resources
             .into_iter()
             .map(|(_, sheet)| sheet)
+            .chain(others)
             .filter(|sheet| {
                 sheet.state == Some(State::Changed)
                     && !subjects.contains(&Subject::Resource(sheet.name.clone()))
@@ -371,6 +407,17 @@ fn compare(accepted: Option<&[Accepted]>, rows: impl FnOnce() -> Vec<Row>) -> (S
     )
 }
 
+/// With only one attribute and its members.
+fn narrowed(mut sheet: Sheet, address: &str) -> Sheet {
+    sheet.rows.retain(|row| {
+        let rest = row.subject.strip_prefix(address);
+        row.label == Label::Attribute
+            && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    });
+    sheet.name = format!("{}.{address}", sheet.name);
+    sheet
+}
+
 /// Before the attributes.
 fn insert_notes<'n>(rows: &mut Vec<Row>, notes: impl Iterator<Item = &'n String>) {
     let end = rows
@@ -390,56 +437,27 @@ fn candidate_row(name: &str, candidate: &Candidate) -> Row {
     row.with_details(gravest.map(|doubt| doubt.because.clone()))
 }
 
-/// A rank that only orders the list, and the reasons for it.
-fn risks(managed: Managed<'_>, sheet: &Sheet) -> (usize, Vec<String>) {
-    let resource = managed.resource;
-    let rows = |label: Label| sheet.rows.iter().filter(move |row| row.label == label);
-    let unused_writes = rows(Label::Unused)
-        .filter(|row| row.tracking == crate::row::Tracking::Evidence)
-        .count();
-    let is_deleted =
-        resource.on_destroy == OnDestroy::Delete && resource.operations.delete.is_some();
-    let replaces = resource
-        .attributes
-        .iter()
-        .any(|(name, attribute)| attribute.replaces && !resource.import.contains(name));
-    let risks = [
-        (
-            !sheet.questions.is_empty(),
-            8,
-            count(sheet.questions.len(), "question"),
-        ),
-        (
-            resource.operations.create.method != Method::Post && is_deleted,
-            4,
-            "its create may overwrite".to_owned(),
-        ),
-        (
-            resource.operations.read.is_none(),
-            4,
-            "never read".to_owned(),
-        ),
-        (
-            rows(Label::Shared).next().is_some(),
-            3,
-            "shares values with another".to_owned(),
-        ),
-        (
-            replaces && unused_writes > 0,
-            3,
-            "replaces beside unused writes".to_owned(),
-        ),
-        (!is_deleted, 2, "not deleted".to_owned()),
-        (
-            rows(Label::States).next().is_some(),
-            1,
-            "has states".to_owned(),
-        ),
-    ];
-    let present = Vec::from_iter(risks.into_iter().filter(|(applies, ..)| *applies));
-    let rank = present.iter().map(|(_, weight, _)| weight).sum();
-    (
-        rank,
-        present.into_iter().map(|(_, _, reason)| reason).collect(),
-    )
+/// One row for each state that the sheets have.
+fn other_rows(sheets: &[Sheet], detail: Detail) -> Vec<Row> {
+    const MOST_NAMES: usize = 25;
+    let most = if detail == Detail::Full {
+        usize::MAX
+    } else {
+        MOST_NAMES
+    };
+    let mut by_state = BTreeMap::<String, Vec<&str>>::new();
+    for sheet in sheets {
+        by_state
+            .entry(crate::print::state(sheet))
+            .or_default()
+            .push(&sheet.argument);
+    }
+    let rows = by_state.into_iter().map(|(state, names)| {
+        Row::new(
+            Label::Other,
+            &state,
+            &format!("{state}: {}", first_words(names, most)),
+        )
+    });
+    rows.collect()
 }

@@ -47,6 +47,12 @@ pub enum Label {
     Header,
     Resource,
     Candidate,
+    Data,
+    Invoke,
+    Open,
+    Renew,
+    Close,
+    Other,
 }
 
 impl From<Label> for &str {
@@ -82,6 +88,12 @@ impl From<Label> for &str {
             Label::Header => "header",
             Label::Resource => "resource",
             Label::Candidate => "candidate",
+            Label::Data => "data",
+            Label::Invoke => "invoke",
+            Label::Open => "open",
+            Label::Renew => "renew",
+            Label::Close => "close",
+            Label::Other => "other",
         }
     }
 }
@@ -133,6 +145,9 @@ pub struct Row {
     /// Equal for attributes whose members are the same; empty without members.
     #[serde(skip)]
     pub shape: String,
+    /// Whether 0.1.5 had no such row, so that its records lack it.
+    #[serde(skip)]
+    pub is_recent: bool,
 }
 
 impl Row {
@@ -149,6 +164,7 @@ impl Row {
             schema: String::new(),
             weight: Weight::Line,
             shape: String::new(),
+            is_recent: false,
         }
     }
 

@@ -21,6 +21,9 @@ pub enum SheetKind {
     Resource,
     Candidate,
     Operations,
+    DataSource,
+    Action,
+    EphemeralResource,
 }
 
 #[derive(Debug, Serialize)]

@@ -74,7 +74,7 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
         }),
         Format::Html => match coverage_page_with_sheets(
             &with_findings(coverage, &found),
-            &super::review::texts(&analysis, &found),
+            &super::review::sheets(input, &analysis, &found),
         ) {
             Ok(page) => report::out(&page),
             Err(problem) => return report::problem(&problem, input.format),

@@ -36,9 +36,10 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
     (
         "generator/review/src/",
         &[
-            &["digest", "findings", "prose", "spelling"],
+            &["digest", "prose", "spelling"],
             &["row"],
             &["decisions", "record"],
+            &["findings"],
             &["evidence", "sheet"],
             &["tally", "print"],
             &["review"],

@@ -8,21 +8,21 @@ use handlebars::{Handlebars, no_escape};
 /// # Errors
 /// Only a bug in `gen`.
 pub fn coverage_page(coverage: &Coverage) -> Result<String, Problem> {
-    coverage_page_with_sheets(coverage, &[])
+    coverage_page_with_sheets::<()>(coverage, &[])
 }
 
-/// `sheets` has the name and the text of each sheet of the review.
+/// `sheets` are those of the review, as its JSON has them.
 #[doc(hidden)]
-pub fn coverage_page_with_sheets(
+pub fn coverage_page_with_sheets<S: serde::Serialize>(
     coverage: &Coverage,
-    sheets: &[(String, String)],
+    sheets: &[S],
 ) -> Result<String, Problem> {
     #[derive(serde::Serialize)]
-    struct Data<'a> {
+    struct Data<'a, T> {
         #[serde(flatten)]
         coverage: &'a Coverage,
         #[serde(skip_serializing_if = "<[_]>::is_empty")]
-        sheets: &'a [(String, String)],
+        sheets: &'a [T],
     }
     let data = serde_json::to_string(&Data { coverage, sheets })
         .map_err(|error| Problem::bug(&error.to_string()))?;

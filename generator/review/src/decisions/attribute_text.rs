@@ -250,7 +250,7 @@ fn places(address: &str, attribute: &Attribute) -> Vec<String> {
 }
 
 /// Only those that can make an argument unusable, or that show what it means.
-fn validator(validator: &Validator) -> Option<String> {
+pub fn validator(validator: &Validator) -> Option<String> {
     Some(match validator {
         Validator::OneOf(values) => format!("one of {}", first_words(values, MOST_VALUES)),
         Validator::Pattern(pattern) => format!("matches {}", spelling::quoted(pattern)),

@@ -132,7 +132,7 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
 }
 
 /// Names the members, and among the deeper ones those that a reviewer may want hidden.
-fn add_computed_members(row: &mut Row, members: &AttributeMap) {
+pub fn add_computed_members(row: &mut Row, members: &AttributeMap) {
     let all = descendants(members);
     let addresses = |test: &dyn Fn(&str, &Attribute) -> bool| {
         let found = all.iter().filter(|(address, member)| test(address, member));

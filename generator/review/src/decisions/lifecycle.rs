@@ -41,7 +41,7 @@ pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
     rows
 }
 
-fn expression<'a>((key, source): (String, String)) -> Decided<'a> {
+pub fn expression<'a>((key, source): (String, String)) -> Decided<'a> {
     let one_line = Vec::from_iter(source.split_whitespace()).join(" ");
     let text = format!("{key}: {}", harmless(&one_line));
     Decided {
@@ -252,15 +252,19 @@ fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
     decided
 }
 
-fn wait(wait: &Wait) -> Decided<'_> {
-    let steps = Vec::from_iter(wait.after.iter().map(|step| step.as_str())).join(", ");
-    let polled = match &wait.sign {
+pub fn polled(wait: &Wait) -> String {
+    match &wait.sign {
         Sign::Attribute(name) => format!("the object's {}", word(name)),
         Sign::Gone => "the object until it is gone".to_owned(),
         Sign::Header(name) => format!("the task at the URL in the header {}", word(name)),
         Sign::Answer(place) => format!("the task at the URL in {}", word(place)),
         Sign::Path(path) => format!("the task at {}", spelling::call("GET", path)),
-    };
+    }
+}
+
+pub fn wait(wait: &Wait) -> Decided<'_> {
+    let steps = Vec::from_iter(wait.after.iter().map(|step| step.as_str())).join(", ");
+    let polled = polled(wait);
     let mut details = Vec::new();
     if !wait.field.is_empty() {
         details.push(format!("its state is in {}", word(&wait.field)));

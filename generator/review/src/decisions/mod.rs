@@ -1,7 +1,8 @@
 //! The rows that state what a provider will do. They come from the model alone.
 //!
 //! `lifecycle` has a resource's steps and their consequences, `request` the details of one request, `attributes` a row
-//! for each attribute, and `provider` the servers, credentials and scopes.
+//! for each attribute, and `provider` the servers, credentials and scopes. `unmanaged` lists the types that are no
+//! resources, and `unmanaged_rows` has their rows.
 //!
 //! `generator/lower/rules.md` leads from each row to the rule that decided it.
 
@@ -10,9 +11,13 @@ mod attributes;
 mod lifecycle;
 mod provider;
 mod request;
+mod unmanaged;
+mod unmanaged_rows;
 
 pub use attributes::Shapes;
 pub use provider::rows as provider;
+pub use unmanaged::{Definition, Unmanaged};
+pub use unmanaged_rows::{reads_one_page, rows as unmanaged_rows};
 
 use crate::row::{Detail, Row};
 use gen_model::model::{Attribute, Operation, Provider, Resource};
@@ -29,6 +34,8 @@ pub enum About<'a> {
     Task(&'a str),
     /// An attribute after those around it.
     Attribute(Vec<&'a Attribute>),
+    /// The same for a computed attribute of a type that manages no object.
+    Result(Vec<&'a Attribute>),
     /// The key of an expression.
     Expression(String),
     /// An argument of the provider that fills parameters.

@@ -8,15 +8,15 @@ use crate::row::{Quote, Row, Weight};
 use crate::spelling::{first_words, word};
 use crate::{digest, prose};
 use gen_input::openapi::{Api, Location, Parameter, Schema};
-use gen_model::model::{Attribute, Fact, Kind, Presence, Returned, Sent, Validator};
+use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Returned, Sent, Validator};
 use gen_model::source::Tree;
 use serde_json::json;
 use std::collections::BTreeSet;
 use tfsdk_conventions::{id, stamp};
 
 /// How many bytes of a description a brief sheet quotes.
-const ARGUMENT_LIMIT: usize = 700;
-const COMPUTED_LIMIT: usize = 160;
+pub const ARGUMENT_LIMIT: usize = 700;
+pub const COMPUTED_LIMIT: usize = 160;
 const MOST_VALUES: usize = 16;
 
 /// The attribute's schemas in one message.
@@ -38,7 +38,8 @@ pub fn add(
         message,
         body: message.locate(api, &row.subject, chain),
     }));
-    let parameters = parameters(document, managed, &row.subject);
+    let steps = managed.resource.operations.steps().into_iter().flatten();
+    let parameters = parameters(document, steps, &row.subject);
     row.schema = specification(api, &sightings);
 
     let mut details = Vec::new();
@@ -98,13 +99,13 @@ fn limit(managed: Managed<'_>, attribute: &Attribute, address: &str) -> usize {
 }
 
 /// The parameters that the attribute fills.
-fn parameters<'a>(
+pub fn parameters<'a, 'm>(
     document: &Document<'a>,
-    managed: Managed<'_>,
+    calls: impl IntoIterator<Item = &'m Operation>,
     address: &str,
 ) -> Vec<&'a Parameter> {
     let mut found = Vec::new();
-    for call in managed.resource.operations.steps().into_iter().flatten() {
+    for call in calls {
         let in_path = call
             .path_parameters
             .iter()

@@ -1,12 +1,15 @@
-//! Runs a resource's expressions on the document's examples, in the order in which the provider runs them.
+//! Runs a type's expressions on the document's examples, in the order in which the provider runs them.
 
-use super::{Document, examples};
+use super::{Document, difference, examples};
 use crate::row::Row;
 use gen_input::openapi::{MediaType, Shape};
 use gen_model::diagnostic::harmless;
-use gen_model::model::{Expressions, Kind, Literal, Operation, Resource};
+use gen_model::model::{
+    AttributeMap, DataSource, Expressions, Kind, Literal, Lookup, Operation, Resource,
+};
 use gen_model::source::{Pointer, Position, Tree};
 use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
 use tfsdk_conventions::PropertyPath;
 use tfsdk_jq::Program;
 
@@ -25,11 +28,53 @@ struct Sample {
 
 /// Adds the result of the expression at `key` to its row.
 pub fn add(document: &Document<'_>, resource: &Resource, key: &str, row: &mut Row) {
+    let operations = &resource.operations;
+    let steps = ["create", "read", "update", "delete"]
+        .into_iter()
+        .zip(operations.steps());
+    let searches = [
+        ("list", operations.list.as_ref()),
+        ("find", resource.find.as_ref()),
+    ];
+    let mut calls = by_step(steps.chain(searches));
+    for (index, then) in operations.then.iter().enumerate() {
+        calls.insert(format!("then.{index}"), &then.call);
+    }
     let trial = Trial {
         document,
-        resource,
+        attributes: &resource.attributes,
+        calls,
+        reads_all: false,
         expressions: resource.expressions(),
     };
+    add_result(&trial, key, row);
+}
+
+pub fn add_for_data_source(document: &Document<'_>, source: &DataSource, key: &str, row: &mut Row) {
+    let list = source
+        .search
+        .as_ref()
+        .map_or(&source.read, |search| &search.list);
+    let trial = Trial {
+        document,
+        attributes: &source.attributes,
+        calls: by_step([("read", Some(&source.read)), ("list", Some(list))]),
+        reads_all: source.lookup != Lookup::One,
+        expressions: source.expressions(),
+    };
+    add_result(&trial, key, row);
+}
+
+fn by_step<'a>(
+    calls: impl IntoIterator<Item = (&'static str, Option<&'a Operation>)>,
+) -> BTreeMap<String, &'a Operation> {
+    let present = calls
+        .into_iter()
+        .filter_map(|(step, call)| Some((step.to_owned(), call?)));
+    present.collect()
+}
+
+fn add_result(trial: &Trial<'_>, key: &str, row: &mut Row) {
     let input = trial.input(key);
     let result = input.as_ref().map(|input| (input, trial.run(key, input)));
     row.add_details([match result {
@@ -39,11 +84,12 @@ pub fn add(document: &Document<'_>, resource: &Resource, key: &str, row: &mut Ro
             } else {
                 "the sample"
             };
-            format!(
-                "{noun} {} gives {}",
-                shown(&input.json),
-                shown(&output.json)
-            )
+            let [before, after] = difference::of(&input.json, &output.json);
+            if before == after {
+                format!("{noun} {} stays as it is", shown(&before))
+            } else {
+                format!("{noun} {} gives {}", shown(&before), shown(&after))
+            }
         }
         Some((input, Err(why))) if input.is_documented => {
             format!(
@@ -67,7 +113,11 @@ fn shown(text: &str) -> String {
 
 struct Trial<'a> {
     document: &'a Document<'a>,
-    resource: &'a Resource,
+    attributes: &'a AttributeMap,
+    /// By the start of the keys of their expressions.
+    calls: BTreeMap<String, &'a Operation>,
+    /// Whether the attributes are those of each element of the read.
+    reads_all: bool,
     expressions: Expressions,
 }
 
@@ -95,18 +145,20 @@ impl Trial<'_> {
 
     fn input(&self, key: &str) -> Option<Sample> {
         let (owner, direction) = key.rsplit_once('.').unwrap_or(("", key));
-        let operations = &self.resource.operations;
         match (owner.strip_prefix("attributes."), owner, direction) {
             (Some(address), _, "from") => self.returned_value(address),
             (Some(address), ..) => self.configured_value(address),
             (None, "", "from") => {
-                let read = operations.read.as_ref()?;
+                let read = self.operation("read")?;
                 let mut steps = steps(&read.unwraps);
-                steps.extend((!read.among.is_empty()).then_some(Json::Null));
+                steps.extend((self.reads_all || !read.among.is_empty()).then_some(Json::Null));
                 select(&self.output("read.from")?, steps)
             }
             (None, "", _) if self.expressions.contains_key("from") => self.output("from"),
-            (None, "", _) => select(&self.input("create.to")?, steps(&operations.create.wraps)),
+            (None, "", _) => select(
+                &self.input("create.to")?,
+                steps(&self.operation("create")?.wraps),
+            ),
             (None, _, "from") => {
                 self.sample(self.document.operation(self.operation(owner)?)?.answer()?)
             }
@@ -118,24 +170,12 @@ impl Trial<'_> {
     }
 
     fn operation(&self, step: &str) -> Option<&Operation> {
-        let operations = &self.resource.operations;
-        match step {
-            "create" => Some(&operations.create),
-            "read" => operations.read.as_ref(),
-            "update" => operations.update.as_ref(),
-            "delete" => operations.delete.as_ref(),
-            "list" => operations.list.as_ref(),
-            "find" => self.resource.find.as_ref(),
-            _ => {
-                let index: usize = step.strip_prefix("then.")?.parse().ok()?;
-                Some(&operations.then.get(index)?.call)
-            }
-        }
+        self.calls.get(step).copied()
     }
 
     /// The attribute's value in the read, after the expressions around it.
     fn returned_value(&self, address: &str) -> Option<Sample> {
-        let attributes = &self.resource.attributes;
+        let attributes = self.attributes;
         let (around, mut path) = match address.rsplit_once('.') {
             None => (self.output("from")?, Vec::new()),
             Some((outer, _)) => {
@@ -157,7 +197,7 @@ impl Trial<'_> {
 
     /// The mapping's `example`, or else the value that a read gives the attribute.
     fn configured_value(&self, address: &str) -> Option<Sample> {
-        let json = match &self.resource.attributes.find(address)?.example {
+        let json = match &self.attributes.find(address)?.example {
             None => return self.output(&format!("attributes.{address}.from")),
             Some(Literal::String(text)) => json!(text).to_string(),
             Some(Literal::Boolean(value)) => value.to_string(),

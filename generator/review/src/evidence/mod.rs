@@ -2,16 +2,21 @@
 //!
 //! `operation` quotes a request's operation, `attribute` a property in each body, and `examples` what examples have beyond
 //! their schemas. `expression` runs the mapping's expressions on them. `nearby` finds the unused operations of a resource, `raw` prints operations that no resource uses, and
-//! `provider` quotes the security schemes.
+//! `provider` quotes the security schemes. `envelope` has the properties around an object, `data_sources` those of a resource,
+//! and `unmanaged` serves the types that are no resources.
 
 mod attribute;
 mod bodies;
+mod data_sources;
+mod difference;
+mod envelope;
 mod examples;
 mod expression;
 mod nearby;
 mod operation;
 mod provider;
 mod raw;
+mod unmanaged;
 
 use crate::decisions::{About, Decided, Managed};
 use crate::fit::index::Index;
@@ -154,7 +159,7 @@ impl<'a> Document<'a> {
                     expression::add(self, managed.resource, &key, &mut row);
                     rows.push(row);
                 }
-                About::Scope | About::Nothing => {
+                About::Result(_) | About::Scope | About::Nothing => {
                     let is_gone = row.label == Label::Gone;
                     rows.push(row);
                     if is_gone {
@@ -164,6 +169,8 @@ impl<'a> Document<'a> {
             }
         }
         rows.extend(self.dropped(managed, &bodies));
+        rows.extend(envelope::dropped_by_resource(self, managed));
+        rows.extend(data_sources::rows(self, managed));
         rows.extend(nearby::rows(self, managed, &bodies));
         rows.extend(attributes);
         rows

@@ -2,7 +2,7 @@
 
 use super::attribute::Quotes;
 use super::bodies::{self, Bodies};
-use super::{Document, examples, text_of};
+use super::{Document, envelope, examples, text_of};
 use crate::decisions::Managed;
 use crate::fit::body::Body;
 use crate::row::{Label, Quote, Row, Weight};
@@ -17,7 +17,7 @@ use serde_json::json;
 use std::collections::BTreeSet;
 
 /// How many bytes of a description a brief sheet quotes.
-const WRITE_LIMIT: usize = 2500;
+pub const WRITE_LIMIT: usize = 2500;
 const READ_LIMIT: usize = 500;
 const INPUT_LIMIT: usize = 250;
 const RESPONSE_LIMIT: usize = 200;
@@ -108,6 +108,9 @@ pub fn rows(
             &object,
             &BTreeSet::new(),
         ));
+    }
+    if managed.resource.element.is_none() {
+        envelope::add_unsent(document, managed, call, &mut rows);
     }
     rows
 }
@@ -216,7 +219,7 @@ pub fn of_task(document: &Document<'_>, mut row: Row, path: &str) -> Row {
     row
 }
 
-fn unsent_parameters(
+pub fn unsent_parameters(
     document: &Document<'_>,
     step: &str,
     call: &model::Operation,
@@ -288,7 +291,7 @@ pub fn of_parameter(
     )
 }
 
-fn unsent_properties(
+pub fn unsent_properties(
     document: &Document<'_>,
     step: &str,
     object: &Body,

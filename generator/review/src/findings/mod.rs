@@ -2,20 +2,26 @@
 //!
 //! A `question` comes from a finding of `crate::audit` or `checks`, from the model's `doubts` and candidates, or from a
 //! diagnostic (`diagnostics`); reports of one fault are merged. The mapping answers some, `repairs` keeps the repairs that
-//! work, `lines` spells those, and `entry` joins the questions that resources share.
+//! work, `lines` spells those, and `entry` joins the questions that resources share. `key_material` asks about further
+//! secrets, and `provider` about the credentials, for the provider's sheet.
 
 mod checks;
 mod diagnostics;
 mod doubts;
 mod entry;
+mod key_material;
 mod lines;
+mod prefix;
+mod provider;
 mod question;
 mod repairs;
 
 pub use doubts::would_orphan;
 pub use entry::Entry;
+pub(crate) use provider::entries as of_provider;
 
 use crate::audit::{ALL, Audit};
+use crate::decisions::{Definition, Unmanaged};
 use crate::diagnostic::{Code, Diagnostic, line_and_column};
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
@@ -118,6 +124,31 @@ fn of_types(
             diagnostics::add(model, &warning, by_type.entry(type_name).or_default());
         }
     }
+    for (type_name, resource) in &model.resources {
+        if let Some(own) = by_type.get_mut(type_name) {
+            key_material::add(
+                model,
+                type_name,
+                &resource.attributes,
+                &resource.import,
+                own,
+            );
+        }
+    }
+    for Unmanaged {
+        type_name,
+        definition,
+        ..
+    } in Unmanaged::all(model)
+    {
+        if let Definition::DataSource(source) = definition
+            && is_wanted(type_name)
+        {
+            let keys = Vec::from_iter(source.arguments.keys().cloned());
+            let own = by_type.entry(type_name.to_owned()).or_default();
+            key_material::add(model, type_name, &source.attributes, &keys, own);
+        }
+    }
     by_type.into_values().flatten().collect()
 }
 
@@ -138,10 +169,12 @@ fn of_analysis(analysis: &Analysis, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Que
     all
 }
 
-fn unmatched(mapping: &Mapping, all: &[Question]) -> Vec<String> {
+fn unmatched(analysis: &Analysis, of_types: &[Question]) -> Vec<String> {
+    let credentials = provider::questions(analysis);
     let mut lines = Vec::new();
-    for (name, ids) in mapping.dismissed_questions() {
-        let own = all.iter().filter(|one| name == ALL || one.name == *name);
+    for (name, ids) in analysis.mapping.dismissed_questions() {
+        let all = of_types.iter().chain(&credentials);
+        let own = all.filter(|one| name == ALL || one.name == *name);
         let known = BTreeSet::from_iter(own.flat_map(Question::ids));
         let unknown = ids.iter().filter(|id| !known.contains(id));
         lines.extend(unknown.map(|id| format!("{name}: {id}")));
@@ -191,7 +224,7 @@ impl Findings {
     pub fn new(analysis: &Analysis) -> Self {
         let all = of_analysis(analysis, &|_| true);
         Self {
-            unmatched: unmatched(&analysis.mapping, &all),
+            unmatched: unmatched(analysis, &all),
             ..Self::with_repairs(analysis, all)
         }
     }

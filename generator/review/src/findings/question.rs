@@ -45,6 +45,8 @@ pub struct Question {
     pub attempts: Vec<Repair>,
     /// The one that is offered.
     pub repair: Option<Repair>,
+    /// The repair of a question about the provider.
+    pub provider_line: Option<String>,
 }
 
 impl Question {
@@ -64,6 +66,7 @@ impl Question {
             document: String::new(),
             attempts: Vec::new(),
             repair: None,
+            provider_line: None,
         }
     }
 

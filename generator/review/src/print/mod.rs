@@ -63,8 +63,8 @@ fn headline(sheet: &Sheet) -> String {
         SheetKind::Provider => format!("== provider {name}: {}", state(sheet)),
         SheetKind::Candidate => format!("== {name}: a candidate, which is not generated"),
         SheetKind::Operations => format!("== operations at {name}"),
-        SheetKind::Resource if sheet.state.is_none() => format!("== {name}"),
-        SheetKind::Resource => format!("== {name}: {}", state(sheet)),
+        _ if sheet.state.is_none() => format!("== {name}"),
+        _ => format!("== {name}: {}", state(sheet)),
     };
     if sheet.detail == Detail::Brief
         && matches!(sheet.state, Some(State::Reviewed | State::Changed))

@@ -40,6 +40,8 @@ pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
 pub fn resource_list(sheet: &Sheet) -> Vec<Line> {
     let resources = sheet.rows.iter().filter(|row| row.label == Label::Resource);
     let mut lines = group_lines(&Vec::from_iter(resources), sheet.detail);
+    let others = sheet.rows.iter().filter(|row| row.label == Label::Other);
+    lines.splice(0..0, group_lines(&Vec::from_iter(others), sheet.detail));
     let candidates = sheet
         .rows
         .iter()

@@ -2,16 +2,17 @@
 //! and `counts` reports it for other commands.
 
 mod counts;
+mod page;
 mod record_file;
 
 pub use counts::{Counts, Reviews};
+pub use page::sheets;
 
 use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, proofs, report};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_review::findings::Findings;
-use gen_review::{Detail, Record, Review, State, Subject};
+use gen_review::{Detail, Review, State, Subject};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -148,6 +149,10 @@ fn ensure_recorded_kinds(subjects: &[Subject]) -> Result<(), Problem> {
     for subject in subjects {
         let (name, help) = match subject {
             Subject::Provider | Subject::Resource(_) => continue,
+            Subject::Attribute(source, address) if address.is_empty() => (
+                source.clone(),
+                "name its resource, with which this data source is accepted",
+            ),
             Subject::Attribute(resource, address) => {
                 (format!("{resource}.{address}"), "name the whole resource")
             }
@@ -240,20 +245,4 @@ fn listed(names: &[String]) -> String {
         }
         _ => names.join(", "),
     }
-}
-
-/// The text of the provider's sheet and of each resource's, by name, for the coverage page. That is about the present
-/// state, so it ignores the record.
-pub fn texts(analysis: &Analysis, findings: &Findings) -> Vec<(String, String)> {
-    let (record, proven) = (Record::default(), BTreeSet::new());
-    let review = Review::new(analysis, &record, &proven);
-    let subjects = [vec![Subject::Provider], review.resources()].concat();
-    let sheets = review
-        .sheets_with(&subjects, findings, Detail::Brief)
-        .into_iter();
-    let texts = sheets.map(|mut sheet| {
-        sheet.state = None;
-        (sheet.name.clone(), gen_review::text(&[sheet]))
-    });
-    texts.collect()
 }

@@ -1,0 +1,272 @@
+//! The rows of a data source, an action or an ephemeral resource.
+
+use super::{
+    About, Decided, Definition, Unmanaged, attribute_text, attributes, lifecycle, request,
+};
+use crate::digest;
+use crate::row::{Detail, Label, Row, Weight};
+use crate::spelling::{self, word, words};
+use gen_model::model::{
+    Action, Attribute, AttributeMap, DataSource, Ephemeral, Expires, Literal, Lookup, Pages,
+    Presence,
+};
+use serde_json::{Value as Json, json};
+use std::collections::{BTreeMap, HashMap, VecDeque};
+use tfsdk_conventions::secret;
+
+pub fn rows(unmanaged: Unmanaged<'_>, detail: Detail) -> Vec<Decided<'_>> {
+    let (mut rows, top, from_provider) = match unmanaged.definition {
+        Definition::DataSource(source) => (
+            of_data_source(source),
+            data_source_members(source),
+            &source.from_provider,
+        ),
+        Definition::Action(action) => (
+            of_action(action),
+            Member::top(&action.arguments, false),
+            &action.from_provider,
+        ),
+        Definition::Ephemeral(resource) => (
+            of_ephemeral(resource),
+            Member::top(&resource.attributes, false),
+            &resource.from_provider,
+        ),
+    };
+    rows.extend(attribute_rows(top, from_provider, detail));
+    rows
+}
+
+fn of_data_source(source: &DataSource) -> Vec<Decided<'_>> {
+    let mut read = request::row(Label::Read, "", &source.read, json!(source.lookup));
+    if let Lookup::Many(list) = &source.lookup {
+        if reads_one_page(source) {
+            read.row.add_details(["reads one page".to_owned()]);
+        }
+        read.row.add_details([format!(
+            "the computed attributes are in each element of {list}"
+        )]);
+    }
+    let mut rows = vec![read];
+    if let Some(search) = &source.search {
+        let mut find = request::row(Label::Find, "", &search.list, json!(search.by));
+        find.row
+            .add_details([format!("without the id, looks up by {}", words(&search.by))]);
+        rows.push(find);
+    }
+    if let Some(mark) = &source.soft_delete {
+        let text = match &mark.values[..] {
+            [] => format!("any value in {}", word(&mark.field)),
+            values => format!("{} is one of {}", word(&mark.field), words(values)),
+        };
+        rows.push(
+            Row::new(Label::Gone, "", &text)
+                .deciding(json!(mark))
+                .into(),
+        );
+    }
+    if !source.hooks_of.is_empty() {
+        let text = format!("the hooks of {} may change all of this", source.hooks_of);
+        rows.push(setting("hooks", &text, json!(source.hooks_of)));
+    }
+    rows.extend(source.expressions().into_iter().map(lifecycle::expression));
+    rows
+}
+
+pub fn reads_one_page(source: &DataSource) -> bool {
+    let paging = source.read.paging.as_ref();
+    paging.is_none_or(|paging| matches!(paging.pages, Pages::OnePage))
+}
+
+fn of_action(action: &Action) -> Vec<Decided<'_>> {
+    let mut invoke = request::row(Label::Invoke, "", &action.call, json!(action.tells));
+    if action.waits.is_empty() {
+        invoke.row.add_details(["nothing is awaited".to_owned()]);
+    }
+    if !action.tells.is_empty() {
+        invoke.row.add_details([format!(
+            "prints {} in Terraform's output",
+            words(&action.tells)
+        )]);
+    }
+    let mut rows = vec![invoke];
+    for wait in &action.waits {
+        let mut decided = lifecycle::wait(wait);
+        // The steps of a lifecycle mean nothing here.
+        decided.row.subject.clear();
+        decided.row.text = format!("polls {}", lifecycle::polled(wait));
+        rows.push(decided);
+    }
+    if let Some(seconds) = action.limit {
+        rows.push(setting(
+            "timeouts",
+            &format!("timeout: {seconds} s"),
+            json!(seconds),
+        ));
+    }
+    rows
+}
+
+fn of_ephemeral(resource: &Ephemeral) -> Vec<Decided<'_>> {
+    let mut open = request::row(Label::Open, "", &resource.open, json!(resource.expires));
+    open.row
+        .add_details(["in each plan and each apply".to_owned()]);
+    open.row
+        .add_details(resource.expires.as_ref().map(|expires| match expires {
+            Expires::At(name) => format!("expires at {{{name}}}"),
+            Expires::In(name) => format!("expires after {{{name}}} seconds"),
+        }));
+    let mut rows = vec![open];
+    let later = [
+        (Label::Renew, &resource.renew, "none"),
+        (
+            Label::Close,
+            &resource.close,
+            "sends nothing: whatever was opened stays on the server",
+        ),
+    ];
+    for (label, call, absent) in later {
+        rows.push(match call {
+            Some(call) => request::row(label, "", call, Json::Null),
+            None => Row::new(label, "", absent).deciding(Json::Null).into(),
+        });
+    }
+    rows
+}
+
+fn setting<'a>(subject: &str, text: &str, decision: Json) -> Decided<'a> {
+    Row::new(Label::Settings, subject, text)
+        .deciding(decision)
+        .into()
+}
+
+/// An attribute at any depth.
+struct Member<'a> {
+    address: String,
+    attribute: &'a Attribute,
+    outer: Vec<&'a Attribute>,
+    /// A data source's result is computed, even if it is shared with a resource that has it as an argument.
+    is_result: bool,
+}
+
+impl<'a> Member<'a> {
+    fn top(attributes: &'a AttributeMap, is_result: bool) -> Vec<Self> {
+        let present = attributes.iter().filter(|(_, attribute)| {
+            !is_result || attribute.is_readable() && attribute.presence != Presence::Constant
+        });
+        let members = present.map(|(name, attribute)| Self {
+            address: name.clone(),
+            attribute,
+            outer: Vec::new(),
+            is_result,
+        });
+        members.collect()
+    }
+
+    fn chain(&self) -> Vec<&'a Attribute> {
+        [&self.outer[..], &[self.attribute]].concat()
+    }
+
+    fn is_computed(&self) -> bool {
+        self.is_result || self.attribute.presence == Presence::Computed
+    }
+
+    fn row(&self, provider_default: Option<&String>) -> Row {
+        let attribute = self.attribute;
+        let text = if self.is_result {
+            attribute_text::kind(&Attribute {
+                presence: Presence::Computed,
+                ..attribute.clone()
+            })
+        } else {
+            attribute_text::kind(attribute)
+        };
+        let mut row = Row::new(Label::Attribute, &self.address, &text);
+        if !self.is_computed() {
+            row.add_details(
+                provider_default.map(|name| format!("defaults to the provider's {name}")),
+            );
+            row.add_details(self.default_value());
+            row.add_details(
+                attribute
+                    .validators
+                    .iter()
+                    .filter_map(attribute_text::validator),
+            );
+        }
+        if attribute.sensitive {
+            row.add_details(["sensitive".to_owned()]);
+        }
+        if self.is_computed() && row.details.is_empty() && attribute.kind.object().is_none() {
+            row.weight = Weight::Name;
+        }
+        let own = digest::attribute(attribute, &mut |_| String::new());
+        row.deciding(json!([own, attribute.sensitive, provider_default]))
+    }
+
+    fn default_value(&self) -> Option<String> {
+        let is_secret =
+            self.chain().iter().any(|link| link.sensitive) || secret::is_masked(&self.address);
+        let value = match self.attribute.default.as_ref()? {
+            Literal::String(_) | Literal::Json(_) if is_secret => "(hidden)".to_owned(),
+            value => spelling::literal(value),
+        };
+        Some(match self.attribute.presence {
+            Presence::Constant => format!("is {value}"),
+            _ => format!("default {value}"),
+        })
+    }
+}
+
+/// An argument takes the place of the result with its name, unless the results are in the elements of a list.
+fn data_source_members(source: &DataSource) -> Vec<Member<'_>> {
+    let mut results = Member::top(&source.attributes, true);
+    if source.lookup == Lookup::One {
+        results.retain(|result| !source.arguments.contains_key(result.address.as_str()));
+    }
+    let mut members = Member::top(&source.arguments, false);
+    members.extend(results);
+    members
+}
+
+/// The arguments come first. The members of an object that recurs get rows only where it is least deep.
+fn attribute_rows<'a>(
+    top: Vec<Member<'a>>,
+    from_provider: &BTreeMap<String, String>,
+    detail: Detail,
+) -> Vec<Decided<'a>> {
+    let mut waiting = VecDeque::from(top);
+    let mut listed = HashMap::<usize, String>::new();
+    let mut rows = Vec::new();
+    while let Some(member) = waiting.pop_front() {
+        let mut row = member.row(from_provider.get(&member.address));
+        if let Some(object) = member
+            .attribute
+            .kind
+            .object()
+            .filter(|object| !object.is_empty())
+        {
+            let inner = Member::top(object, member.is_result).into_iter();
+            if member.is_computed() && detail == Detail::Brief {
+                let present = inner.map(|inner| (inner.address, inner.attribute.clone()));
+                attributes::add_computed_members(&mut row, &AttributeMap::from_iter(present));
+            } else if let Some(first) = listed.get(&object.identity()) {
+                row.add_details([format!("members as in {first}")]);
+            } else {
+                listed.insert(object.identity(), member.address.clone());
+                waiting.extend(inner.map(|inner| Member {
+                    address: format!("{}.{}", member.address, inner.address),
+                    outer: member.chain(),
+                    ..inner
+                }));
+            }
+        }
+        let about = if member.is_computed() {
+            About::Result(member.chain())
+        } else {
+            About::Attribute(member.chain())
+        };
+        rows.push((member.is_result, Decided { row, about }));
+    }
+    rows.sort_by_cached_key(|(is_result, decided)| (*is_result, decided.row.subject.clone()));
+    rows.into_iter().map(|(_, decided)| decided).collect()
+}

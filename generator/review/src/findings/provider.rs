@@ -1,0 +1,166 @@
+//! The questions about the provider's credentials. They belong to no type, and do not fail `--strict`.
+
+use super::question::{Question, Topic};
+use super::{Entry, prefix};
+use crate::audit::Kind;
+use crate::decisions::Managed;
+use crate::model::{Authentication, KeyLocation};
+use crate::openapi::{Api, SecurityScheme};
+use crate::report::Analysis;
+use tfsdk_conventions::suggestion::Suggestion;
+use tfsdk_conventions::{fold, secret};
+
+/// Their name under `declined`.
+const NAME: &str = "provider";
+
+pub fn questions(analysis: &Analysis) -> Vec<Question> {
+    // The hook may add or change any credential.
+    if analysis.model.extensions.before_request {
+        return Vec::new();
+    }
+    let methods = analysis.model.authentication.iter();
+    let prefixes = methods.filter_map(|method| missing_prefix(analysis, method));
+    no_credential(analysis)
+        .into_iter()
+        .chain(prefixes)
+        .collect()
+}
+
+/// Those that the mapping does not answer.
+pub fn entries(analysis: &Analysis) -> Vec<Entry> {
+    let mut open = questions(analysis);
+    open.retain(|question| !question.is_answered(&analysis.mapping));
+    super::locate(analysis, &mut open);
+    let entries = open.iter().map(|question| Entry {
+        resources: Vec::new(),
+        unrepaired: Vec::new(),
+        repair: Vec::from_iter(question.provider_line.clone()),
+        ..Entry::of(&[question])
+    });
+    entries.collect()
+}
+
+fn question(analysis: &Analysis, id: String, message: String) -> Question {
+    Question::new(
+        &analysis.model,
+        NAME,
+        id,
+        Topic::Fault(Kind::CredentialUnset),
+        message,
+    )
+}
+
+fn no_credential(analysis: &Analysis) -> Option<Question> {
+    let (api, model) = (&analysis.api, &analysis.model);
+    let mut requests = Vec::from_iter(Managed::all(model).flat_map(Managed::requests));
+    requests.extend(model.data_sources.values().map(|source| &source.read));
+    requests.extend(model.actions.values().map(|action| &action.call));
+    requests.extend(model.ephemeral.values().map(|resource| &resource.open));
+    let has_method = !model.authentication.is_empty();
+    let is_authenticated = has_method && requests.iter().any(|call| !call.anonymous);
+    let has_constant = model
+        .headers
+        .keys()
+        .any(|name| secret::is_conceivable(name));
+    let has_certificate = api
+        .security_schemes
+        .values()
+        .any(|scheme| *scheme == SecurityScheme::Certificate);
+    if requests.is_empty() || is_authenticated || has_constant || has_certificate {
+        return None;
+    }
+    let cause = if has_method {
+        "the `security` of each operation is empty"
+    } else if api.security_schemes.is_empty() {
+        "the document has no security scheme"
+    } else {
+        "it uses none of the document's security schemes"
+    };
+    let message = format!(
+        "the provider sends no credential, because {cause}; if the API needs one, state it, as in \
+         `provider: {{auth: {{token: {{to: bearer}}}}}}`"
+    );
+    Some(question(analysis, "credential.none".to_owned(), message))
+}
+
+fn missing_prefix(analysis: &Analysis, method: &Authentication) -> Option<Question> {
+    let (api, attribute) = (&analysis.api, method.name());
+    let (header, sent) = match method {
+        Authentication::ApiKey {
+            location: KeyLocation::Header,
+            name,
+            prefix,
+            ..
+        } => (name.as_str(), prefix.as_str()),
+        Authentication::Bearer { .. } => ("Authorization", "Bearer "),
+        _ => return None,
+    };
+    let stated = analysis.mapping.provider.auth.get(attribute);
+    if stated.is_some_and(|stated| stated.prefix.is_some()) {
+        return None;
+    }
+    let schemes = match stated.and_then(|stated| stated.scheme.as_ref()) {
+        Some(scheme) => vec![&scheme.value],
+        None => schemes_of(api, method),
+    };
+    let (scheme, wanted) = schemes.iter().find_map(|scheme| {
+        let mut wanted = prefix::demanded(&description(api, scheme)?, header);
+        // The API's description may be about any of its schemes.
+        if wanted.is_empty() && api.security_schemes.len() == 1 {
+            wanted = prefix::in_header_lines(&api.description, header);
+        }
+        if wanted
+            .iter()
+            .any(|prefix| prefix.eq_ignore_ascii_case(sent))
+        {
+            return None;
+        }
+        Some((*scheme, wanted.into_iter().next()?))
+    })?;
+    let message = format!(
+        "the document asks for the prefix \"{wanted}\" before `{attribute}`, and the provider {}",
+        if sent.is_empty() {
+            "adds none"
+        } else {
+            "adds another"
+        }
+    );
+    let mut question = question(analysis, format!("credential.prefix/{attribute}"), message);
+    question.position = api.scheme_places.get(scheme).cloned();
+    if schemes.len() == 1 {
+        let entry = Suggestion::at([NAME, "auth", attribute]).set("scheme", scheme.as_str());
+        question.provider_line = Some(entry.set("prefix", wanted.as_str()).line());
+    }
+    Some(question)
+}
+
+/// The schemes that are sent as `method` is, or only the one that it is named after.
+fn schemes_of<'a>(api: &'a Api, method: &Authentication) -> Vec<&'a String> {
+    let alike = api
+        .security_schemes
+        .iter()
+        .filter(|(_, scheme)| match (scheme, method) {
+            (
+                SecurityScheme::ApiKey { location, name },
+                Authentication::ApiKey { name: header, .. },
+            ) => location == "header" && name.eq_ignore_ascii_case(header),
+            (SecurityScheme::Bearer, Authentication::Bearer { .. }) => true,
+            _ => false,
+        });
+    let names = Vec::from_iter(alike.map(|(name, _)| name));
+    let namesake = names
+        .iter()
+        .copied()
+        .find(|name| fold(name) == fold(method.name()));
+    namesake.map_or(names, |name| vec![name])
+}
+
+fn description(api: &Api, scheme: &str) -> Option<String> {
+    let place = api.scheme_places.get(scheme)?;
+    let file = api.sources.file(place.file);
+    let text = file
+        .at(&place.pointer)?
+        .get("description")
+        .and_then(|text| text.as_str());
+    Some(text.unwrap_or_default().to_owned())
+}

@@ -1,0 +1,61 @@
+//! Ranks the resources on the provider's sheet.
+
+use crate::decisions::Managed;
+use crate::row::Label;
+use crate::sheet::Sheet;
+use crate::spelling::count;
+use gen_model::model::{Method, OnDestroy};
+
+/// A rank that only orders the list, and the reasons for it.
+pub fn risks(managed: Managed<'_>, sheet: &Sheet) -> (usize, Vec<String>) {
+    let resource = managed.resource;
+    let rows = |label: Label| sheet.rows.iter().filter(move |row| row.label == label);
+    let unused_writes = rows(Label::Unused)
+        .filter(|row| row.tracking == crate::row::Tracking::Evidence)
+        .count();
+    let is_deleted =
+        resource.on_destroy == OnDestroy::Delete && resource.operations.delete.is_some();
+    let replaces = resource
+        .attributes
+        .iter()
+        .any(|(name, attribute)| attribute.replaces && !resource.import.contains(name));
+    let risks = [
+        (
+            !sheet.questions.is_empty(),
+            8,
+            count(sheet.questions.len(), "question"),
+        ),
+        (
+            resource.operations.create.method != Method::Post && is_deleted,
+            4,
+            "its create may overwrite".to_owned(),
+        ),
+        (
+            resource.operations.read.is_none(),
+            4,
+            "never read".to_owned(),
+        ),
+        (
+            rows(Label::Shared).next().is_some(),
+            3,
+            "shares values with another".to_owned(),
+        ),
+        (
+            replaces && unused_writes > 0,
+            3,
+            "replaces beside unused writes".to_owned(),
+        ),
+        (!is_deleted, 2, "not deleted".to_owned()),
+        (
+            rows(Label::States).next().is_some(),
+            1,
+            "has states".to_owned(),
+        ),
+    ];
+    let present = Vec::from_iter(risks.into_iter().filter(|(applies, ..)| *applies));
+    let rank = present.iter().map(|(_, weight, _)| weight).sum();
+    (
+        rank,
+        present.into_iter().map(|(_, _, reason)| reason).collect(),
+    )
+}

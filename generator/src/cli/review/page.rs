@@ -1,0 +1,29 @@
+//! The sheets of the coverage page, in the state that `gen review` gives them.
+
+use super::record_file;
+use crate::cli::arguments::InputArguments;
+use crate::cli::report;
+use crate::report::Analysis;
+use gen_review::findings::Findings;
+use gen_review::{Detail, Review, Sheet, Subject};
+use std::path::Path;
+
+/// A damaged record is only a note, and leaves every sheet unreviewed.
+pub fn sheets(input: &InputArguments, analysis: &Analysis, findings: &Findings) -> Vec<Sheet> {
+    let record = match record_file::read(&record_file::path(input, Path::new(""))) {
+        Ok(record) => record.unwrap_or_default(),
+        Err(problem) => {
+            report::message("note", &problem, input.format);
+            gen_review::Record::default()
+        }
+    };
+    let proven = super::proven(input, analysis);
+    let review = Review::new(analysis, &record, &proven);
+    let subjects = [
+        vec![Subject::Provider],
+        review.resources(),
+        review.other_types(),
+    ]
+    .concat();
+    review.sheets_with(&subjects, findings, Detail::Brief)
+}
