@@ -22,6 +22,7 @@ mod mismatches;
 mod opt_in;
 mod pages;
 mod preview;
+mod project;
 mod readme;
 mod review;
 mod speakeasy;

@@ -18,15 +18,15 @@ pub const OF_DOCUMENTS: [&str; 8] = [
 
 #[derive(Debug, Args)]
 pub struct InputArguments {
-    /// The OpenAPI document, 2.0 to 3.2, YAML or JSON, or `-` for standard input; several make one provider [default: `provider.specs` of the mapping]
-    #[arg(long, value_name = "FILE", required_unless_present = "mapping")]
+    /// The OpenAPI document, 2.0 to 3.2, YAML or JSON, or `-` for standard input; several make one provider [default: the project's, which `gen init` remembers]
+    #[arg(long, value_name = "FILE")]
     pub spec: Vec<PathBuf>,
 
     /// An OpenAPI Overlay to apply first; several are applied in their order
     #[arg(long, value_name = "FILE")]
     pub overlay: Vec<PathBuf>,
 
-    /// The mapping; without it, `mapping.yaml` or `<stem>.mapping.yaml` beside the document
+    /// The mapping [default: the project's; with `--spec`, `<stem>.mapping.yaml` or `mapping.yaml` beside the document]
     #[arg(long, value_name = "FILE")]
     pub mapping: Option<PathBuf>,
 
@@ -38,7 +38,7 @@ pub struct InputArguments {
     #[arg(long, value_name = "EXECUTABLE")]
     pub beside: Option<PathBuf>,
 
-    /// A generated crate, or the lock file of `gen install`, whose decisions are kept; `gen test` runs a crate's hooks [default: none]
+    /// A generated crate, or the lock file of `gen install`, whose decisions are kept; `gen test` runs a crate's hooks [default: the project's for `gen review` and `gen explain`, else none]
     #[arg(long, value_name = "PATH", value_parser = lock_path)]
     pub lock: Option<PathBuf>,
 
@@ -65,6 +65,10 @@ pub struct InputArguments {
     /// How to print messages and results
     #[arg(long, default_value = "text", value_parser = formats(&["text", "json"]))]
     pub format: Format,
+
+    /// The project that has supplied the inputs, if the command line names no document.
+    #[arg(skip)]
+    pub(super) project: Option<super::project::Project>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -81,6 +85,11 @@ pub fn formats(names: &[&'static str]) -> impl TypedValueParser<Value = Format> 
 }
 
 impl InputArguments {
+    /// Whether there is a document or a mapping to read.
+    pub(super) fn has_files(&self) -> bool {
+        !self.spec.is_empty() || self.mapping.is_some()
+    }
+
     /// The options that name the same input, for a command line in a message.
     pub fn spelled(&self) -> Vec<String> {
         let options = [
@@ -133,16 +142,15 @@ fn lock_path(text: &str) -> Result<PathBuf, String> {
 
 const EXAMPLES: &str = "\
 Examples:
-  gen provider --spec petstore/openapi.yaml
+  gen provider
   gen provider --spec openapi.json --mapping mapping.yaml --out terraform-provider-acme
-  gen provider --spec openapi.yaml --check
+  gen provider --check
   gen provider --model terraform-provider-acme/model.yaml --out terraform-provider-acme
 
 Exit codes: 0 done, 1 the input has errors, 2 usage, 3 `--check` found differences";
 
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("spec", |spec| spec.required(false).required_unless_present("model")))]
 #[command(mut_arg("lock", |lock| lock.help("A generated crate, or the lock file of `gen install`, whose decisions are kept [default: the crate of `--out`, or else the project's lock file]")))]
 pub struct ProviderArguments {
     #[command(flatten)]
@@ -160,7 +168,7 @@ pub struct ProviderArguments {
     #[arg(long, conflicts_with_all = ["check", "print", "model"])]
     pub watch: bool,
 
-    /// The folder of the crate [default: generated/terraform-provider-<name>]
+    /// The folder of the crate [default: without `--spec` the project's crate, else generated/terraform-provider-<name>]
     #[arg(long, value_name = "FOLDER")]
     pub out: Option<PathBuf>,
 
@@ -182,7 +190,7 @@ pub struct ProviderArguments {
 }
 
 #[derive(Debug, Args)]
-#[command(after_help = "Example:\n  gen model --spec petstore/openapi.yaml > model.yaml")]
+#[command(after_help = "Example:\n  gen model > model.yaml")]
 pub struct ModelArguments {
     #[command(flatten)]
     pub input: InputArguments,

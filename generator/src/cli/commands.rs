@@ -5,15 +5,15 @@ use clap::{Parser, Subcommand};
 
 const TOUR: &str = "\
 Examples:
-  gen init --spec openapi.yaml           # draft mapping.yaml
-  gen review --spec openapi.yaml         # compare each resource with the document
-  gen test --spec openapi.yaml           # test each resource on a mock, or with --live URL
-  gen guide                              # learn to correct the mapping
-  gen explain pet --spec openapi.yaml    # see why, and what to write to change it
-  gen coverage --spec openapi.yaml       # see what is used and what is not
-  gen install --spec openapi.yaml        # use the provider with Terraform, without Rust
-  gen provider --spec openapi.yaml       # write the crate
-  gen diff CRATE --spec openapi.yaml     # see what a new document would change";
+  gen init --spec openapi.yaml   # draft mapping.yaml, and remember the document
+  gen review                     # compare each resource with the document
+  gen test                       # test each resource on a mock, or with --live URL
+  gen guide                      # learn to correct the mapping
+  gen explain pet                # see why, and what to write to change it
+  gen coverage                   # see what is used and what is not
+  gen install                    # use the provider with Terraform, without Rust
+  gen provider                   # write the crate
+  gen diff --spec new.yaml       # see what a new document would change";
 
 /// Turns an OpenAPI document into a complete Terraform provider.
 #[derive(Debug, Parser)]
@@ -35,7 +35,7 @@ pub enum Command {
     Init(super::init::Arguments),
     /// Show why a resource or an attribute is as it is and how to change it, or what a mapping key, a diagnostic code or a question's id means
     Explain(super::explain::Arguments),
-    /// Serve a stateful mock of the API, from the document alone
+    /// Serve a stateful mock of the API, from the document and the mapping
     Mock(super::mock::Arguments),
     /// Report which operations are used, ignored and unused
     Coverage(super::coverage::Arguments),

@@ -1,7 +1,7 @@
 //! `gen coverage`: reports which operations of the document are used, ignored and unused, which pages need a review, and the open questions.
 
 use super::arguments::{Format, InputArguments, formats};
-use super::{DONE, WRONG, findings, input, report};
+use super::{DONE, WRONG, findings, input, project, report};
 use crate::examples;
 use crate::model::{Confidence, Doubt};
 use crate::render::coverage_page_with_sheets;
@@ -11,16 +11,16 @@ use gen_review::findings::{Entry, Findings};
 
 const EXAMPLES: &str = "\
 Examples:
-  gen coverage --spec openapi.yaml
-  gen coverage --spec openapi.yaml --verbose   # with every registry page that needs a review
-  gen coverage --spec openapi.yaml --format html > coverage.html
-  gen coverage --spec openapi.yaml --strict    # exit 1 while an operation is neither used nor ignored";
+  gen coverage
+  gen coverage --verbose   # with every registry page that needs a review
+  gen coverage --format html > coverage.html
+  gen coverage --strict    # exit 1 while an operation is neither used nor ignored";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, mut_arg("format", |format| format.value_parser(formats(&["text", "json", "markdown", "html"]))))]
 pub struct Arguments {
     #[command(flatten)]
-    input: InputArguments,
+    pub(super) input: InputArguments,
 }
 
 #[derive(serde::Serialize)]
@@ -47,7 +47,7 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
     let questions = found.entries();
     let coverage = Coverage::new(&analysis, &sink);
     let model = &analysis.model;
-    let mut own = match examples::all(model, &input::crate_folder(input, model)) {
+    let mut own = match examples::all(model, &project::crate_folder(input, model)) {
         Ok(all) => all,
         Err(problem) => return report::problem(&problem, input.format),
     };

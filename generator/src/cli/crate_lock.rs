@@ -2,14 +2,13 @@
 //! `gen install` wrote. The others are guarded as unused locks.
 
 use super::arguments::{InputArguments, ProviderArguments};
-use super::input::{self, GENERATED};
 use super::install::{self, ProjectLocks};
+use super::project::{self, Crates};
 use super::unused_lock::{self, UnusedLock};
-use super::{regenerate, report};
+use super::{input, report};
 use crate::evolve::{Change, Lock};
 use crate::files::Problem;
 use crate::model::Provider;
-use crate::view;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
@@ -33,7 +32,7 @@ impl CrateLock {
             _ if arguments.input.lock.is_some() => input::lock(&arguments.input),
             _ if may_take_over(arguments) => of_crate_or_install(arguments, taken_over.clone()),
             Some(folder) => Lock::in_crate(folder),
-            None => Lock::below(Path::new(GENERATED)),
+            None => Crates::of(&arguments.input).into_lock(),
         };
         if arguments.no_lock {
             lock = lock.ignored();
@@ -41,7 +40,7 @@ impl CrateLock {
         if arguments.watch {
             lock = lock.reused();
         }
-        lock.read_ahead(&regenerate::likely_name(&arguments.input));
+        lock.read_ahead(&project::likely_name(&arguments.input));
         Self {
             lock,
             taken_over,
@@ -119,9 +118,10 @@ fn may_take_over(arguments: &ProviderArguments) -> bool {
 
 fn of_crate_or_install(arguments: &ProviderArguments, taken_over: TakenOver) -> Lock {
     let project = ProjectLocks::of(&arguments.input);
+    let crates = Crates::of(&arguments.input);
     let out = arguments.out.clone();
     Lock::by_name(move |source, name| {
-        let default = || Path::new(GENERATED).join(view::package(name));
+        let default = || crates.default_folder(name);
         let own = out.clone().unwrap_or_else(default).join(MODEL);
         let installed = match own.exists() {
             true => None,

@@ -5,7 +5,7 @@ use super::beside::OldProvider;
 use super::hand_written::{self, Earlier};
 use super::proofs::{ProofArguments, Stale};
 use super::review::Reviews;
-use super::{DIFFERS, DONE, USAGE, WRONG, input, regenerate, report};
+use super::{DIFFERS, DONE, USAGE, WRONG, input, project, regenerate, report};
 use crate::diagnostic::Sink;
 use crate::evolve::{self, Change, Lock, changelog};
 use crate::files::Problem;
@@ -18,28 +18,28 @@ use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
 Examples:
+  gen diff
   gen diff released/model.yaml terraform-provider-acme
-  gen diff terraform-provider-acme --spec openapi.yaml --format markdown
-  gen diff schema.json --spec openapi.yaml
-  gen diff --spec openapi.yaml --beside ./terraform-provider-acme_v2.7.0
+  gen diff terraform-provider-acme --format markdown
+  gen diff schema.json
+  gen diff --beside ./terraform-provider-acme_v2.7.0
 
 Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are breaking changes, or stale proofs with --deny-stale";
 
 #[derive(Debug, Args)]
 #[command(
     after_help = EXAMPLES,
-    mut_arg("spec", |spec| spec.required_unless_present("new").help("Instead of NEW: what regenerating OLD from this OpenAPI document would give")),
+    mut_arg("spec", |spec| spec.help("Instead of NEW: what regenerating OLD from this OpenAPI document would give")),
     mut_arg("format", |format| format.value_parser(formats(&["text", "json", "markdown"]))),
     mut_arg("lock", |lock| lock.hide(true).conflicts_with("old")),
     mut_arg("strict", |strict| strict.hide(true).conflicts_with("old")),
 )]
 pub struct DiffArguments {
-    /// The earlier `model.yaml`, the folder of its crate, the lock file of `gen install`, or the output of `terraform providers schema -json` [default: the provider of `beside`]
-    #[arg(required_unless_present_any = ["spec", "mapping"])]
+    /// The earlier `model.yaml`, the folder of its crate, the lock file of `gen install`, or the output of `terraform providers schema -json` [default: the provider of `beside`, or else the project's lock]
     old: Option<PathBuf>,
 
     /// The later `model.yaml`, or the folder of its crate
-    #[arg(required_unless_present_any = ["spec", "mapping"], conflicts_with_all = OF_DOCUMENTS)]
+    #[arg(conflicts_with_all = OF_DOCUMENTS)]
     new: Option<PathBuf>,
 
     #[command(flatten)]
@@ -47,6 +47,29 @@ pub struct DiffArguments {
 
     #[command(flatten)]
     proofs: ProofArguments,
+}
+
+/// Without NEW, the project gives the new side, and without OLD or an old provider also the old one.
+pub(super) fn complete(arguments: &mut DiffArguments) -> Result<(), u8> {
+    if arguments.new.is_some() {
+        return Ok(());
+    }
+    project::complete(&mut arguments.input)?;
+    let input = &arguments.input;
+    if arguments.old.is_some() || input.beside.is_some() || input.lock.is_some() {
+        return Ok(());
+    }
+    let mapping = project::mapping(input).map(|path| project::Outline::of(&path));
+    if mapping
+        .as_ref()
+        .is_none_or(project::Outline::lacks_old_provider)
+        && let Some(lock) =
+            project::Locks::of(input).before_run(input, &mapping.unwrap_or_default())
+    {
+        project::announce_file("lock", &lock, input);
+        arguments.old = Some(lock);
+    }
+    Ok(())
 }
 
 /// Prints the changes in the requested format, then the types that an old provider still serves, if one runs beside the
@@ -119,7 +142,7 @@ fn crate_folder(arguments: &DiffArguments, model: &Provider) -> PathBuf {
     match side {
         Some(path) if path.is_dir() => path.clone(),
         Some(path) if path.with_file_name("Cargo.toml").exists() => path.with_file_name(""),
-        _ => input::crate_folder(&arguments.input, model),
+        _ => project::crate_folder(&arguments.input, model),
     }
 }
 
@@ -157,6 +180,9 @@ fn changes(
         }
         Some(OldSide::Schema(sources, number)) => {
             let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
+            if arguments.new.is_none() {
+                project::mention_differences(input, &new.model);
+            }
             let old = provider_schema::read(&sources.file(number).tree, number, |name| {
                 name == new.model.name
             });
@@ -173,6 +199,7 @@ fn changes(
         }
         None => {
             let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
+            project::mention_differences(input, &new.model);
             let old = new.old.as_ref().ok_or_else(|| nothing_to_compare(input))?;
             Ok((old.changes(&new.model), None, new))
         }

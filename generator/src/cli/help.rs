@@ -14,10 +14,10 @@ const OTHER: [&str; 5] = ["model", "schema", "man", "completions", "uninstall"];
 /// The arguments in `gen test -h`, by id, with a help of one line.
 const SHORT_TEST_HELP: [(&str, &str); 10] = [
     ("resources", "The resources to test [default: all]"),
-    ("spec", "The OpenAPI document"),
+    ("spec", "The OpenAPI document [default: the project's]"),
     (
         "mapping",
-        "The mapping [default: the one beside the document]",
+        "The mapping [default: the project's, or the one beside the document]",
     ),
     ("overrides", "Your own values and skips"),
     (
@@ -39,8 +39,8 @@ const SHORT_TEST_HELP: [(&str, &str); 10] = [
 
 const SHORT_TEST_EXAMPLES: &str = "\
 Examples:
-  gen test --spec openapi.yaml
-  gen test --spec openapi.yaml --live http://127.0.0.1:3000 --quick --fix";
+  gen test
+  gen test --live http://127.0.0.1:3000 --quick --fix";
 
 /// Orders the commands, and shortens `gen test -h`.
 pub fn arranged(mut all: Command) -> Command {

@@ -2,7 +2,7 @@
 
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
-use super::{DONE, WRONG, input, report};
+use super::{DONE, WRONG, input, project, report};
 use crate::adopt::{self, Adoption, Selection, Severity};
 use crate::diagnostic::harmless;
 use crate::files::{self, Problem};
@@ -13,9 +13,9 @@ const EXAMPLES: &str = "\
 The endpoint and the credentials come from the provider's environment variables.
 
 Examples:
-  ACME_TOKEN=... gen import --spec openapi.yaml
-  gen import --spec openapi.yaml --type pet --type store --out pets
-  gen import --spec openapi.yaml --set region=north --set region=south";
+  ACME_TOKEN=... gen import
+  gen import --type pet --type store --out pets
+  gen import --set region=north --set region=south";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -37,7 +37,7 @@ pub struct Arguments {
     limit: u32,
 
     #[command(flatten)]
-    input: InputArguments,
+    pub(super) input: InputArguments,
 }
 
 fn assignment(text: &str) -> Result<(String, String), &'static str> {
@@ -51,6 +51,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     let Some((mut analysis, mut sink, old)) = input::analyse_beside(input) else {
         return WRONG;
     };
+    project::mention_differences(input, &analysis.model);
     let mut model = analysis.model_for_import();
     if let Some(old) = old {
         if let Some(variable) = super::beside::unread_endpoint_variable(&old, &model) {

@@ -3,7 +3,7 @@
 
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
-use super::{DONE, WRONG, input, regenerate, report};
+use super::{DONE, WRONG, input, project, report};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, harmless};
 use crate::draft::{self, Draft, OVERLAY_FILE, Origin, SCHEMA_FILE, Stainless};
 use crate::files::Problem;
@@ -31,12 +31,11 @@ Examples:
 #[command(
     after_help = EXAMPLES,
     mut_arg("mapping", |mapping| mapping.help("Where to write the draft [default: mapping.yaml beside the document]")),
-    mut_arg("spec", |spec| spec.required_unless_present(clap::builder::Resettable::Reset).required(true)),
     mut_arg("strict", |strict| strict.help("Exit with 1 when anything cannot be carried over")),
 )]
 pub struct Arguments {
     #[command(flatten)]
-    input: InputArguments,
+    pub(super) input: InputArguments,
 
     /// Convert the output of `terraform providers schema -json`, HashiCorp's generator_config.yml, a stainless.yml (`stainless` finds it), or the document's `speakeasy` or `dikhan` annotations
     #[arg(
@@ -72,12 +71,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     let Some((sources, inputs)) = input::open(input, None, &mut Vec::new()) else {
         return Ok(WRONG);
     };
-    let path = input::mapping_path(input).unwrap_or_else(|| match input.spec.first() {
-        Some(document) if document.is_file() && stream_name(document).is_none() => {
-            document.with_file_name("mapping.yaml")
-        }
-        _ => "mapping.yaml".into(),
-    });
+    let path = project::mapping_place(input);
     check_absent(arguments, &path)?;
     let config;
     let (mut predecessor, mut stainless) = (None, None);
@@ -181,8 +175,10 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         (Some(old), None) => draft.add_remaining_changes(old, &analysis.model),
         (None, _) => {}
     }
+    let mut next_options = Vec::new();
     if !arguments.print {
         save(&draft, &path)?;
+        next_options = project::remember(input, &path);
     }
     // The review shows which resources have no delete.
     let mut warnings = Sink::default();
@@ -192,7 +188,14 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         warnings.push(warning.clone());
     }
     report::diagnostics(&warnings, &analysis.api.sources, input);
-    print_result(arguments, &draft, &analysis, &findings, &path);
+    print_result(
+        arguments,
+        &draft,
+        &analysis,
+        &findings,
+        &path,
+        &next_options,
+    );
     Ok(report::enforce_strict(
         input,
         draft.not_carried.is_empty(),
@@ -267,7 +270,7 @@ struct Trial<'a> {
 impl Trial<'_> {
     /// The mapping version of the project's provider. Its only crate counts under any name, which the draft may change.
     fn existing_version(&self) -> Option<Version> {
-        let of_crate = (self.inputs.lock).mapping_version(&regenerate::likely_name(self.input));
+        let of_crate = (self.inputs.lock).mapping_version(&project::likely_name(self.input));
         of_crate.or_else(|| {
             let loaded = crate::load(self.sources.clone(), self.inputs, &mut Sink::default());
             loaded.ok()?.1.version
@@ -338,6 +341,7 @@ fn print_result(
     analysis: &Analysis,
     findings: &Findings,
     path: &Path,
+    next_options: &[String],
 ) {
     let (input, model) = (&arguments.input, &analysis.model);
     if input.format == Format::Json {
@@ -378,18 +382,18 @@ fn print_result(
             one_line(note)
         ));
     }
+    let options = String::from_iter(next_options.iter().map(|option| format!(" {option}")));
     if input.beside.is_some() {
         return report::out(&format!(
             "{}: every type of the old provider stays with it\n\
-             next: set `provider.registry` and `provider.beside.arguments`, then run gen diff {}\n",
+             next: set `provider.registry` and `provider.beside.arguments`, then run gen diff{options}\n",
             path.display(),
-            input.spelled().join(" "),
         ));
     }
     report::out(&format!(
-        "{}: {}, {} commented out, {}\nnext: gen review {}\n\
+        "{}: {}, {} commented out, {}\nnext: gen review{options}\n\
          `gen guide` shows how to correct the mapping; yaml-language-server completes it from {SCHEMA_FILE}\n\
-         after the review, `gen test` proves each resource, and `gen provider` writes the crate\n",
+         after the review, `gen test` tries each resource on a mock, and `gen test --live URL` on a real server\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
         report::count(model.candidates.len(), "candidate"),
@@ -401,6 +405,5 @@ fn print_result(
                 .count(),
             "question"
         ),
-        input.spelled().join(" "),
     ));
 }

@@ -3,6 +3,7 @@
 use super::arguments::InputArguments;
 use super::beside::OldProvider;
 use super::progress::Progress;
+use super::project::{self, Locks};
 use super::report;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped};
 use crate::evolve::Lock;
@@ -12,9 +13,7 @@ use crate::report::Analysis;
 use crate::source::{Limits, Remote, STDIN, Sources, stream_name};
 use crate::{Inputs, mapping, naming, view};
 use std::path::{Path, PathBuf};
-
-/// Where crates go without `--out`.
-pub const GENERATED: &str = "generated";
+use std::sync::{Arc, OnceLock};
 
 /// The model that the input gives.
 pub struct Understood {
@@ -47,14 +46,12 @@ fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String>
     })
 }
 
-/// Builds the model, keeping the decisions in `lock`, the previous model. Adds the paths that it tried to `read`, for
-/// `--watch`. `None` after errors, which it has printed.
-pub fn understand(
-    input: &InputArguments,
-    lock: &Lock,
-    read: &mut Vec<PathBuf>,
-) -> Option<Understood> {
-    run(input, lock, read, |_, _| {}, &mut |_, _, _| {})
+/// Builds the model, keeping the decisions of `--lock`. Adds the paths that it tried to `read`, for `--watch`. `None`
+/// after errors, which it has printed.
+pub fn understand(input: &InputArguments, read: &mut Vec<PathBuf>) -> Option<Understood> {
+    let understood = run(input, &lock(input), read, |_, _| {}, &mut |_, _, _| {})?;
+    project::mention_differences(input, &understood.model);
+    Some(understood)
 }
 
 /// Like [`understand`], and shows the API and the model to `review`.
@@ -124,7 +121,7 @@ fn run(
     inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
     review: Review<'_>,
 ) -> Option<Understood> {
-    let (sources, mut inputs) = open(input, mapping_path(input), read)?;
+    let (sources, mut inputs) = open(input, project::mapping(input), read)?;
     inputs.lock = in_project(lock.clone(), input);
     let old = old_provider(input, &sources, &mut inputs).ok()?;
     let (types, mut sink) = (old.as_ref().map(OldProvider::types), Sink::default());
@@ -184,9 +181,9 @@ fn old_provider(
 
 /// Like [`analyse`], and also runs the old provider of `--beside`. The model still has that provider's types.
 pub fn analyse_beside(input: &InputArguments) -> Option<(Analysis, Sink, Option<OldProvider>)> {
-    let (sources, mut inputs) = open(input, mapping_path(input), &mut Vec::new())?;
+    let (sources, mut inputs) = open(input, project::mapping(input), &mut Vec::new())?;
     let old = old_provider(input, &sources, &mut inputs).ok()?;
-    let (analysis, sink) = analyse_opened(input, sources, &inputs, crate::analyse)?;
+    let (analysis, sink) = attempt(input, sources, &inputs, crate::analyse).report(input)?;
     Some((analysis, sink, old))
 }
 
@@ -198,16 +195,67 @@ pub fn analyse(input: &InputArguments) -> Option<(Analysis, Sink)> {
 type Analyse = fn(Sources, &Inputs, &mut Sink) -> (Sources, Result<Analysis, Stopped>);
 
 pub fn analyse_by(input: &InputArguments, analyse: Analyse) -> Option<(Analysis, Sink)> {
-    let (sources, inputs) = open(input, mapping_path(input), &mut Vec::new())?;
-    analyse_opened(input, sources, &inputs, analyse)
+    let (sources, inputs) = open(input, project::mapping(input), &mut Vec::new())?;
+    attempt(input, sources, &inputs, analyse).report_unlocked(input)
 }
 
-fn analyse_opened(
-    input: &InputArguments,
+/// Like [`analyse_by`], under the project's lock unless `--lock` names another.
+pub fn analyse_locked(input: &InputArguments, analyse: Analyse) -> Option<(Analysis, Sink)> {
+    if input.lock.is_some() {
+        return analyse_by(input, analyse);
+    }
+    let (sources, unlocked) = open(input, project::mapping(input), &mut Vec::new())?;
+    let found = Arc::new(OnceLock::new());
+    let lock = Locks::of(input).into_lock(found.clone()).previewed();
+    let inputs = Inputs {
+        lock: in_project(lock, input),
+        ..unlocked.clone()
+    };
+    let outcome = attempt(input, sources.clone(), &inputs, analyse);
+    let Some(path) = found.get() else {
+        return outcome.report_unlocked(input);
+    };
+    // A command line that names its inputs must not fail because of a file that it does not name.
+    if outcome.analysis.is_err() && input.project.is_none() {
+        let analysed = attempt(input, sources, &unlocked, analyse).report(input)?;
+        let path = report::shell_word(path);
+        let warning = Problem {
+            sentence: format!(
+                "this is not the locked provider, because the lock `{path}` causes errors"
+            ),
+            help: format!("`--lock {path}` prints them"),
+        };
+        report::message("warning", &warning, input.format);
+        return Some(analysed);
+    }
+    project::announce_file("lock", path, input);
+    outcome.report(input)
+}
+
+/// A run of the pipeline whose diagnostics are not printed yet.
+struct Outcome {
     sources: Sources,
-    inputs: &Inputs,
-    analyse: Analyse,
-) -> Option<(Analysis, Sink)> {
+    sink: Sink,
+    analysis: Result<Analysis, Stopped>,
+}
+
+impl Outcome {
+    fn report(self, input: &InputArguments) -> Option<(Analysis, Sink)> {
+        report::hosts(&self.sources, input);
+        if self.analysis.is_err() || input.verbose || input.strict {
+            report::diagnostics(&self.sink, &self.sources, input);
+        }
+        Some((self.analysis.ok()?, self.sink))
+    }
+
+    fn report_unlocked(self, input: &InputArguments) -> Option<(Analysis, Sink)> {
+        let (analysis, sink) = self.report(input)?;
+        project::mention_differences(input, &analysis.model);
+        Some((analysis, sink))
+    }
+}
+
+fn attempt(input: &InputArguments, sources: Sources, inputs: &Inputs, analyse: Analyse) -> Outcome {
     let mut sink = Sink::default();
     let progress = Progress::start("inferring resources");
     let (sources, analysis) = analyse(sources, inputs, &mut sink);
@@ -224,18 +272,11 @@ fn analyse_opened(
         }
     }
     drop(progress);
-    report::hosts(&sources, input);
-    if analysis.is_err() || input.verbose || input.strict {
-        report::diagnostics(&sink, &sources, input);
+    Outcome {
+        sources,
+        sink,
+        analysis,
     }
-    Some((analysis.ok()?, sink))
-}
-
-pub fn mapping_path(input: &InputArguments) -> Option<PathBuf> {
-    input
-        .mapping
-        .clone()
-        .or_else(|| mapping_beside(input.spec.first()?))
 }
 
 /// The lock that `--lock` names.
@@ -243,35 +284,18 @@ pub fn lock(input: &InputArguments) -> Lock {
     match &input.lock {
         Some(folder) if folder.is_dir() => Lock::in_crate(folder),
         Some(file) => super::unused_lock::in_file(file),
-        None => Lock::below(Path::new(GENERATED)).ignored(),
+        None => project::Crates::of(input).into_lock().ignored(),
     }
-}
-
-/// The folder that `--lock` names. A lock file has no hooks, overrides or tests.
-pub fn locked_crate(input: &InputArguments) -> Option<&PathBuf> {
-    input.lock.as_ref().filter(|path| path.is_dir())
 }
 
 /// Completes a command's own `lock`. Where neither that nor the mapping has a version, the project's crate gives it, and
 /// then its install. Every command's inputs pass here, so that all describe the same provider.
 pub fn in_project(lock: Lock, input: &InputArguments) -> Lock {
-    let project = vec![
-        Lock::below(Path::new(GENERATED)),
+    let others = vec![
+        project::Crates::of(input).into_lock(),
         super::install::installed(input),
     ];
-    lock.updating(&input.update).or_version_of(project)
-}
-
-/// The provider's crate: that of `--lock`, the current folder if it has handwritten files, or the default one.
-pub fn crate_folder(input: &InputArguments, model: &Provider) -> PathBuf {
-    let current = Path::new(crate::files::HANDWRITTEN)
-        .is_dir()
-        .then(PathBuf::new);
-    let default = || Path::new(GENERATED).join(crate::view::package(&model.name));
-    locked_crate(input)
-        .cloned()
-        .or(current)
-        .unwrap_or_else(default)
+    lock.updating(&input.update).or_version_of(others)
 }
 
 /// Parses the files that the arguments name, or prints why it cannot.
@@ -351,16 +375,6 @@ pub fn open(
         lock: in_project(lock(input), input),
     };
     Some((sources, inputs))
-}
-
-/// `mapping.yaml` or `<stem>.mapping.yaml` in the folder of the document.
-fn mapping_beside(document: &Path) -> Option<PathBuf> {
-    let document = stream_name(document).unwrap_or_else(|| document.to_owned());
-    let stem = document.file_stem()?.to_str()?;
-    [format!("{stem}.mapping.yaml"), "mapping.yaml".to_owned()]
-        .into_iter()
-        .map(|name| document.with_file_name(name))
-        .find(|path| path.is_file())
 }
 
 /// A name for the provider: the document's file name, or its folder's if that is generic, such as `openapi.yaml`.

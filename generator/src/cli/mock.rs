@@ -1,7 +1,7 @@
-//! `gen mock`: serves a stateful mock of the API on a loopback port, from the document.
+//! `gen mock`: serves a stateful mock of the API on a loopback port, from the document and the mapping.
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, input, report};
+use super::{DONE, WRONG, input, project, report};
 use crate::diagnostic::Sink;
 use crate::files::Problem;
 use crate::mock_resources::Descriptions;
@@ -11,15 +11,15 @@ use std::time::Duration;
 
 const EXAMPLES: &str = "\
 Examples:
-  gen mock --spec openapi.yaml --port 8080
-  gen mock --spec openapi.yaml --error-rate 0.2 --stale-reads 2 --seed 7
+  gen mock --port 8080
+  gen mock --error-rate 0.2 --stale-reads 2 --seed 7
   curl -X PATCH localhost:8080/_mock/faults -d '{\"latency_ms\": 500}'";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Arguments {
     #[command(flatten)]
-    input: InputArguments,
+    pub(super) input: InputArguments,
     /// The port on 127.0.0.1; 0 picks a free one
     #[arg(long, default_value_t = 0)]
     port: u16,
@@ -91,7 +91,7 @@ pub fn run(arguments: &Arguments) -> u8 {
 }
 
 fn load(input: &InputArguments) -> Option<(Value, String)> {
-    let (sources, inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
+    let (sources, inputs) = input::open(input, project::mapping(input), &mut Vec::new())?;
     let mut sink = Sink::default();
     let loaded = crate::load(sources.clone(), &inputs, &mut sink);
     let document = loaded.ok().map(|(api, mapping)| {

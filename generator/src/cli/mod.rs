@@ -1,5 +1,5 @@
 //! Parses the command line of `gen`, and runs the command. Each command has a module of its name, and returns an exit
-//! code. `input` runs the pipeline for all of them, and `report` prints.
+//! code. `project` finds the files of all of them, `input` runs the pipeline, and `report` prints.
 
 mod arguments;
 mod beside;
@@ -21,6 +21,7 @@ mod mock;
 mod preview;
 mod print;
 mod progress;
+mod project;
 mod proofs;
 mod provider;
 mod regenerate;
@@ -84,10 +85,11 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
         .version(release)
         .try_get_matches()?;
     if let Some(own) = matches.subcommand_matches(INSTALL) {
-        return Ok(install::run(
-            &install::Arguments::from_arg_matches(own)?,
-            release,
-        ));
+        let mut arguments = install::Arguments::from_arg_matches(own)?;
+        return Ok(match project::complete(&mut arguments.input) {
+            Ok(()) => install::run(&arguments, release),
+            Err(code) => code,
+        });
     }
     if let Some(own) = matches.subcommand_matches(UNINSTALL) {
         return Ok(uninstall::run(&uninstall::Arguments::from_arg_matches(
@@ -98,17 +100,25 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
         return Ok(guide::run(&guide::Arguments::from_arg_matches(own)?));
     }
     if let Some(own) = matches.subcommand_matches(REVIEW) {
-        return Ok(review::run(&review::Arguments::from_arg_matches(own)?));
+        let mut arguments = review::Arguments::from_arg_matches(own)?;
+        return Ok(match project::complete(&mut arguments.input) {
+            Ok(()) => review::run(&arguments),
+            Err(code) => code,
+        });
     }
     if let Some(own) = matches.subcommand_matches(SKILL) {
         return Ok(skill::run(&skill::Arguments::from_arg_matches(own)?));
     }
-    Ok(match Arguments::from_arg_matches(&matches)?.command {
+    let mut command = Arguments::from_arg_matches(&matches)?.command;
+    if let Err(code) = complete(&mut command) {
+        return Ok(code);
+    }
+    Ok(match command {
         Command::Provider(arguments) => provider::run(&arguments, commit),
         Command::Preview(arguments) => preview::run(arguments),
         Command::Import(arguments) => import::run(&arguments),
         Command::Init(arguments) => init::run(&arguments),
-        Command::Explain(arguments) => explain::run(&arguments)?,
+        Command::Explain(arguments) => explain::run(arguments)?,
         Command::Coverage(arguments) => coverage::run(&arguments),
         Command::Mock(arguments) => mock::run(&arguments),
         Command::Man(arguments) => manual::run(&arguments),
@@ -118,6 +128,24 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
         Command::Schema => print::schema(),
         Command::Completions(arguments) => print::completions(&arguments),
     })
+}
+
+/// Adds the project's files to a command that needs a document. Fails with an exit code.
+fn complete(command: &mut Command) -> Result<(), u8> {
+    match command {
+        Command::Provider(arguments) if arguments.model.is_some() => Ok(()),
+        Command::Provider(arguments) => project::complete(&mut arguments.input),
+        Command::Preview(arguments) => project::complete(&mut arguments.input),
+        Command::Import(arguments) => project::complete(&mut arguments.input),
+        Command::Coverage(arguments) => project::complete(&mut arguments.input),
+        Command::Mock(arguments) => project::complete(&mut arguments.input),
+        Command::Model(arguments) => project::complete(&mut arguments.input),
+        Command::Init(arguments) => project::complete_for_draft(&mut arguments.input),
+        Command::Diff(arguments) => diff::complete(arguments),
+        Command::Test(arguments) => test::complete(arguments),
+        // `gen explain` needs a document only for some subjects.
+        Command::Explain(_) | Command::Man(_) | Command::Schema | Command::Completions(_) => Ok(()),
+    }
 }
 
 /// All commands. [`Command`] is released and cannot get a variant, so later ones are added here.

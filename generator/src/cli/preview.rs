@@ -24,9 +24,9 @@ const EXAMPLES: &str = "\
 The provider runs in this process, so its environment variables must be set here.
 
 Examples:
-  gen preview --spec openapi.yaml
-  ACME_TOKEN=... gen preview --spec openapi.yaml --watch
-  gen preview --spec openapi.yaml --lock generated/terraform-provider-acme";
+  gen preview
+  ACME_TOKEN=... gen preview --watch
+  gen preview --lock generated/terraform-provider-acme";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -36,7 +36,7 @@ pub struct Arguments {
     watch: bool,
 
     #[command(flatten)]
-    input: InputArguments,
+    pub(super) input: InputArguments,
 }
 
 /// The provider that new connections get. It is locked during a reload, so that they wait for it.
@@ -136,7 +136,7 @@ impl Loader {
     fn load(&mut self, read: &mut Vec<PathBuf>) -> bool {
         let input = &self.input;
         let mut current = self.current.blocking_lock();
-        let understood = input::understand(input, &input::lock(input), read)
+        let understood = input::understand(input, read)
             .filter(|one| report::enforce_strict(input, one.complete, DONE) == DONE);
         let Some(input::Understood { model, old, .. }) = understood else {
             if input.format == Format::Json {

@@ -9,11 +9,7 @@ use crate::{mapping, source};
 pub fn model(arguments: &ModelArguments) -> u8 {
     let Some(Understood {
         model, complete, ..
-    }) = input::understand(
-        &arguments.input,
-        &input::lock(&arguments.input),
-        &mut Vec::new(),
-    )
+    }) = input::understand(&arguments.input, &mut Vec::new())
     else {
         return WRONG;
     };

@@ -1,7 +1,7 @@
 //! Reads `live.record.yaml`, and lists the resources that have changed since their live test.
 
 use super::arguments::{Format, InputArguments};
-use super::{DIFFERS, DONE, report, yaml_file};
+use super::{DIFFERS, DONE, project, report, yaml_file};
 use crate::diagnostic::harmless;
 use crate::files::Problem;
 use crate::model::Provider;
@@ -10,7 +10,6 @@ use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-pub const FILE: &str = "live.record.yaml";
 /// The option under which the record has the URL of a local server.
 pub const LIVE: &str = "live";
 const RESTORE: &str =
@@ -76,7 +75,7 @@ fn shared_modules(folder: &Path) -> Vec<String> {
 
 /// The resources that have passed the live test as they are now. `None` without a record that can be used.
 pub fn proven(input: &InputArguments, model: &Provider, folder: &Path) -> Option<BTreeSet<String>> {
-    let record = read_record(&record_path(input, folder)).ok()?;
+    let record = read_record(&project::live_record(input, folder)).ok()?;
     let stale = record.stale(model, &|name| hook_code(model, folder, name));
     let unknown = BTreeSet::from_iter(record.without_digests());
     let is_proven = |name: &&String| {
@@ -104,7 +103,7 @@ impl Stale {
         model: &Provider,
         folder: &Path,
     ) -> Result<Self, Problem> {
-        let path = record_path(input, folder);
+        let path = project::live_record(input, folder);
         let record = match read_record(&path) {
             Ok(record) => record,
             Err(problem) if arguments.deny_stale => return Err(problem),
@@ -175,15 +174,6 @@ impl Stale {
     }
 }
 
-/// Beside the mapping. A command that reads only models looks in the crate, and then in the current folder.
-fn record_path(input: &InputArguments, folder: &Path) -> PathBuf {
-    match input.mapping.as_ref().or(input.spec.first()) {
-        Some(path) => path.with_file_name(FILE),
-        None if folder.join(FILE).exists() => folder.join(FILE),
-        None => FILE.into(),
-    }
-}
-
 /// The start of the command that tests the resources again. Inputs that this command lacks are those of the record.
 fn command<'n>(
     input: &InputArguments,
@@ -204,7 +194,7 @@ fn command<'n>(
         )
     };
     let mut inputs = Vec::new();
-    let has_document = !input.spec.is_empty() || input.mapping.is_some();
+    let has_document = input.has_files();
     for (flag, paths) in [
         ("spec", &input.spec[..]),
         ("mapping", input.mapping.as_slice()),
@@ -216,7 +206,9 @@ fn command<'n>(
             false => inputs.extend(recorded(flag)),
         }
     }
-    if inputs.is_empty() {
+    if let Some(options) = project::further_options(input) {
+        inputs = options;
+    } else if inputs.is_empty() {
         inputs.push("--spec FILE".to_owned());
     }
     inputs.extend(input.name.iter().map(|name| format!("--name {name}")));

@@ -8,7 +8,7 @@ use super::proofs::Stale;
 use super::regenerate::{self, Changelog};
 use super::review::{Counts, Reviews};
 use super::stubs::{self, Stubs};
-use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
+use super::{DIFFERS, DONE, WRONG, project, report, sdk, watch};
 use crate::diagnostic::Sink;
 use crate::evolve::{Change, changelog};
 use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing};
@@ -17,7 +17,6 @@ use crate::model::Provider;
 use crate::openapi::test_document;
 use crate::render::{PageSizes, paths_of_model, render};
 use crate::source::Sources;
-use crate::view;
 use crate::view::Sdk;
 use std::path::{Path, PathBuf};
 
@@ -32,13 +31,13 @@ pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
             &mut Vec::new(),
         );
     }
-    let output = arguments
-        .out
-        .as_deref()
-        .unwrap_or(Path::new(input::GENERATED));
     watch::repeat(arguments.input.format, |read| {
         generate_once(arguments, commit, &mut lock, &mut changelog, read);
-        read.retain(|path| !(path.starts_with(output) && path.ends_with("model.yaml")));
+        // Each run writes the lock in its crate.
+        let is_lock = |path: &PathBuf| {
+            path.ends_with("model.yaml") && path.with_file_name("Cargo.toml").exists()
+        };
+        read.retain(|path| !is_lock(path));
     })
 }
 
@@ -109,8 +108,10 @@ fn generate_once(
         report::err(&report::summary(&model, usize::MAX));
         return WRONG;
     }
-    let default = || Path::new(input::GENERATED).join(view::package(&model.name));
-    let folder = arguments.out.clone().unwrap_or_else(default);
+    let folder = match output_folder(arguments, &model) {
+        Ok(folder) => folder,
+        Err(problem) => return report::problem(&problem, arguments.input.format),
+    };
     if old.is_some() {
         super::beside::relative_to(&mut model, &folder);
     }
@@ -138,11 +139,34 @@ fn generate_once(
         output_crate(arguments, &model, document, news, changelog, &folder, &sdk)
             .map(|code| stale.exit_code(code))
     });
+    if result.is_ok() && arguments.input.has_files() {
+        project::mention_other_crate(&arguments.input, &model, Some(&folder));
+    }
     if !arguments.watch {
         // The process ends; freeing a large model takes time.
         std::mem::forget(model);
     }
     result.unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
+}
+
+fn output_folder(arguments: &ProviderArguments, model: &Provider) -> Result<PathBuf, Problem> {
+    if let Some(folder) = &arguments.out {
+        return Ok(folder.clone());
+    }
+    let crates = project::Crates::of(&arguments.input);
+    if arguments.input.project.is_some()
+        && let [first, second, ..] = &crates.find(&model.name)[..]
+    {
+        return Err(Problem {
+            sentence: format!(
+                "the project has several crates of this provider, such as `{}` and `{}`",
+                first.display(),
+                second.display()
+            ),
+            help: "pass `--out FOLDER`, or add `crate: FOLDER` to `gen.project.yaml`".to_owned(),
+        });
+    }
+    Ok(crates.default_folder(&model.name))
 }
 
 /// What a run reports beside the crate.

@@ -3,7 +3,7 @@
 
 use super::arguments::InputArguments;
 use super::beside::OldProvider;
-use super::input::{GENERATED, Understood};
+use super::input::Understood;
 use super::report;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::evolve::{self, AFRESH, Change, Lock};
@@ -11,28 +11,6 @@ use crate::model::Provider;
 use crate::replay;
 use crate::source::Sources;
 use std::path::Path;
-
-/// Guesses the provider's name before the document is parsed: there is usually only one generated crate.
-pub fn likely_name(input: &InputArguments) -> String {
-    input
-        .name
-        .clone()
-        .or_else(only_generated_provider)
-        .unwrap_or_default()
-}
-
-fn only_generated_provider() -> Option<String> {
-    let mut crates = std::fs::read_dir(GENERATED).ok()?.flatten();
-    let only = crates
-        .next()
-        .filter(|_| crates.next().is_none())?
-        .file_name();
-    Some(
-        only.to_str()?
-            .strip_prefix("terraform-provider-")?
-            .to_owned(),
-    )
-}
 
 /// Opens a model file, or the one in a crate's folder.
 pub fn open(path: &Path, sources: &Sources, sink: &mut Sink) -> Option<usize> {

@@ -15,30 +15,62 @@ const DESCRIPTION: &str = "Makes a Terraform or OpenTofu provider from an OpenAP
 const MARKER: &str =
     "<!-- Written by `gen skill`, which replaces this file while it has this line. -->";
 
+/// The folder that most assistants read.
+const SHARED: &str = ".agents/skills";
+/// It is often used without its folder, so it always gets a copy.
+const CLAUDE: (&str, &str) = ("Claude Code", ".claude");
+/// The assistants that get a copy if their folder exists.
+const OTHERS: [(&str, &str); 5] = [
+    ("Augment", ".augment"),
+    ("Continue", ".continue"),
+    ("Kiro", ".kiro"),
+    ("Roo Code", ".roo"),
+    ("Windsurf", ".windsurf"),
+];
+
 const EXAMPLES: &str = "\
 Examples:
   gen skill                        # then ask your assistant: \"make a provider from openapi.yaml\"
-  gen skill --out .claude/skills   # for an assistant that looks elsewhere";
+  gen skill --out .claude/skills   # only into this folder";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Arguments {
-    /// The folder in which the assistant looks for skills
-    #[arg(long, value_name = "FOLDER", default_value = ".agents/skills")]
-    out: PathBuf,
+    /// The one folder to write into [default: .agents/skills, .claude/skills, and that of each other assistant that is set up here]
+    #[arg(long, value_name = "FOLDER")]
+    out: Option<PathBuf>,
 }
 
 pub fn run(arguments: &Arguments) -> u8 {
-    let folder = arguments.out.join(NAME);
-    let path = folder.join("SKILL.md");
-    if let Err(problem) = write(&folder, &path) {
-        return report::problem(&problem, Format::Text);
+    match write_into(arguments.out.as_deref().unwrap_or(Path::new(SHARED))) {
+        Ok(path) => report::out(&format!("{path}: written\n")),
+        Err(problem) => return report::problem(&problem, Format::Text),
     }
-    report::out(&format!(
-        "{}: written\n",
-        one_line(&path.display().to_string())
-    ));
+    if arguments.out.is_none() {
+        write_copies();
+    }
     DONE
+}
+
+/// Scripts read the one path on standard output, so the copies change neither that nor the exit code.
+fn write_copies() {
+    let in_use = OTHERS
+        .into_iter()
+        .filter(|(_, folder)| Path::new(folder).is_dir());
+    for (assistant, folder) in [CLAUDE].into_iter().chain(in_use) {
+        match write_into(&Path::new(folder).join("skills")) {
+            Ok(path) => report::note(&format!("{path}: written, for {assistant}"), Format::Text),
+            Err(problem) => report::message("warning", &problem, Format::Text),
+        }
+    }
+}
+
+/// Returns the file's path, for a message.
+fn write_into(skills: &Path) -> Result<String, Problem> {
+    let folder = skills.join(NAME);
+    let path = folder.join("SKILL.md");
+    write(&folder, &path)?;
+    Ok(one_line(&path.display().to_string()))
 }
 
 fn write(folder: &Path, path: &Path) -> Result<(), Problem> {

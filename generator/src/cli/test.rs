@@ -12,7 +12,7 @@ mod stricter;
 mod text;
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, findings, input, report, yaml_file};
+use super::{DONE, WRONG, findings, input, project, report, yaml_file};
 use crate::diagnostic::nearest;
 use crate::files::Problem;
 use crate::lifecycle::Tests;
@@ -31,12 +31,12 @@ use tfsdk_acceptance::{Cases, Checks, KNOWN_FAILURES, OVERRIDES, Report, overrid
 
 const EXAMPLES: &str = "\
 Examples:
-  gen test --spec openapi.yaml
-  gen test pet --spec openapi.yaml --verbose    # with every request
-  gen test pet --spec openapi.yaml --attributes
-  gen test --spec openapi.yaml --lock generated/terraform-provider-acme --record
-  gen test --spec openapi.yaml --draft-overrides overrides.yaml
-  ACME_TOKEN=... gen test --spec openapi.yaml --live http://127.0.0.1:3000 --overrides overrides.yaml --quick --fix";
+  gen test
+  gen test pet --verbose    # with every request
+  gen test pet --attributes
+  gen test --lock generated/terraform-provider-acme --record
+  gen test --draft-overrides overrides.yaml
+  ACME_TOKEN=... gen test --live http://127.0.0.1:3000 --quick --fix";
 
 const STRICT: &str = "Also exit with 1 for a warning, an unused operation, a skipped or incomplete resource, or a wrong generated example";
 
@@ -54,7 +54,7 @@ pub struct Arguments {
     #[arg(value_name = "RESOURCE")]
     resources: Vec<String>,
 
-    /// Your own values and skips [default: `tests/overrides.yaml` in the crate of `--lock`]
+    /// Your own values and skips [default: `tests/overrides.yaml` in the crate of `--lock`, or without `--spec` the `overrides.yaml` beside the mapping]
     #[arg(long, value_name = "FILE")]
     overrides: Option<PathBuf>,
 
@@ -92,11 +92,33 @@ fn record_conflict(arguments: &Arguments) -> Option<&'static str> {
         None
     } else if !arguments.resources.is_empty() || arguments.attributes.is_some() {
         Some("without `--live`, `--record` cannot be used with resources or `--attributes`\n")
-    } else if input::locked_crate(&arguments.input).is_none() {
+    } else if project::locked_crate(&arguments.input).is_none() {
         Some("without `--live`, `--record` writes into a crate: pass its folder as `--lock`\n")
     } else {
         None
     }
+}
+
+/// Adds the project's inputs, overrides and journal to a command line that names no document.
+pub(super) fn complete(arguments: &mut Arguments) -> Result<(), u8> {
+    project::complete(&mut arguments.input)?;
+    if arguments.input.project.is_none() {
+        return Ok(());
+    }
+    // The crate's own tests, for which failures on the mock are recorded, read only the crate's overrides.
+    let records_for_crate = arguments.record && arguments.live.url.is_none();
+    if !records_for_crate
+        && overrides_path(arguments).is_none()
+        && let Some(path) = project::overrides(&arguments.input)
+    {
+        project::announce_file("overrides", &path, &arguments.input);
+        arguments.overrides = Some(path);
+    }
+    let journal = &mut arguments.live.journal;
+    if journal.as_os_str() == live::JOURNAL && !journal.exists() {
+        *journal = project::root(&arguments.input).join(live::JOURNAL);
+    }
+    Ok(())
 }
 
 pub fn run(arguments: &Arguments) -> u8 {
@@ -238,7 +260,7 @@ fn test(
         reports.values_mut().for_each(show_further_failure);
     }
     bar.finish_and_clear();
-    if let (true, Some(folder)) = (arguments.record, input::locked_crate(&arguments.input)) {
+    if let (true, Some(folder)) = (arguments.record, project::locked_crate(&arguments.input)) {
         let unrun = needing_crate(&reports, analysis);
         record(&reports, &unrun, &folder.join(KNOWN_FAILURES))?;
     }
@@ -296,7 +318,7 @@ fn record(reports: &Reports, unrun: &[&str], path: &Path) -> Result<(), Problem>
 }
 
 fn overrides_path(arguments: &Arguments) -> Option<PathBuf> {
-    let of_crate = input::locked_crate(&arguments.input).map(|folder| folder.join(OVERRIDES));
+    let of_crate = project::locked_crate(&arguments.input).map(|folder| folder.join(OVERRIDES));
     arguments
         .overrides
         .clone()

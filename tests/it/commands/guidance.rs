@@ -22,7 +22,10 @@ fn the_guide_is_the_short_start_of_the_manual() {
     let guide = without_document(&["guide"]);
     assert!(include_str!("../../../docs/mapping.md").starts_with(&guide));
     assert!(guide.split_whitespace().count() < 1500);
-    assert_has(&guide, &["## The loop", "## Four ideas", "## Recipes"]);
+    assert_has(
+        &guide,
+        &["## The loop", "## Four ideas", "## Recipes", "sets: {"],
+    );
 }
 
 #[test]

@@ -115,9 +115,9 @@ fn the_picture_shows_what_gen_prints() {
     let steps = Vec::from_iter(shown.split("$ gen ").skip(1));
     assert_eq!(steps.len(), 3);
     for step in steps {
-        let (words, sample) = step.split_once(" --spec openapi.yaml\n").expect(step);
+        let (words, sample) = step.split_once('\n').expect(step);
         assert_eq!(
-            project.text(words).trim(),
+            super::project::run(&project, "", words, 0).out.trim(),
             sample.trim(),
             "run scripts/release/picture"
         );
@@ -171,6 +171,7 @@ fn the_tour_prints_its_samples() {
         }
     }
     assert_eq!(checked, 11);
+    assert_eq!(tour.matches("--spec").count(), 1);
     assert!(!tour.contains("--no-lock") && !tour.contains("--lock"));
     super::assert_has(&project.read("main.tf"), &[opening("hcl")]);
     assert_matches(&format!("…\n{}…", opening("text")), &plan);

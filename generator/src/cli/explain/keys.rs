@@ -1,7 +1,7 @@
 //! `gen explain wrap`: the meaning of a mapping key, an example, and the cookbook's recipes that use it.
 
 use crate::cli::arguments::Format;
-use crate::cli::{DONE, report};
+use crate::cli::report;
 use crate::diagnostic::nearest;
 use crate::mapping::KeyHelp;
 use serde_json::json;
@@ -11,14 +11,13 @@ const COOKBOOK: &str = include_str!("../../../cookbook.md");
 /// Keys such as `attributes` are in most recipes.
 const MOST_RECIPES: usize = 3;
 
-pub fn explain(meanings: &[KeyHelp], format: Format) -> u8 {
+pub fn explain(meanings: &[KeyHelp], format: Format) {
     match format {
         Format::Json => {
             report::json(&json!({"meanings": Vec::from_iter(meanings.iter().map(as_json))}))
         }
         _ => report::out(&Vec::from_iter(meanings.iter().map(as_text)).join("\n")),
     }
-    DONE
 }
 
 /// A line that names the key that `subject` may misspell, if there is one.
@@ -30,7 +29,7 @@ pub fn tip(subject: &str) -> String {
     })
 }
 
-fn as_text(help: &KeyHelp) -> String {
+pub fn as_text(help: &KeyHelp) -> String {
     let mut text = format!(
         "`{}` ({}): {}\nIt takes: {}\n",
         help.name,

@@ -1,90 +1,136 @@
-//! `gen explain`: prints why a type or an attribute is as it is, or what a mapping key, a diagnostic code or the id of a question means.
+//! `gen explain`: prints why a type or an attribute is as it is, or what a topic, a mapping key, a diagnostic code or the id of a question means.
 
 mod codes;
 mod keys;
 mod questions;
 mod requests;
+mod topics;
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, findings, input, report};
+use super::{DONE, WRONG, findings, input, project, report};
 use crate::files::Problem;
 use crate::mapping::KeyHelp;
-use crate::report::{Analysis, Explanation};
+use crate::report::{Analysis, Explanation, one_line};
 use gen_review::findings::{Entry, Findings};
 
 const EXAMPLES: &str = "\
 Examples:
-  gen explain pet --spec openapi.yaml
-  gen explain pet --spec openapi.yaml --requests
-  gen explain pet.owner.email --spec openapi.yaml
-  gen explain data.acme_pets --spec openapi.yaml --format json
+  gen explain
+  gen explain pet
+  gen explain pet --requests
+  gen explain pet.owner.email
+  gen explain data.acme_pets --format json
   gen explain soft_delete
   gen explain G403
   gen explain state.unawaited";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("spec", |spec| spec.required_unless_present(clap::builder::Resettable::Reset)))]
 pub struct Arguments {
-    /// A resource, or `data.`, `action.` or `ephemeral.` and a type; the provider's prefix is optional. Or a mapping key, a diagnostic code or the id of a question, which need no document
+    /// A resource, or `data.`, `action.` or `ephemeral.` and a type; the provider's prefix is optional. Or a topic, a mapping key, a diagnostic code or the id of a question, which need no document [default: list the topics]
     #[arg(value_name = "TYPE[.ATTRIBUTE]")]
-    subject: String,
+    subject: Option<String>,
 
     /// Show the requests for a sample configuration, and where each attribute is read from. Nothing is sent
-    #[arg(long)]
+    #[arg(long, requires = "subject")]
     requests: bool,
+
+    /// Describe the provider that the document and the mapping give without the project's lock
+    #[arg(long, conflicts_with = "lock")]
+    no_lock: bool,
 
     #[command(flatten)]
     input: InputArguments,
 }
 
-pub fn run(arguments: &Arguments) -> Result<u8, clap::Error> {
-    let Arguments { subject, input, .. } = arguments;
-    let has_input = !input.spec.is_empty() || input.mapping.is_some();
-    let code = match has_input {
+pub fn run(mut arguments: Arguments) -> Result<u8, clap::Error> {
+    let input = &arguments.input;
+    let Some(subject) = arguments.subject.clone() else {
+        print(&topics::index(), input.format);
+        return Ok(DONE);
+    };
+    let code = match input.has_files() {
         true => subject.clone(),
         false => subject.to_ascii_uppercase(),
     };
     if codes::is_code(&code) {
         return Ok(codes::explain(&code, input.format));
     }
-    if has_input {
-        return Ok(explain_type(arguments));
-    }
-    match (KeyHelp::of(subject), questions::meaning(subject)) {
-        (meanings, question) if !meanings.is_empty() && !arguments.requests => {
-            let code = keys::explain(&meanings, input.format);
-            if let (Some(question), Format::Text) = (question, input.format) {
-                report::out(&format!("\n{question}"));
-            }
-            Ok(code)
+    if !input.has_files() {
+        let mapping = project::outline();
+        if !arguments.requests && explain_term(&subject, mapping.as_ref(), input.format) {
+            return Ok(DONE);
         }
-        (_, Some(question)) if !arguments.requests => {
-            print(&question, input.format);
-            Ok(DONE)
+        if mapping.is_none() {
+            return Err(needs_document(&subject));
         }
-        _ => Err(clap::Error::raw(
-            clap::error::ErrorKind::MissingRequiredArgument,
-            format!(
-                "a type or attribute needs `--spec <FILE>` or `--mapping <FILE>`\n{}",
-                keys::tip(subject)
-            ),
-        )),
     }
+    Ok(match project::complete(&mut arguments.input) {
+        Ok(()) => explain_type(&subject, &arguments),
+        Err(code) => code,
+    })
 }
 
-fn explain_type(
-    Arguments {
-        subject,
-        requests,
-        input,
-    }: &Arguments,
-) -> u8 {
-    let Some((analysis, sink)) = input::analyse(input) else {
+fn needs_document(subject: &str) -> clap::Error {
+    clap::Error::raw(
+        clap::error::ErrorKind::MissingRequiredArgument,
+        format!(
+            "outside a project, a type or attribute needs `--spec <FILE>` or `--mapping <FILE>`; `gen explain` lists the other topics\n{}",
+            keys::tip(subject)
+        ),
+    )
+}
+
+/// Prints what needs no document, and returns whether there was any. A mapping key or a question takes precedence over
+/// a resource of the project's `mapping`, and that over a topic.
+fn explain_term(subject: &str, mapping: Option<&project::Outline>, format: Format) -> bool {
+    let resource = subject.split('.').next().unwrap_or(subject);
+    let listing = mapping.filter(|mapping| mapping.lists_resource(resource));
+    let article = topics::article(subject);
+    if explain_key_or_question(subject, format) {
+        if let Some(mapping) = listing {
+            let prefix = one_line(mapping.name().unwrap_or("PROVIDER"));
+            report::note(
+                &format!("for the project's resource, see `gen explain {prefix}_{subject}`"),
+                format,
+            );
+        }
+        if let Some(article) = article {
+            report::note(&format!("see also `gen explain {}`", article.topic), format);
+        }
+        return true;
+    }
+    let (Some(article), None) = (article, listing) else {
+        return false;
+    };
+    print(&article, format);
+    true
+}
+
+fn explain_key_or_question(subject: &str, format: Format) -> bool {
+    let (meanings, question) = (KeyHelp::of(subject), questions::meaning(subject));
+    if !meanings.is_empty() {
+        keys::explain(&meanings, format);
+        if let (Some(question), Format::Text) = (&question, format) {
+            report::out(&format!("\n{question}"));
+        }
+    } else if let Some(question) = &question {
+        print(question, format);
+    }
+    !meanings.is_empty() || question.is_some()
+}
+
+fn explain_type(subject: &str, arguments: &Arguments) -> u8 {
+    let input = &arguments.input;
+    let analysed = match arguments.no_lock {
+        true => input::analyse(input),
+        false => input::analyse_locked(input, crate::analyse),
+    };
+    let Some((analysis, sink)) = analysed else {
         return WRONG;
     };
     match crate::report::explain(&analysis, subject) {
-        Ok(explanation) if *requests => {
+        Ok(explanation) if arguments.requests => {
             print(
                 &requests::Walkthrough::of(&analysis.model, &explanation.subject),
                 input.format,
@@ -100,6 +146,7 @@ fn explain_type(
                 return DONE;
             }
             let help = match KeyHelp::of(subject).is_empty() {
+                true if input.project.is_some() => unknown.help + keys::tip(subject).trim_end(),
                 true => unknown.help,
                 false => format!(
                     "{}; without a document, `gen explain` describes the mapping key of that name",

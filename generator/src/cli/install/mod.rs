@@ -12,7 +12,7 @@ mod home;
 mod lock_file;
 mod mirror;
 mod package;
-mod project;
+mod project_locks;
 mod required_providers;
 mod serve;
 pub mod uninstall;
@@ -20,13 +20,13 @@ mod version;
 
 pub use address::HOSTS;
 pub use lock_file::{check_lock, is_lock};
-pub use project::{ProjectLocks, installed};
+pub use project_locks::{ProjectLocks, installed};
 pub use serve::serve_if_installed;
 
 use super::arguments::InputArguments;
 use super::input::{self, Understood};
 use super::unused_lock::{self, UnusedLock};
-use super::{DIFFERS, DONE, WRONG, regenerate, report};
+use super::{DIFFERS, DONE, WRONG, project, regenerate, report};
 use crate::declared;
 use crate::evolve::{Change, Lock};
 use crate::files::Problem;
@@ -47,10 +47,10 @@ NAMESPACE_NAME.lock.yaml, keeps its schemas and state upgrades: commit it. A pro
 changed gets a higher version, which `terraform init -upgrade` selects.
 
 Examples:
-  gen install --spec openapi.yaml --mirror terraform.d/plugins --out versions.tf
-  gen install --spec openapi.yaml --mirror terraform.d/plugins --out versions.tf --locked    # in CI
-  gen install --spec openapi.yaml --out versions.tf    # into the home folder
-  gen install --spec openapi.yaml --beside ./terraform-provider-acme_v2.7.0    # keep an old provider's types
+  gen install --mirror terraform.d/plugins --out versions.tf
+  gen install --mirror terraform.d/plugins --out versions.tf --locked    # in CI
+  gen install --out versions.tf    # into the home folder
+  gen install --beside ./terraform-provider-acme_v2.7.0    # keep an old provider's types
 
 Exit codes: 0 installed, 1 errors, 2 usage, 3 `--locked` found differences";
 
@@ -75,7 +75,7 @@ pub struct Arguments {
     locked: bool,
 
     #[command(flatten)]
-    input: InputArguments,
+    pub(super) input: InputArguments,
 }
 
 /// Installs the provider, updates the project's lock and `--out` file, and returns the exit code. `release` is the
@@ -99,6 +99,7 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         return Ok(WRONG);
     };
     refuse_hand_written(&model)?;
+    project::mention_other_crate(input, &model, None);
     super::beside::without_paths(&mut model);
     let (address, package) = (
         Address::parse(&model.registry)?,
@@ -180,13 +181,13 @@ fn differs(problem: &Problem, input: &InputArguments) -> u8 {
     DIFFERS
 }
 
-/// Where to look for earlier installs. A new lock goes beside the file of `--out`, or else into the current folder.
+/// Where to look for earlier installs. A new lock goes beside the file of `--out`, or else into the project's folder.
 fn history(arguments: &Arguments) -> Result<History, Problem> {
     let out = arguments.out.as_deref();
     let beside_out = out.and_then(Path::parent).map(Path::to_owned);
     let folders = beside_out
         .into_iter()
-        .chain(project::folders(&arguments.input));
+        .chain(project::lock_folders(&arguments.input));
     Ok(History {
         folders: folders.collect(),
         mirror: Mirror::at(arguments.mirror.as_deref())?,

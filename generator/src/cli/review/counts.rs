@@ -2,7 +2,7 @@
 
 use super::record_file;
 use crate::cli::arguments::{Format, InputArguments};
-use crate::cli::{proofs, report};
+use crate::cli::{project, proofs, report};
 use crate::model::Provider;
 use crate::openapi::Api;
 use gen_review::{Record, Tally};
@@ -27,7 +27,7 @@ impl Reviews {
     /// A damaged record is only a note, because no exit code of these commands depends on it.
     pub fn open(input: &InputArguments, folder: &Path) -> Self {
         let record =
-            record_file::read(&record_file::path(input, folder)).unwrap_or_else(|problem| {
+            record_file::read(&project::review_record(input, folder)).unwrap_or_else(|problem| {
                 report::message("note", &problem, input.format);
                 None
             });

@@ -9,7 +9,7 @@ pub use counts::{Counts, Reviews};
 pub use page::sheets;
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, input, proofs, report};
+use super::{DONE, WRONG, input, project, proofs, report};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
 use gen_review::{Detail, Review, State, Subject};
@@ -19,13 +19,13 @@ use std::path::Path;
 
 const EXAMPLES: &str = "\
 Examples:
-  gen review --spec openapi.yaml                      # the provider's sheet, with all resources, the riskiest first
-  gen review pet owner --spec openapi.yaml            # their sheets, or what has changed since they were accepted
-  gen review pet.address --spec openapi.yaml          # all members of one attribute
-  gen review /pets --spec openapi.yaml                # the unused operations at a path and below it
-  gen review 'PUT /pets/{id}' --spec openapi.yaml     # one operation in full
-  gen review --accept pet owner --spec openapi.yaml   # note them in review.record.yaml
-  gen review --check --spec openapi.yaml              # exit 1 while a resource is not reviewed, or has changed
+  gen review                      # the provider's sheet, with all resources, the riskiest first
+  gen review pet owner            # their sheets, or what has changed since they were accepted
+  gen review pet.address          # all members of one attribute
+  gen review /pets                # the unused operations at a path and below it
+  gen review 'PUT /pets/{id}'     # one operation in full
+  gen review --accept pet owner   # note them in review.record.yaml
+  gen review --check              # exit 1 while a resource is not reviewed, or has changed
 
 `gen guide review` says how to review, and `gen skill` writes that for a coding assistant.";
 
@@ -55,13 +55,21 @@ pub struct Arguments {
     #[arg(long)]
     check: bool,
 
+    /// Describe the provider that the document and the mapping give without the project's lock
+    #[arg(long, conflicts_with = "lock")]
+    no_lock: bool,
+
     #[command(flatten)]
-    input: InputArguments,
+    pub(super) input: InputArguments,
 }
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    let Some((analysis, sink)) = input::analyse_by(input, gen_lower::analyse_draft) else {
+    let analysed = match arguments.no_lock {
+        true => input::analyse_by(input, gen_lower::analyse_draft),
+        false => input::analyse_locked(input, gen_lower::analyse_draft),
+    };
+    let Some((analysis, sink)) = analysed else {
         return WRONG;
     };
     report::mapping_warnings(&sink, &analysis.api.sources, input);
@@ -75,7 +83,7 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     let input = &arguments.input;
-    let path = record_file::path(input, Path::new(""));
+    let path = project::review_record(input, Path::new(""));
     let _turn = arguments.accept.then(|| record_file::take_turn(&path));
     let record = record_file::read(&path)?.unwrap_or_default();
     let proven = proven(input, analysis);
@@ -107,7 +115,7 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
 }
 
 fn proven(input: &InputArguments, analysis: &Analysis) -> BTreeSet<String> {
-    let folder = input::crate_folder(input, &analysis.model);
+    let folder = project::crate_folder(input, &analysis.model);
     proofs::proven(input, &analysis.model, &folder).unwrap_or_default()
 }
 

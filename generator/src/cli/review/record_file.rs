@@ -1,38 +1,13 @@
-//! Finds, reads and writes `review.record.yaml`.
+//! Reads and writes `review.record.yaml`.
 
-use crate::cli::arguments::InputArguments;
-use crate::cli::{input, whole_file, yaml_file};
+use crate::cli::{whole_file, yaml_file};
 use crate::files::Problem;
-use crate::source::stream_name;
 use gen_review::Record;
 use std::fs::File;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-const FILE: &str = "review.record.yaml";
 const RESTORE: &str = "restore the file from version control; after a merge conflict, keep either side. \
     Or delete it, and review all resources again";
-
-/// Beside the mapping, or where that would be. A command that reads only models looks in the crate's `folder`, and then
-/// in the current one.
-pub fn path(input: &InputArguments, folder: &Path) -> PathBuf {
-    let is_file =
-        |path: &PathBuf| stream_name(path).is_none() && !path.to_string_lossy().contains("://");
-    let mapping = input::mapping_path(input);
-    // Several documents in one folder have a mapping each, `STEM.mapping.yaml`, and so a record each.
-    let stem = mapping
-        .as_ref()
-        .and_then(|path| path.file_name()?.to_str()?.strip_suffix(".mapping.yaml"));
-    let name = stem.map_or(FILE.to_owned(), |stem| format!("{stem}.{FILE}"));
-    match mapping
-        .iter()
-        .chain(input.spec.first())
-        .find(|path| is_file(path))
-    {
-        Some(path) => path.with_file_name(name),
-        None if folder.join(FILE).exists() => folder.join(FILE),
-        None => FILE.into(),
-    }
-}
 
 /// `None` if there is no file.
 pub fn read(path: &Path) -> Result<Option<Record>, Problem> {

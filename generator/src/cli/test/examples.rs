@@ -1,6 +1,6 @@
 //! The part of `gen test` that checks the examples of the registry pages, and its report.
 
-use super::{Arguments, Reports, input, overridden};
+use super::{Arguments, Reports, overridden, project};
 use crate::examples::{self, Example, Examples, Verdict};
 use crate::files::Problem;
 use crate::lifecycle::{Subsets, Tests};
@@ -19,7 +19,7 @@ pub fn check(
     tests: Tests<'_>,
     reports: &Reports,
 ) -> Result<Checked, Problem> {
-    let mut all = examples::all(model, &input::crate_folder(&arguments.input, model))?;
+    let mut all = examples::all(model, &project::crate_folder(&arguments.input, model))?;
     all.retain(|one| arguments.resources.is_empty() || reports.contains_key(one.type_name()));
     let cases = overridden(arguments, view::cases(model), Cases::overridden)?;
     let followed = reports

@@ -1,7 +1,7 @@
 //! Connects `gen test` to the hooks in the crate of `--lock`, which is compiled only when a test needs them.
 
 use crate::cli::arguments::{Format, InputArguments};
-use crate::cli::{input, report};
+use crate::cli::{project, report};
 use crate::diagnostic::{Sink, harmless};
 use crate::evolve::{self, Lock};
 use crate::files::Problem;
@@ -59,7 +59,7 @@ impl Crate {
 
 /// Lets the providers of this process run the hooks of `model`, or warns why the crate of `--lock` cannot.
 pub fn connect(input: &InputArguments, model: &Provider) {
-    let Some(folder) = input::locked_crate(input) else {
+    let Some(folder) = project::locked_crate(input) else {
         return;
     };
     if hook_points(model).is_empty() {
@@ -208,13 +208,13 @@ pub fn compile_for_server<'a>(
 /// The present command line with the crate.
 pub fn command(input: &InputArguments, model: &Provider) -> String {
     let mut words = Vec::from_iter(std::env::args_os().skip(1));
-    if input::locked_crate(input).is_none() {
+    if project::locked_crate(input).is_none() {
         // The crate takes the place of a lock file.
         if let Some(position) = words.iter().position(|word| word == "--lock") {
             words.drain(position..words.len().min(position + 2));
         }
         words.retain(|word| !word.to_string_lossy().starts_with("--lock="));
-        let folders = [input::crate_folder(input, model), ".".into()];
+        let folders = [project::crate_folder(input, model), ".".into()];
         let found = folders
             .into_iter()
             .find(|folder| folder.join("model.yaml").is_file() && folder.is_dir());

@@ -10,13 +10,13 @@ pub use values::draft_overrides;
 
 use super::{Arguments, hooks};
 use crate::cli::arguments::{Format, InputArguments};
-use crate::cli::{DONE, WRONG, input, report};
+use crate::cli::{DONE, WRONG, input, project, report};
 use crate::diagnostic::{Sink, harmless};
 use crate::evolve::{self, Change};
 use crate::files::Problem;
 use crate::report::Analysis;
 use crate::source;
-use files::{mapping_path, read_journal, read_mapping, save_mapping, store, write};
+use files::{read_journal, read_mapping, save_mapping, store, write};
 use gen_live::{
     self as live, Comparison, Draft, Environment, Files, Log, Options, Rebuild, Report, Round,
     Searches, Selection,
@@ -29,6 +29,8 @@ use std::time::Duration;
 
 /// The default time limit for one Terraform command, in seconds.
 const TIMEOUT: u32 = 120;
+
+pub const JOURNAL: &str = "gen-live-journal.json";
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Live test")]
@@ -82,9 +84,9 @@ pub struct LiveArguments {
         long,
         value_name = "FILE",
         requires = "live",
-        default_value = "gen-live-journal.json"
+        default_value = JOURNAL
     )]
-    journal: PathBuf,
+    pub journal: PathBuf,
 
     /// Stop and clean up after this many requests
     #[arg(
@@ -129,7 +131,7 @@ pub fn run(
     let (live_arguments, input) = (&arguments.live, &arguments.input);
     let progress = Progress::new(input.format);
     let show = |text: &str| progress.show(text);
-    let mapping = mapping_path(input);
+    let mapping = project::mapping_place(input);
     let drafts = drafts::Drafts::new(input, &mapping);
     let analyse = |draft: &Draft| drafts.analyse(draft);
     let analysis = gen_lower::with_references(analysis);
@@ -152,7 +154,7 @@ pub fn run(
     let name = analysis.model.name.clone();
     let with_crate = hooks::command(input, &analysis.model);
     let hand_written = untested_types(arguments, &analysis.model);
-    let record = RecordFile::open(arguments, &mapping)?;
+    let record = RecordFile::open(arguments)?;
     let result = runtime.block_on(execute(
         arguments,
         url,
@@ -291,7 +293,7 @@ fn select(
 
 /// The changes that the fixed mapping would make to the crate of `--lock`.
 fn changes(input: &InputArguments, name: &str) -> Option<Vec<Change>> {
-    let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
+    let (sources, mut inputs) = input::open(input, project::mapping(input), &mut Vec::new())?;
     inputs.lock = inputs.lock.previewed();
     inputs.lock.open(name, &sources, &mut Sink::default())?;
     let model = crate::understand(sources, &inputs, &mut Sink::default())

@@ -1,7 +1,7 @@
 //! Analyses the document with the mappings that the live test tries.
 
 use crate::cli::arguments::InputArguments;
-use crate::cli::input;
+use crate::cli::{input, project};
 use crate::diagnostic::Sink;
 use crate::report::Analysis;
 use crate::source::Sources;
@@ -28,7 +28,7 @@ impl<'a> Drafts<'a> {
 
     /// `None` if the draft has errors.
     pub fn analyse(&self, draft: &Draft) -> Option<Analysis> {
-        let parse = || input::open(self.input, input::mapping_path(self.input), &mut Vec::new());
+        let parse = || input::open(self.input, project::mapping(self.input), &mut Vec::new());
         let (sources, mut inputs) = self.parsed.get_or_init(parse).clone()?;
         inputs.lock = input::in_project(input::lock(self.input), self.input);
         if !draft.mapping.trim().is_empty() {

@@ -4,7 +4,6 @@ pub use crate::cli::whole_file::write;
 
 use super::problem;
 use crate::cli::arguments::InputArguments;
-use crate::cli::input;
 use crate::files::Problem;
 use crate::source;
 use gen_live::{self as live, Files, Journal, Store};
@@ -57,16 +56,6 @@ pub fn read_journal(path: &Path, url: &str) -> Result<Journal, Problem> {
             "pass that URL to `--live`",
         )),
     }
-}
-
-/// The mapping in use, or the one that `gen` would find beside the document.
-pub fn mapping_path(input: &InputArguments) -> PathBuf {
-    let beside = || {
-        input.spec.first().map_or("mapping.yaml".into(), |spec| {
-            spec.with_file_name("mapping.yaml")
-        })
-    };
-    input::mapping_path(input).unwrap_or_else(beside)
 }
 
 pub fn read_mapping(input: &InputArguments, path: &Path) -> Result<String, Problem> {

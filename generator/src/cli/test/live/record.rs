@@ -1,7 +1,7 @@
 //! Reads and writes `live.record.yaml`, and decides by it whether a live test has succeeded.
 
 use super::{Arguments, files, problem};
-use crate::cli::{input, proofs, report};
+use crate::cli::{project, proofs, report};
 use crate::files::Problem;
 use gen_live::{Comparison, Record, Report, Selection};
 use gen_model::model::Provider;
@@ -19,8 +19,8 @@ pub struct RecordFile<'a> {
 }
 
 impl<'a> RecordFile<'a> {
-    pub fn open(arguments: &'a Arguments, mapping: &Path) -> Result<Self, Problem> {
-        let path = mapping.with_file_name(proofs::FILE);
+    pub fn open(arguments: &'a Arguments) -> Result<Self, Problem> {
+        let path = project::live_record(&arguments.input, Path::new(""));
         let live = &arguments.live;
         // A recording run may have been stopped before its first verdict.
         let is_needed = live.remaining && !arguments.record
@@ -50,7 +50,7 @@ impl<'a> RecordFile<'a> {
         let (Some(record), true) = (&self.record, self.arguments.live.remaining) else {
             return;
         };
-        let folder = input::crate_folder(&self.arguments.input, model);
+        let folder = project::crate_folder(&self.arguments.input, model);
         let stale = record.stale(model, &|name| proofs::hook_code(model, &folder, name));
         let names = Vec::from_iter(stale.into_keys().filter(|name| record.has_passed(name)));
         if !names.is_empty() {
@@ -87,7 +87,7 @@ impl<'a> RecordFile<'a> {
         {
             return Ok(());
         }
-        let folder = input::crate_folder(&self.arguments.input, model);
+        let folder = project::crate_folder(&self.arguments.input, model);
         let mut record = self.updated.borrow_mut();
         record.update(report, false);
         // Hooks that did not run have proven nothing.

@@ -1,7 +1,7 @@
 //! Tells the user which values the live test lacks: before a run, or as a draft of the overrides.
 
 use super::{Arguments, files, problem};
-use crate::cli::{DONE, report};
+use crate::cli::{DONE, project, report};
 use crate::diagnostic::harmless;
 use crate::files::Problem;
 use crate::report::Analysis;
@@ -25,10 +25,12 @@ pub fn announce(
 }
 
 fn mention_unused_overrides(arguments: &Arguments) {
-    let beside = files::mapping_path(&arguments.input).with_file_name("overrides.yaml");
+    let Some(beside) = project::overrides(&arguments.input) else {
+        return;
+    };
     let given =
         crate::cli::test::overrides_path(arguments).and_then(|path| path.canonicalize().ok());
-    if beside.is_file() && beside.canonicalize().ok() != given {
+    if beside.canonicalize().ok() != given {
         let unused = problem(
             format!(
                 "`{}` is beside the mapping, and this run does not read it",
@@ -58,7 +60,7 @@ pub fn draft_overrides(
     }
     let analysis = gen_lower::with_references(analysis);
     let mut options = super::options(arguments, super::NO_SERVER, &analysis, Searches::default())?;
-    let record = super::RecordFile::open(arguments, &files::mapping_path(input))?;
+    let record = super::RecordFile::open(arguments)?;
     let selection = super::select(arguments, &mut options, &analysis, &record)?;
     let forecast = Forecast::new(&options, &analysis, &selection);
     mention_unused_overrides(arguments);

@@ -3,43 +3,35 @@
 use super::address::Address;
 use super::lock_file;
 use crate::cli::arguments::InputArguments;
+use crate::cli::project;
 use crate::evolve::Lock;
 use crate::source::top_level_value;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// They hold other people's files, and many of them.
-const FOREIGN_FOLDERS: [&str; 3] = ["node_modules", "target", "vendor"];
-const MOST_SUBFOLDERS: usize = 200;
-
-/// The current folder, and those of the mapping and the document.
-pub(super) fn folders(input: &InputArguments) -> Vec<PathBuf> {
-    let files = input.mapping.iter().chain(input.spec.first());
-    let parents = files.filter_map(|file| file.parent());
-    let all = [Path::new("")].into_iter().chain(parents);
-    all.map(Path::to_owned).collect()
-}
-
 /// The lock that `gen install` has written for the provider, if the project has one.
 pub fn installed(input: &InputArguments) -> Lock {
-    let folders = folders(input);
+    let ProjectLocks { folders, root } = ProjectLocks::of(input);
     Lock::by_name(move |source, name| {
         let address = Address::parse(source).ok()?;
         existing(&folders, &address)
             .or_else(|| of_former_address(&folders, &address, name))
-            .or_else(|| existing(&configuration_folders(), &address))
+            .or_else(|| existing(&project::subfolders(&root), &address))
     })
 }
 
 /// Searches a project for the locks that `gen install` has written.
 pub struct ProjectLocks {
     folders: Vec<PathBuf>,
+    /// A lock may be in a subfolder of this, beside the file of `--out`, such as `infra/prod/versions.tf`.
+    root: PathBuf,
 }
 
 impl ProjectLocks {
     pub fn of(input: &InputArguments) -> Self {
         Self {
-            folders: folders(input),
+            folders: project::lock_folders(input),
+            root: project::root(input).to_owned(),
         }
     }
 
@@ -48,10 +40,17 @@ impl ProjectLocks {
     pub fn find(&self, source: &str, name: &str) -> Vec<PathBuf> {
         let mut locks = locks_in(&self.folders, source, name);
         if locks.is_empty() {
-            locks = locks_in(&configuration_folders(), source, name);
+            locks = locks_in(&project::subfolders(&self.root), source, name);
         }
         let mut contents = BTreeSet::new();
         locks.retain(|path| contents.insert(std::fs::read(path).ok()));
+        locks
+    }
+
+    /// Like [`Self::find`], without the locks of a provider that has another name.
+    pub fn of_provider(&self, source: &str, name: &str) -> Vec<PathBuf> {
+        let mut locks = self.find(source, name);
+        locks.retain(|path| provider_name(path).is_none_or(|other| other == name));
         locks
     }
 
@@ -103,26 +102,4 @@ fn existing(folders: &[PathBuf], address: &Address) -> Option<PathBuf> {
 fn of_former_address(folders: &[PathBuf], address: &Address, name: &str) -> Option<PathBuf> {
     let path = lock_file::of_other_address(folders, address)?;
     (top_level_value(&path, "name")? == name).then_some(path)
-}
-
-/// A new lock goes beside the file of `--out`, such as `infra/prod/versions.tf`, a flag that only `gen install` has.
-fn configuration_folders() -> Vec<PathBuf> {
-    let children = subfolders(Path::new("."));
-    let grandchildren = children.iter().flat_map(|child| subfolders(child));
-    Vec::from_iter(children.iter().cloned().chain(grandchildren))
-}
-
-fn subfolders(folder: &Path) -> Vec<PathBuf> {
-    let is_own = |entry: &std::fs::DirEntry| {
-        let name = entry.file_name();
-        let name = name.to_string_lossy();
-        entry.file_type().is_ok_and(|kind| kind.is_dir())
-            && !name.starts_with('.')
-            && !FOREIGN_FOLDERS.contains(&&*name)
-    };
-    let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
-    let mut paths = Vec::from_iter(entries.filter(is_own).map(|entry| entry.path()));
-    paths.sort();
-    paths.truncate(MOST_SUBFOLDERS);
-    paths
 }

@@ -1,0 +1,53 @@
+//! Reads and writes `gen.project.yaml`, which names the inputs of a project.
+//!
+//! The mapping cannot hold them: its `provider.specs` are added to those of `--spec`, and it may be in any folder.
+
+use super::quoted;
+use crate::cli::{whole_file, yaml_file};
+use crate::files::Problem;
+use crate::source;
+use serde::{Deserialize, Serialize};
+use std::path::{Path, PathBuf};
+
+pub const FILE: &str = "gen.project.yaml";
+const HEADER: &str = "# The inputs of each `gen` command without `--spec`. Commit this file; `gen explain projects` describes it.\n";
+const HELP: &str = "write it as `{specs: [openapi.yaml], mapping: mapping.yaml}`; `gen explain projects` has all keys";
+
+/// Paths are relative to the file.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Manifest {
+    #[serde(default)]
+    pub specs: Vec<PathBuf>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub overlays: Vec<PathBuf>,
+    pub mapping: PathBuf,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ref_root: Option<PathBuf>,
+    #[serde(default, rename = "crate", skip_serializing_if = "Option::is_none")]
+    pub crate_folder: Option<PathBuf>,
+}
+
+impl Manifest {
+    /// `None` if the folder has none.
+    pub fn read(folder: &Path) -> Result<Option<Self>, Problem> {
+        let path = folder.join(FILE);
+        if !path.is_file() {
+            return Ok(None);
+        }
+        let file = yaml_file::read(&path, HELP)?;
+        if let Some(duplicate) = file.duplicates.into_iter().next() {
+            return Err(duplicate);
+        }
+        let manifest: Self = source::from_yaml(&file.text).map_err(|why| Problem {
+            sentence: format!("{} cannot be used: {why}", quoted(&path)),
+            help: HELP.to_owned(),
+        })?;
+        Ok(Some(manifest))
+    }
+
+    pub fn write(&self, folder: &Path) -> Result<(), String> {
+        let text = source::to_yaml(self)?;
+        whole_file::write(&folder.join(FILE), format!("{HEADER}{text}"))
+    }
+}

@@ -1,0 +1,227 @@
+//! Finds the files of a project for every command.
+//!
+//! `gen init` notes its inputs in the `manifest`. A command line without a document is completed from the nearest one
+//! (`search`), and one with a document takes no input from it. `files` has the places of the mapping, the overrides and
+//! the records, `crates` and `locks` those of earlier generations, and `unread` warns of mappings that a run leaves out.
+
+mod crates;
+mod files;
+mod locks;
+mod manifest;
+mod outline;
+mod remember;
+mod search;
+mod unread;
+
+pub use crates::{Crates, crate_folder, likely_name, locked_crate, subfolders};
+pub use files::{live_record, mapping, mapping_place, overrides, review_record, root};
+pub use locks::{Locks, lock_folders, mention_differences, mention_other_crate};
+pub use outline::Outline;
+pub use remember::remember;
+
+use super::arguments::InputArguments;
+use super::{USAGE, report};
+use crate::files::Problem;
+use crate::report::one_line;
+use manifest::Manifest;
+use std::path::{Path, PathBuf};
+
+#[derive(Clone, Debug)]
+pub struct Project {
+    /// As seen from the current folder; empty for that folder itself.
+    root: PathBuf,
+    manifest: Manifest,
+}
+
+impl Project {
+    /// A path of the manifest, as seen from the current folder.
+    fn resolve(&self, path: &Path) -> PathBuf {
+        if files::is_url(path) {
+            path.to_owned()
+        } else {
+            self.root.join(path)
+        }
+    }
+
+    fn mapping(&self) -> PathBuf {
+        self.resolve(&self.manifest.mapping)
+    }
+
+    /// Resolves the path of an input, which must exist.
+    fn input(&self, path: &Path) -> Result<PathBuf, Problem> {
+        let resolved = self.resolve(path);
+        if files::is_url(path) || resolved.is_file() {
+            return Ok(resolved);
+        }
+        Err(Problem {
+            sentence: format!(
+                "{} names {}, but there is no such file",
+                quoted(&self.root.join(manifest::FILE)),
+                quoted(path)
+            ),
+            help: "restore the file, or correct its path there".to_owned(),
+        })
+    }
+
+    fn add_documents(&self, input: &mut InputArguments) -> Result<(), Problem> {
+        for path in &self.manifest.specs {
+            input.spec.push(self.input(path)?);
+        }
+        let mut overlays = Vec::new();
+        for path in &self.manifest.overlays {
+            let path = self.input(path)?;
+            if !input
+                .overlay
+                .iter()
+                .any(|named| files::is_same(named, &path))
+            {
+                overlays.push(path);
+            }
+        }
+        overlays.append(&mut input.overlay);
+        input.overlay = overlays;
+        if let (None, Some(folder)) = (&input.ref_root, &self.manifest.ref_root) {
+            input.ref_root = Some(self.resolve(folder));
+        }
+        Ok(())
+    }
+}
+
+/// Adds the project's inputs to a command line that names no document, and reports them. Fails with an exit code.
+pub fn complete(input: &mut InputArguments) -> Result<(), u8> {
+    let names_mapping = input.mapping.is_some();
+    add_inputs(input).map_err(|problem| report::problem(&problem, input.format))?;
+    if !input.has_files() {
+        return Err(no_document(input));
+    }
+    announce(input);
+    if !names_mapping {
+        unread::warn(input, mapping(input).as_deref());
+    }
+    Ok(())
+}
+
+/// Like [`complete`] for `gen init`, whose mapping need not exist.
+pub fn complete_for_draft(input: &mut InputArguments) -> Result<(), u8> {
+    let names_mapping = input.mapping.is_some();
+    add_inputs_for_draft(input).map_err(|problem| report::problem(&problem, input.format))?;
+    if input.spec.is_empty() {
+        return Err(no_document(input));
+    }
+    announce(input);
+    if !names_mapping {
+        unread::warn(input, Some(&mapping_place(input)));
+    }
+    Ok(())
+}
+
+/// The outline of the nearest project's mapping. `None` outside a project.
+pub fn outline() -> Option<Outline> {
+    match search::nearest() {
+        Ok(project) => Some(Outline::of(&project?.mapping())),
+        // A command that needs the project reports the error.
+        Err(_) => Some(Outline::default()),
+    }
+}
+
+fn add_inputs(input: &mut InputArguments) -> Result<(), Problem> {
+    if !input.spec.is_empty() {
+        return Ok(());
+    }
+    let found = match &input.mapping {
+        None => search::nearest()?,
+        Some(named) if Outline::of(named).lacks_documents() => match search::of_mapping(named) {
+            None => search::nearest_manifest()?,
+            own => own,
+        },
+        Some(_) => None,
+    };
+    let Some(project) = found else {
+        return Ok(());
+    };
+    project.add_documents(input)?;
+    if input.mapping.is_none() {
+        input.mapping = Some(project.input(&project.manifest.mapping)?);
+    }
+    input.project = Some(project);
+    Ok(())
+}
+
+fn add_inputs_for_draft(input: &mut InputArguments) -> Result<(), Problem> {
+    if input.spec.is_empty()
+        && let Some(project) = search::nearest()?
+    {
+        project.add_documents(input)?;
+        input.mapping.get_or_insert_with(|| project.mapping());
+        input.project = Some(project);
+    }
+    Ok(())
+}
+
+/// The options that a suggested command needs beyond the project. `None` if this run has not used a project.
+pub fn further_options(input: &InputArguments) -> Option<Vec<String>> {
+    let project = input.project.as_ref()?;
+    let manifest = &project.manifest;
+    let mut options = Vec::new();
+    for (flag, used, remembered) in [
+        (
+            "mapping",
+            input.mapping.as_slice(),
+            std::slice::from_ref(&manifest.mapping),
+        ),
+        (
+            "overlay",
+            input.overlay.as_slice(),
+            manifest.overlays.as_slice(),
+        ),
+        (
+            "ref-root",
+            input.ref_root.as_slice(),
+            manifest.ref_root.as_slice(),
+        ),
+    ] {
+        for path in used {
+            let is_remembered = remembered.iter().any(|own| project.resolve(own) == *path);
+            let leads_to_project = flag == "mapping" && !search::is_nearest(project);
+            if !is_remembered || leads_to_project {
+                options.push(format!("--{flag} {}", report::shell_word(path)));
+            }
+        }
+    }
+    Some(options)
+}
+
+fn no_document(input: &InputArguments) -> u8 {
+    let problem = Problem {
+        sentence: "no OpenAPI document is named, and no project in this folder or above names one"
+            .to_owned(),
+        help: "pass `--spec <FILE>`; after `gen init --spec <FILE>`, no command needs it"
+            .to_owned(),
+    };
+    report::problem(&problem, input.format);
+    USAGE
+}
+
+fn announce(input: &InputArguments) {
+    if input.project.is_some() {
+        let paths = input
+            .spec
+            .iter()
+            .chain(&input.overlay)
+            .chain(&input.mapping);
+        let names = Vec::from_iter(paths.map(|path| quoted(path)));
+        report::note(&format!("using {}", names.join(", ")), input.format);
+    }
+}
+
+/// Reports a further file that a command has found, such as the `lock`.
+pub fn announce_file(role: &str, path: &Path, input: &InputArguments) {
+    report::note(&format!("using the {role} {}", quoted(path)), input.format);
+}
+
+fn quoted(path: &Path) -> String {
+    if files::may_have_credentials(path) {
+        return "a URL".to_owned();
+    }
+    format!("`{}`", one_line(&path.display().to_string()))
+}

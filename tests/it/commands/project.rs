@@ -1,0 +1,278 @@
+//! Commands find the project's files, and a command line that names its inputs takes none from the project.
+
+use super::{Project, assert_has};
+use std::process::Command;
+use tests::build;
+
+const DOCUMENT: &str = r"
+openapi: 3.0.3
+info: {title: Acme, version: '1'}
+paths:
+  /trays:
+    post:
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/Tray'}}}}
+      responses: {'201': {$ref: '#/components/responses/Tray'}}
+  /trays/{id}:
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    get: {responses: {'200': {$ref: '#/components/responses/Tray'}}}
+    delete: {responses: {'204': {description: Deleted}}}
+components:
+  responses:
+    Tray: {description: A tray, content: {application/json: {schema: {$ref: '#/components/schemas/Tray'}}}}
+  schemas:
+    Tray: {type: object, required: [name], properties: {id: {type: string, readOnly: true}, name: {type: string}}}
+";
+const RENAMING: &str = "resources: {platter: {at: /trays}}";
+const DELETE: &str = "destroy  DELETE /trays/{id}";
+
+pub(super) struct Printed {
+    pub out: String,
+    pub err: String,
+}
+
+/// Runs exactly `words` in a `folder` of the project.
+#[track_caller]
+pub(super) fn run(project: &Project, folder: &str, words: &str, code: i32) -> Printed {
+    let folder = project.0.path().join(folder);
+    std::fs::create_dir_all(&folder).expect("a folder");
+    let mut command = Command::new(build::program("gen"));
+    command.args(words.split(' ')).current_dir(folder);
+    let output = command.output().expect("gen runs");
+    let out = String::from_utf8_lossy(&output.stdout).into_owned();
+    let err = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(code), "gen {words}: {out}{err}");
+    Printed { out, err }
+}
+
+fn drafted() -> Project {
+    let project = Project::new(DOCUMENT);
+    assert_has(&project.text("init"), &["next: gen review\n"]);
+    project
+}
+
+/// The lock that `command` writes has no delete, and the document has gained one since.
+fn locked_without_delete(command: &str) -> Project {
+    let project = Project::new(&DOCUMENT.replace("    delete:", "    x-delete:"));
+    project.write("mapping.yaml", "resources: {tray: {at: /trays}}");
+    run(&project, "", command, 0);
+    project.write("openapi.yaml", DOCUMENT);
+    project
+}
+
+#[test]
+fn a_command_in_a_subfolder_prints_what_it_prints_with_the_document() {
+    let project = drafted();
+    for words in ["model", "review tray", "coverage", "test"] {
+        let printed = run(&project, "infra/prod", words, 0);
+        assert_eq!(printed.out, project.text(words));
+        assert_has(
+            &printed.err,
+            &["using `../../openapi.yaml`, `../../mapping.yaml`"],
+        );
+    }
+    run(&project, "infra", "review --accept tray", 0);
+    project.text("review --check tray");
+}
+
+#[test]
+fn the_crate_is_found_and_regenerated_from_inside() {
+    let project = drafted();
+    run(&project, "", "provider --out crates/acme --sdk 1", 0);
+    run(&project, "crates/acme/src", "provider --check", 0);
+    assert_has(&run(&project, "crates/acme", "diff", 0).out, &["0 changes"]);
+
+    run(&project, "", "provider --out copy --sdk 1", 0);
+    assert_has(&run(&project, "", "provider", 1).err, &["several crates"]);
+    project.write(
+        "gen.project.yaml",
+        &(project.read("gen.project.yaml") + "crate: copy\n"),
+    );
+    assert_has(
+        &run(&project, "", "provider", 0).out,
+        &["copy: 0 files written"],
+    );
+}
+
+#[test]
+fn a_named_document_is_not_merged_with_the_remembered_inputs() {
+    let project = Project::new(DOCUMENT);
+    let overlay = "{overlay: 1.0.0, info: {title: Fix, version: '1'}, actions: \
+        [{target: $.components.schemas.Tray.properties, update: {colour: {type: string}}}]}";
+    project.write("fix.yaml", overlay);
+    project.text("init --overlay fix.yaml --mapping config/acme.yaml");
+    for words in ["model", "model --mapping acme.yaml"] {
+        assert_has(&run(&project, "config", words, 0).out, &["colour"]);
+    }
+    project.write("new.yaml", &DOCUMENT.replace("/trays", "/bowls"));
+    let named = run(&project, "", "model --spec new.yaml", 0);
+    assert!(!named.out.contains("/trays") && !named.out.contains("colour"));
+    assert_has(&named.err, &["--mapping config/acme.yaml"]);
+}
+
+#[test]
+fn a_second_draft_leaves_the_project_alone() {
+    let project = drafted();
+    let manifest = project.read("gen.project.yaml");
+    let second = project.text("init --name other --mapping other/mapping.yaml");
+    assert_has(
+        &second,
+        &["next: gen review --spec openapi.yaml --mapping other/mapping.yaml\n"],
+    );
+    assert_has(&run(&project, "other", "model", 0).out, &["other_tray"]);
+    run(&project, "infra", "init --force", 0);
+    assert_eq!(project.read("gen.project.yaml"), manifest);
+}
+
+#[test]
+fn a_sheet_describes_the_locked_provider_and_other_commands_report_the_difference() {
+    for (command, lock) in [
+        ("provider --sdk 1", "generated/terraform-provider-acme"),
+        ("provider --sdk 1 --out .", "."),
+        ("install --mirror plugins", "acme_acme.lock.yaml"),
+    ] {
+        let project = locked_without_delete(command);
+        for words in ["review tray", "explain tray --requests"] {
+            let locked = project.text(&format!("{words} --lock {lock}"));
+            assert_ne!(project.text(&format!("{words} --no-lock")), locked);
+            assert_eq!(project.text(words), locked);
+            assert_eq!(run(&project, "infra", words, 0).out, locked);
+        }
+        for words in ["model", "test"] {
+            let notes = run(&project, "", words, 0).err;
+            assert_has(
+                &notes,
+                &[
+                    "differs from the project's lock",
+                    &format!("`--lock {lock}`"),
+                ],
+            );
+        }
+    }
+}
+
+#[test]
+fn a_damaged_lock_fails_no_command_line_that_names_its_document() {
+    let project = locked_without_delete("provider --sdk 1");
+    project.write("generated/terraform-provider-acme/model.yaml", "name: [");
+    let named = run(&project, "", "review tray --spec openapi.yaml", 0);
+    assert_has(&named.out, &[DELETE]);
+    assert_has(&named.err, &["this is not the locked provider"]);
+    assert_has(&run(&project, "", "review tray", 1).err, &["model.yaml"]);
+}
+
+#[test]
+fn a_mapping_with_the_short_extension_is_used_or_named() {
+    let project = Project::new(DOCUMENT);
+    project.write("mapping.yml", RENAMING);
+    let named = run(&project, "", "model --spec openapi.yaml", 0);
+    assert!(!named.out.contains("platter"));
+    assert_has(&named.err, &["--mapping mapping.yml"]);
+    assert_has(&run(&project, "", "model", 0).out, &["acme_platter"]);
+}
+
+#[test]
+fn a_remembered_url_needs_consent_and_its_mapping_is_named() {
+    const URL: &str = "http://127.0.0.1:1/openapi.yaml";
+    let project = drafted();
+    project.write(
+        "gen.project.yaml",
+        &format!("{{specs: ['{URL}'], mapping: mapping.yaml}}"),
+    );
+    assert_has(
+        &run(&project, "infra", "review", 1).err,
+        &["--allow-remote"],
+    );
+    let named = run(&project, "", &format!("review --spec {URL}"), 1);
+    assert_has(&named.err, &["--mapping mapping.yaml"]);
+}
+
+#[test]
+fn the_overrides_beside_the_mapping_apply_only_without_a_named_document() {
+    let project = drafted();
+    project.write("overrides.yaml", "resources: {acme_tray: {skip: no stock}}");
+    assert_has(&run(&project, "infra", "test", 0).out, &["1 skipped"]);
+    assert_has(&project.text("test"), &["0 skipped"]);
+}
+
+#[test]
+fn a_missing_or_wrong_project_is_reported() {
+    let project = Project::new(DOCUMENT);
+    assert_has(&run(&project, "", "review", 2).err, &["gen init --spec"]);
+    for (manifest, error) in [
+        (
+            "{spec: [openapi.yaml], mapping: mapping.yaml}",
+            "unknown field `spec`",
+        ),
+        (
+            "{specs: [moved.yaml], mapping: mapping.yaml}",
+            "names `moved.yaml`",
+        ),
+        ("specs: [", "line"),
+    ] {
+        project.write("gen.project.yaml", manifest);
+        assert_has(
+            &run(&project, "", "review", 1).err,
+            &["gen.project.yaml", error],
+        );
+        project.text("model");
+    }
+}
+
+#[test]
+fn explain_lists_its_topics_and_has_each() {
+    let project = drafted();
+    let index = run(&project, "", "explain", 0).out;
+    assert_has(&index, &["logins", "versions", "overrides", "soft_delete"]);
+    for (subject, parts) in [
+        ("project", ["gen.project.yaml", "--no-lock"]),
+        ("login", ["expires_in", "POST /login"]),
+        ("versions", ["If-Match", "`etag` ("]),
+        ("overrides", ["not_applicable", "`excludes`"]),
+        ("needs", ["(overrides)", "needs: ["]),
+        ("overrides.create", ["(overrides)", "create: {"]),
+        ("tray", ["acme_tray", "/trays"]),
+    ] {
+        assert_has(
+            &run(&project, "", &format!("explain {subject}"), 0).out,
+            &parts,
+        );
+    }
+}
+
+#[test]
+fn a_resource_hides_a_topic_but_no_mapping_key() {
+    let project = drafted();
+    project.write("mapping.yaml", "resources: {project: {at: /trays}}");
+    assert_has(
+        &run(&project, "", "explain project", 0).out,
+        &["acme_project"],
+    );
+    assert_has(
+        &run(&project, "", "explain gen.project.yaml", 0).out,
+        &["# Projects"],
+    );
+    project.write(
+        "mapping.yaml",
+        "{provider: {name: acme}, resources: {token: {at: /trays}}}",
+    );
+    let key = run(&project, "", "explain token", 0);
+    assert_has(&key.out, &["It takes"]);
+    assert_has(&key.err, &["gen explain acme_token"]);
+}
+
+#[test]
+fn the_skill_is_copied_for_the_assistants_with_folders_of_their_own() {
+    let project = Project::new(DOCUMENT);
+    std::fs::create_dir(project.0.path().join(".kiro")).expect("a folder");
+    let file = |folder: &str| format!("{folder}/skills/terraform-provider-from-openapi/SKILL.md");
+    let printed = run(&project, "", "skill", 0);
+    for copy in [file(".claude"), file(".kiro")] {
+        assert_eq!(project.read(&copy), project.read(&file(".agents")));
+        assert_has(&printed.err, &[&copy]);
+    }
+    assert!(!project.0.path().join(".roo").exists());
+
+    project.write(&file(".claude"), "my own");
+    assert_has(&run(&project, "", "skill", 0).err, &["did not write it"]);
+    assert_eq!(project.read(&file(".claude")), "my own");
+}
