@@ -151,6 +151,18 @@ fn a_sheet_describes_the_locked_provider_and_other_commands_report_the_differenc
 }
 
 #[test]
+fn an_install_continues_the_lock_of_a_root_module() {
+    let project = drafted();
+    run(
+        &project,
+        "infra",
+        "install --mirror ../plugins --out versions.tf",
+        0,
+    );
+    run(&project, "", "install --mirror plugins --locked", 0);
+}
+
+#[test]
 fn a_damaged_lock_fails_no_command_line_that_names_its_document() {
     let project = locked_without_delete("provider --sdk 1");
     project.write("generated/terraform-provider-acme/model.yaml", "name: [");

@@ -185,11 +185,15 @@ fn differs(problem: &Problem, input: &InputArguments) -> u8 {
 fn history(arguments: &Arguments) -> Result<History, Problem> {
     let out = arguments.out.as_deref();
     let beside_out = out.and_then(Path::parent).map(Path::to_owned);
-    let folders = beside_out
-        .into_iter()
-        .chain(project::lock_folders(&arguments.input));
+    let input = &arguments.input;
+    let mut folders = Vec::from_iter(beside_out);
+    folders.extend(project::lock_folders(input));
+    if input.project.is_some() && out.is_none() {
+        // An earlier install may have had `--out`.
+        folders.extend(project::subfolders(project::root(input)));
+    }
     Ok(History {
-        folders: folders.collect(),
+        folders,
         mirror: Mirror::at(arguments.mirror.as_deref())?,
         requirements: out.map(Requirements::read).transpose()?,
     })
