@@ -33,7 +33,12 @@ struct WithPages {
 }
 
 pub fn run(Arguments { input }: &Arguments) -> u8 {
-    let Some((analysis, sink)) = input::analyse(input) else {
+    // The page has the sheets of `gen review`.
+    let analysed = match input.format {
+        Format::Html => input::analyse_locked(input, crate::analyse),
+        _ => input::analyse(input),
+    };
+    let Some((analysis, sink)) = analysed else {
         return WRONG;
     };
     let found = Findings::new(&analysis);

@@ -2,7 +2,7 @@
 
 use super::record_file;
 use crate::cli::arguments::InputArguments;
-use crate::cli::report;
+use crate::cli::{project, report};
 use crate::report::Analysis;
 use gen_review::findings::Findings;
 use gen_review::{Detail, Review, Sheet, Subject};
@@ -10,7 +10,7 @@ use std::path::Path;
 
 /// A damaged record is only a note, and leaves every sheet unreviewed.
 pub fn sheets(input: &InputArguments, analysis: &Analysis, findings: &Findings) -> Vec<Sheet> {
-    let record = match record_file::read(&record_file::path(input, Path::new(""))) {
+    let record = match record_file::read(&project::review_record(input, Path::new(""))) {
         Ok(record) => record.unwrap_or_default(),
         Err(problem) => {
             report::message("note", &problem, input.format);
