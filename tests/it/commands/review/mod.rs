@@ -1,8 +1,10 @@
 //! `gen review`: its sheets, its record, and the instructions.
 
+mod credentials;
 mod instructions;
 mod record;
 mod sheets;
+mod types;
 
 use super::Project;
 

@@ -203,6 +203,6 @@ fn json_and_the_coverage_page_have_the_sheets() {
     );
     assert_has(
         &project.text("coverage --format html"),
-        &["> A closed depot can still be read for 30 days."],
+        &[r#""sentences":["A closed depot can still be read for 30 days."]"#],
     );
 }

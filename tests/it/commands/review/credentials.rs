@@ -1,0 +1,113 @@
+//! The questions about key material, a key's prefix, and a provider without a credential.
+
+use super::edited;
+use super::types::{KILNS, MAPPING, project};
+use crate::commands::{Project, assert_has, elements};
+use serde_json::{Value, json};
+
+fn questions(project: &Project, name: &str, kind: &str) -> Vec<Value> {
+    let sheets = project.json(&format!("review {name}"));
+    let mut all = elements(&sheets["sheets"][0]["questions"]).to_vec();
+    all.retain(|question| text(&question["id"]).starts_with(kind));
+    all
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a string")
+}
+
+fn add_line(project: &Project, line: &Value) {
+    project.write("mapping.yaml", &format!("{MAPPING}{}\n", text(line)));
+}
+
+fn with_scheme(description: &str) -> Project {
+    let scheme = json!({"type": "apiKey", "in": "header", "name": "Authorization", "description": description});
+    project(
+        &format!("{KILNS}  securitySchemes: {{key: {scheme}}}\nsecurity: [{{key: []}}]\n"),
+        MAPPING,
+    )
+}
+
+#[test]
+fn key_material_is_asked_about_and_other_keys_are_not() {
+    let secrets = ["agent_jwt", "peer_key", "root_key", "unseal_key_hex"];
+    let others = [
+        "jwt_issuer",
+        "peer_cert",
+        "public_root_key",
+        "root_key_id",
+        "sort_key",
+    ];
+    let properties = secrets
+        .iter()
+        .chain(&others)
+        .map(|name| format!("        {name}: {{type: string}}\n"));
+    let document = edited(KILNS, "street:", "keytab:") + &String::from_iter(properties);
+    let kilns = project(&document, MAPPING);
+    for (name, wanted) in [("kiln", &secrets[..]), ("data.door", &["keytab"][..])] {
+        let asked = questions(&kilns, name, "secret.shown");
+        let subjects = asked
+            .iter()
+            .map(|question| text(&question["id"]).trim_start_matches("secret.shown/"));
+        assert_eq!(Vec::from_iter(subjects), wanted);
+        add_line(&kilns, &asked[0]["repair"][0]);
+        assert_eq!(
+            questions(&kilns, name, "secret.shown").len(),
+            wanted.len() - 1
+        );
+    }
+    // Only findings fail `--strict`.
+    assert!(
+        !kilns.json("coverage")["findings"]
+            .to_string()
+            .contains("root_key")
+    );
+}
+
+#[test]
+fn a_demanded_prefix_is_a_question_whose_repair_sends_it() {
+    for (description, prefix) in [
+        ("A key with required prefix \"Token\"", "Token "),
+        ("Send `Authorization: Kiln-Key <key>`.", "Kiln-Key "),
+        ("The format is `Token token=YOUR_KEY`.", "Token token="),
+        ("It uses the Bearer scheme.", "Bearer "),
+    ] {
+        let kilns = with_scheme(description);
+        let asked = questions(&kilns, "provider", "credential.prefix");
+        assert_eq!(asked.len(), 1, "{description}");
+        add_line(&kilns, &asked[0]["repair"][0]);
+        let sheet = kilns.text("review");
+        assert_has(&sheet, &[&format!("\"Authorization: {prefix}{{")]);
+        assert!(!sheet.contains("[credential."), "{sheet}");
+    }
+}
+
+#[test]
+fn other_descriptions_demand_no_prefix() {
+    for description in [
+        "Token of your account.",
+        "Keys have the prefix `sk_`.",
+        "Send it without the Bearer prefix.",
+        "Send `Authorization: KEY` with each request.",
+    ] {
+        let asked = questions(&with_scheme(description), "provider", "credential.");
+        assert!(asked.is_empty(), "{description}");
+    }
+}
+
+#[test]
+fn a_provider_without_a_credential_is_asked_about_until_the_mapping_answers() {
+    let kilns = project(KILNS, MAPPING);
+    let asked = questions(&kilns, "provider", "credential.none");
+    let example = json!("provider: {auth: {token: {to: bearer}}}");
+    assert_has(text(&asked[0]["message"]), &[text(&example)]);
+    for line in [&example, &asked[0]["dismissal"]] {
+        add_line(&kilns, line);
+        assert!(
+            questions(&kilns, "provider", "credential.").is_empty(),
+            "{line}"
+        );
+    }
+    let notes = kilns.output("coverage", 0).stderr;
+    assert!(!String::from_utf8_lossy(&notes).contains("`declined`"));
+}
