@@ -96,6 +96,10 @@ pub(crate) fn check_declined(model: &Provider, mapping: &Mapping, sink: &mut Sin
     let prefix = format!("{}_", model.name);
     let known = type_names(model).filter_map(|name| name.strip_prefix(&prefix));
     for (name, entry) in mapping.declined_offers() {
+        // The review has questions about the provider itself.
+        if name == "provider" && entry.value.is_empty() {
+            continue;
+        }
         if known.clone().all(|one| one != name) && !model.candidates.contains_key(name) {
             let help = nearest(known.clone(), name).map_or("remove the entry".to_owned(), |near| {
                 format!("did you mean `{near}`?")

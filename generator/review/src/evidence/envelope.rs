@@ -7,7 +7,7 @@ use crate::fit::body::Body;
 use crate::row::{Label, Row};
 use crate::spelling::{first_words, word};
 use gen_input::openapi::{Api, Envelope};
-use gen_model::model::{self, Mask, Method, Operation, Sign, Told};
+use gen_model::model::{self, Mask, Method, Operation, Returned, Sign, Told};
 use serde_json::{Value as Json, json};
 
 const MOST_NAMES: usize = 20;
@@ -144,19 +144,25 @@ pub fn dropped_by_resource(document: &Document<'_>, managed: Managed<'_>) -> Vec
             .filter(|call| call.method == Method::Get)
             .map(|call| ("further read", call)),
     );
-    dropped(document, &calls, &resource.waiting.waits)
+    // The provider also looks in the envelope for a value that only the create returns.
+    let shown_once = bodies::first_steps(&resource.attributes, |attribute| {
+        (attribute.returned == Returned::Never).then_some(attribute.wire.as_str())
+    });
+    dropped(document, &calls, &|name| {
+        shown_once.contains(name) || names_task(&resource.waiting.waits, name)
+    })
 }
 
 /// Requests whose responses have the same properties around the object share a row.
 pub fn dropped(
     document: &Document<'_>,
     calls: &[(&str, &Operation)],
-    waits: &[model::Wait],
+    is_taken: &dyn Fn(&str) -> bool,
 ) -> Vec<Row> {
     let mut groups: Vec<(String, Vec<&str>)> = Vec::new();
     for (step, call) in calls {
         let mut found = outside_response(document, call);
-        found.retain(|property| !is_used(&property.name, call, waits));
+        found.retain(|property| !is_used(call, &property.name) && !is_taken(&property.name));
         if found.is_empty() {
             continue;
         }
@@ -195,19 +201,18 @@ fn outside_response(document: &Document<'_>, call: &Operation) -> Vec<Outside> {
     outside(api, &skeleton(place), &whole, "")
 }
 
-/// Whether the id, the next page or a task is taken from the property.
-fn is_used(name: &str, call: &Operation, waits: &[model::Wait]) -> bool {
-    let mut places = vec![json!(call.paging).to_string()];
-    if let Some(Told::Answer(place)) = &call.told {
-        places.push(place.clone());
-    }
-    for wait in waits {
-        if let Sign::Answer(place) | Sign::Path(place) = &wait.sign {
-            places.push(place.clone());
-        }
-    }
-    let mut steps = places
-        .iter()
-        .flat_map(|place| place.split(['/', '.', '{', '}', '"']));
-    steps.any(|step| step == name)
+/// Whether the id or the next page is taken from the property.
+fn is_used(call: &Operation, name: &str) -> bool {
+    let has_id = matches!(&call.told, Some(Told::Answer(place)) if has_step(place, name));
+    has_id || has_step(&json!(call.paging).to_string(), name)
+}
+
+pub fn names_task(waits: &[model::Wait], name: &str) -> bool {
+    waits.iter().any(|wait| matches!(&wait.sign, Sign::Answer(place) | Sign::Path(place) if has_step(place, name)))
+}
+
+fn has_step(place: &str, name: &str) -> bool {
+    place
+        .split(['/', '.', '{', '}', '"'])
+        .any(|step| step == name)
 }

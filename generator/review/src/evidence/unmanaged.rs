@@ -56,7 +56,11 @@ impl Document<'_> {
             .iter()
             .take_while(|row| row.label != Label::Attribute)
             .count();
-        rows.splice(end..end, envelope::dropped(self, &[("request", main)], &[]));
+        let is_taken = |name: &str| matches!(unmanaged.definition, Definition::Action(action) if envelope::names_task(&action.waits, name));
+        rows.splice(
+            end..end,
+            envelope::dropped(self, &[("request", main)], &is_taken),
+        );
         rows
     }
 

@@ -30,7 +30,13 @@ paths:
     parameters: [{name: id, in: path, required: true, schema: {type: string}}]
     get:
       responses:
-        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Kiln"}}}}
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                properties: {kiln: {$ref: "#/components/schemas/Kiln"}, weather: {type: string}}
     delete:
       responses: {"204": {description: Deleted}}
   /kilns/{id}/fire:

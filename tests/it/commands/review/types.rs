@@ -13,6 +13,7 @@ ephemeral: {visit: POST /visits}
 resources:
   kiln:
     create: {wrap: order.kiln, unwrap: kiln}
+    read: {unwrap: kiln}
 ";
 
 pub(super) fn project(document: &str, mapping: &str) -> Project {
@@ -31,9 +32,11 @@ fn properties_around_the_object_are_named_at_each_level() {
             &[
                 "> Burns gas at once.",
                 "unsent property order.urgent",
-                "dropped  receipt beside /kiln, in the response to the create",
+                "dropped  weather beside /kiln, in the response to the read",
+                "  receipt: string, computed",
             ],
         );
+        assert!(!sheet.contains("receipt beside"), "{sheet}");
         assert_eq!(
             sheet.matches("unsent property preheat").count(),
             1,
