@@ -120,7 +120,7 @@ pub async fn run_round(
     if let Some(record) = round.record
         && !round.is_quick
     {
-        context.recorded = record.baselines().into();
+        context.recorded = record.baselines(&analysis.model).into();
     }
     context.effort = options::Effort {
         is_quick: round.is_quick,

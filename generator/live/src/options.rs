@@ -68,7 +68,7 @@ impl Options {
     /// Checks `rules` and `fixtures` in the overrides.
     ///
     /// # Errors
-    /// The first entry that is malformed, or does not fit the provider.
+    /// The first entry that is malformed, or else all that do not fit the provider.
     pub fn check_overrides(&self, analysis: &Analysis) -> Result<(), String> {
         Rules::parse(&self.overrides)?.check(&analysis.model)
     }

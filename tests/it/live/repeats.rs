@@ -11,11 +11,9 @@ fn a_steady_server_gets_few_repeated_reads_and_a_read_before_each_write() {
     let shop = vans(MOTTO, &[], |call| call.usual());
     assert_eq!(shop.project.json("van", 0)["passed"], 1);
     let lines = Vec::from_iter(shop.api.take().into_iter().map(|(line, _)| line));
-    // An update reads its object itself, whatever was read before.
-    let repeats = lines.windows(3).filter(|requests| {
-        let is_repeat = requests[0].starts_with("GET") && requests[0] == requests[1];
-        is_repeat && !requests[2].starts_with("PATCH")
-    });
+    let repeats = lines
+        .windows(2)
+        .filter(|requests| requests[0].starts_with("GET") && requests[0] == requests[1]);
     assert!(repeats.count() * 6 < lines.len(), "{lines:#?}");
     for pair in lines.windows(2) {
         if let Some(("PATCH" | "DELETE", path)) = pair[1].split_once(' ') {

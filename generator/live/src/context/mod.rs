@@ -1,6 +1,7 @@
 //! Holds the state that all resource tests of one live run share (server, progress, log, adjusted sample values), and
 //! builds the in-process provider that each test starts.
 
+mod obstacles;
 mod parents;
 mod refusals;
 
@@ -50,6 +51,8 @@ pub struct Context<'a> {
     /// that its lifecycles stay comparable.
     pub spared: BTreeMap<String, String>,
     pub refusals: Rc<RefCell<refusals::Refusals>>,
+    /// By type name.
+    obstacles: Rc<RefCell<BTreeMap<String, obstacles::Obstacle>>>,
     pub parents: Rc<parents::Parents>,
     progress: &'a dyn Fn(&str),
     /// For the progress display: the current step, and the mapping line that is being tried.
@@ -109,6 +112,7 @@ impl<'a> Context<'a> {
             type_name: String::new(),
             spared: BTreeMap::new(),
             refusals: Rc::default(),
+            obstacles: Rc::default(),
             parents: Rc::default(),
             progress,
             activity: Rc::default(),

@@ -1,7 +1,11 @@
 //! Finds, without a server, the arguments that the live test will not be able to try. `text` prints them, also as a draft
-//! of the overrides file.
+//! of the overrides file. `guesses` lists the values that a server may refuse, and `mistakes` checks the user's own.
 
+mod guesses;
+mod mistakes;
 mod text;
+
+pub use text::{rule_line, type_pattern};
 
 use crate::body;
 use crate::options::{Options, Selection};
@@ -20,6 +24,9 @@ pub struct Forecast {
     causes: Vec<Cause>,
     /// The types that references need, and that the run may not create. Without the provider's prefix.
     fixtures: BTreeSet<String>,
+    /// The types that the run creates for the named ones, and that `--fix` would test too. Without the prefix.
+    parents: BTreeSet<String>,
+    guesses: guesses::Guesses,
     /// The types that are not tested, with the reason.
     skipped: BTreeMap<String, String>,
 }
@@ -28,6 +35,8 @@ pub struct Forecast {
 struct Cause {
     path: String,
     lack: Lack,
+    /// Its type, and what the document states about it.
+    hint: String,
     /// Without the provider's prefix.
     types: BTreeSet<String>,
     /// Whether no other type has an argument of this name.
@@ -56,36 +65,102 @@ enum Lack {
     SecondValue,
     /// It belongs to another variant than the one that is created.
     Variant,
+    /// Every object has it, so its removal is not tried.
+    Removal,
 }
 
 impl Forecast {
     pub fn new(options: &Options, analysis: &Analysis, selection: &Selection) -> Self {
         let planner = options.planner(analysis);
-        let mut types_by_cause = BTreeMap::<_, Vec<&String>>::new();
-        for (type_name, _) in &selection.tests {
-            if let Some(test_plan) = planner.with_parents(type_name).unwrap_or_default().last() {
-                for cause in with_sampler(test_plan, |sampler| lacks(&planner, sampler)) {
-                    types_by_cause.entry(cause).or_default().push(type_name);
-                }
-            }
+        let tested = BTreeSet::from_iter(selection.tests.iter().map(|(name, _)| name.clone()));
+        let mut found = Findings::default();
+        for type_name in &tested {
+            found.add_tested(&planner, type_name);
         }
-        let (mut causes, mut fixtures) = (Vec::new(), BTreeSet::new());
-        for ((path, lack), types) in types_by_cause {
-            if let Lack::Fixture { target, .. } = &lack {
-                add_fixture(&planner, target, &mut fixtures);
-            }
-            causes.push(Cause::new(analysis, path, lack, &types));
+        let created = selection.tests.iter().flat_map(|(_, created)| created);
+        let created = BTreeSet::from_iter(created.chain(&found.fixtures).cloned());
+        for type_name in created.difference(&tested) {
+            found.add_fixture_lacks(&planner, type_name);
+        }
+        let mut causes = Vec::new();
+        for ((path, lack), types) in found.types_by_cause {
+            causes.push(Cause::new(analysis, path, lack, &Vec::from_iter(&types)));
         }
         causes.sort_by_key(|cause| std::cmp::Reverse((cause.types.len(), cause.is_required)));
+        let short = |name: &String| analysis.short(name).to_owned();
         Self {
             causes,
-            fixtures: fixtures
+            fixtures: found.fixtures.iter().map(short).collect(),
+            parents: tested
                 .iter()
-                .map(|name| analysis.short(name).to_owned())
+                .filter(|name| !planner.may_create(name))
+                .map(short)
                 .collect(),
+            guesses: guesses::Guesses::new(analysis, &planner, &created, &tested),
             skipped: selection.skipped.clone(),
         }
     }
+}
+
+/// What the types of a run lack, by their full names.
+#[derive(Default)]
+struct Findings {
+    types_by_cause: BTreeMap<(String, Lack), BTreeSet<String>>,
+    fixtures: BTreeSet<String>,
+}
+
+impl Findings {
+    fn add_tested(&mut self, planner: &Planner, type_name: &str) {
+        let Some(test_plan) = planner.with_parents(type_name).unwrap_or_default().pop() else {
+            return;
+        };
+        for (path, lack) in with_sampler(&test_plan, |sampler| lacks(planner, sampler)) {
+            self.add(planner, type_name, path, lack);
+        }
+        for path in never_removed(&test_plan) {
+            self.add(planner, type_name, path, Lack::Removal);
+        }
+    }
+
+    /// A type that is not tested needs only the values of its create.
+    fn add_fixture_lacks(&mut self, planner: &Planner, type_name: &str) {
+        let Some(test_plan) = planner.test_plan(type_name) else {
+            return;
+        };
+        for path in with_sampler(&test_plan, |sampler| sampler.lacking_in_create()) {
+            let lack = lack(planner, &test_plan, &Json::Null, &path).unwrap_or(Lack::Value);
+            self.add(planner, type_name, path, lack);
+        }
+    }
+
+    fn add(&mut self, planner: &Planner, type_name: &str, path: String, lack: Lack) {
+        if let Lack::Fixture { target, .. } = &lack {
+            add_fixture(planner, target, &mut self.fixtures);
+        }
+        self.types_by_cause
+            .entry((path, lack))
+            .or_default()
+            .insert(type_name.to_owned());
+    }
+}
+
+/// The optional arguments that have `always`, and whose removal is neither accepted nor shown by an `excludes`.
+fn never_removed(test_plan: &TestPlan) -> Vec<String> {
+    let mut paths = Vec::new();
+    for (path, rule) in &test_plan.rules {
+        let is_optional = test_plan
+            .attribute(path)
+            .is_some_and(|attribute| attribute.presence != Presence::Required);
+        let is_excluded = test_plan
+            .rules
+            .values()
+            .any(|other| other.companions().excludes.contains(path));
+        let is_accepted = rule.accept.contains_key(&Step::Remove.to_string());
+        if rule.always && is_optional && !is_excluded && !is_accepted && !test_plan.replaces(path) {
+            paths.push(path.clone());
+        }
+    }
+    paths
 }
 
 impl Cause {
@@ -98,7 +173,11 @@ impl Cause {
             let attribute = resources[*type_name].attributes.get(path.as_str());
             attribute.is_some_and(|attribute| attribute.presence == Presence::Required)
         };
+        let attribute = types
+            .first()
+            .and_then(|name| resources[*name].attributes.find(&path));
         Self {
+            hint: attribute.map(text::hint).unwrap_or_default(),
             is_everywhere: owners.count() == types.len(),
             is_required: lack != Lack::SecondValue && types.iter().any(requires_it),
             types: types
@@ -117,6 +196,9 @@ fn add_fixture(planner: &Planner, type_name: &str, fixtures: &mut BTreeSet<Strin
         return;
     }
     for test_plan in planner.with_parents(type_name).unwrap_or_default() {
+        if !planner.may_create(&test_plan.type_name) {
+            fixtures.insert(test_plan.type_name.clone());
+        }
         for reference in test_plan
             .unused_references
             .values()

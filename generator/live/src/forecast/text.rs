@@ -2,8 +2,11 @@
 
 use super::{Cause, Forecast, Lack};
 use gen_lower::report::one_line;
+use gen_model::model::{Attribute, Kind};
+use std::collections::BTreeSet;
 
 const MOST_SHOWN: usize = 10;
+const LONGEST_DESCRIPTION: usize = 120;
 
 const HEAD: &str = "\
 # Values for `gen test --live URL --overrides FILE`. Fill in a rule and remove its `#`.
@@ -47,12 +50,28 @@ impl Forecast {
             if cause.is_everywhere && cause.types.len() > 1 {
                 text += &format!("  # In {}.\n", cause.type_list(", "));
             }
+            text += &format!("  # It takes {}\n", cause.hint);
             text += &format!("  # - {rule}\n");
         }
         for (type_name, reason) in &self.skipped {
             text += &format!("\n# {type_name} is not tested: {}\n", one_line(reason));
         }
         text
+    }
+
+    /// For a dry run: what the overrides still lack, and the guesses that a reader can check before the server does.
+    pub fn preview(&self) -> String {
+        let mut text = String::new();
+        if !self.parents.is_empty() {
+            let names = Vec::from_iter(self.parents.iter().map(String::as_str)).join(", ");
+            text += "\n`--fix` also tests the types that the named ones need. To only create them, add to the overrides:\n";
+            text += &format!("fixtures: [{names}]\n");
+        }
+        if !self.causes.is_empty() || !self.skipped.is_empty() {
+            text += "\nNot every resource can pass yet. Add to the overrides:\n";
+            text += &self.overrides();
+        }
+        text + &self.guesses.text()
     }
 }
 
@@ -71,16 +90,17 @@ impl Cause {
             Lack::Value => "a made-up value may be invalid, or affect other objects",
             Lack::SecondValue => "it has no second value",
             Lack::Variant => "it belongs to another variant, and one run tries one",
+            Lack::Removal => "`always` gives it to every object, so its removal is not tried",
         };
         one_line(&format!("`{}` ({place}{need}): {reason}", self.path))
     }
 
     /// `None` if `fixtures` ends the cause.
     fn rule(&self) -> Option<String> {
-        let types = match self.types.len() {
-            1 => self.type_list(""),
-            _ if self.is_everywhere => "*".to_owned(),
-            _ => format!("{{{}}}", self.type_list(",")),
+        let types = if self.is_everywhere && self.types.len() > 1 {
+            "*".to_owned()
+        } else {
+            type_pattern(&self.types)
         };
         let source = match &self.lack {
             Lack::Fixture { .. } => return None,
@@ -88,11 +108,57 @@ impl Cause {
             Lack::Target(_) => "reference: RESOURCE",
             Lack::Value | Lack::SecondValue | Lack::Scope(_) => "values: [FIRST, SECOND]",
             Lack::Variant => "skip: another run tests this variant",
+            Lack::Removal => "accept: {remove: REASON}",
         };
-        Some(format!("{{match: \"{types}:{}\", {source}}}", self.path))
+        Some(rule_line(&types, &self.path, source))
     }
 
     fn type_list(&self, separator: &str) -> String {
         Vec::from_iter(self.types.iter().map(String::as_str)).join(separator)
+    }
+}
+
+/// `{match: "rack:width", values: [19, 23]}`
+pub fn rule_line(types: &str, path: &str, keys: &str) -> String {
+    format!("{{match: \"{types}:{path}\", {keys}}}")
+}
+
+/// `rack`, or `{rack,site}`.
+pub fn type_pattern(types: &BTreeSet<String>) -> String {
+    let names = Vec::from_iter(types.iter().map(String::as_str)).join(",");
+    if types.len() > 1 {
+        format!("{{{names}}}")
+    } else {
+        names
+    }
+}
+
+/// The argument's type and the start of its description, so that a reader need not open the document.
+pub(super) fn hint(attribute: &Attribute) -> String {
+    let description = String::from_iter(
+        one_line(&attribute.description)
+            .chars()
+            .take(LONGEST_DESCRIPTION),
+    );
+    let kind = type_name(&attribute.kind);
+    if description.is_empty() {
+        kind
+    } else {
+        format!("{kind} > {description}")
+    }
+}
+
+fn type_name(kind: &Kind) -> String {
+    match kind {
+        Kind::String | Kind::Scalar(_) => "string".to_owned(),
+        Kind::Integer | Kind::Number => "number".to_owned(),
+        Kind::Boolean => "bool".to_owned(),
+        Kind::Json | Kind::Dynamic => "JSON".to_owned(),
+        Kind::List(element) | Kind::Set(element) => format!("list({})", type_name(element)),
+        Kind::Map(element) => format!("map({})", type_name(element)),
+        Kind::Object(members) => {
+            let names = Vec::from_iter(members.keys().map(String::as_str));
+            format!("object({})", names.join(", "))
+        }
     }
 }

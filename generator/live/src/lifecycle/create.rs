@@ -143,6 +143,7 @@ impl Lifecycle<'_> {
                 || !self.outcome.is_proven(Step::Import, path)
                 || self.has_failed_before(path)
                 || self.changes_others(path)
+                || self.is_source(path)
         });
         paths.retain(|path| !suspects.contains(path));
         // A create may fill in the members that an object lacks, so each object is also created with only one.
@@ -158,6 +159,7 @@ impl Lifecycle<'_> {
         let alone = suspects.into_iter().map(|path| vec![path]);
         let mut groups =
             Groups::from_iter([paths, first, last, unchanged].into_iter().chain(alone));
+        groups.extend(self.groups_of_failed_data_sources());
         groups.retain(|group| !group.is_empty());
         groups
     }
@@ -195,11 +197,7 @@ impl Lifecycle<'_> {
                 objects += 1;
             }
             if result.is_ok() {
-                self.import().await;
-                self.data_sources().await;
-                // The provider has not seen the values that this object would have had without these arguments.
-                samples.retain(|one| self.outcome.is_proven(Step::Remove, &one.path));
-                result = self.remove(&samples, false).await;
+                result = self.check_created(&mut samples).await;
             }
             match result {
                 Ok(()) => {}
@@ -207,6 +205,17 @@ impl Lifecycle<'_> {
                 Err(failure) => self.split(&samples, &failure, &mut groups),
             }
         }
+    }
+
+    /// Checks the reads of an object that was created with `samples`, and then removes those that can be removed.
+    async fn check_created(&mut self, samples: &mut Vec<Sample>) -> Checked {
+        self.import().await;
+        self.data_sources().await;
+        self.compare_lists(samples).await;
+        self.update_source(samples).await?;
+        // The provider has not seen the values that this object would have had without these arguments.
+        samples.retain(|sample| self.outcome.is_proven(Step::Remove, &sample.path));
+        self.remove(samples, false).await
     }
 
     /// Checks an update without the arguments that the document requires only in updates, which users may leave out.

@@ -87,14 +87,15 @@ impl Lifecycle<'_> {
             )
     }
 
-    /// The arguments to try alone: those that the experiment or a failure has left in doubt, or all if the object
-    /// cannot be recreated after a failed group.
+    /// The arguments to try alone: those that the experiment or a failure has left in doubt, those from which the
+    /// server may derive others, or all if the object cannot be recreated after a failed group.
     pub(super) fn doubtful_arguments(&self, paths: &[String]) -> Vec<String> {
         let is_suspect = |path: &&String| {
             !self.can_recreate()
                 || self.statuses.get(*path) == Some(&ArgumentStatus::Suspect)
                 || self.has_failed_before(path)
                 || self.is_unremovable(path)
+                || self.may_be_source(path)
                 || self.changes_others(path)
         };
         paths.iter().filter(is_suspect).cloned().collect()

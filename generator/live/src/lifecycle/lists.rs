@@ -1,6 +1,7 @@
 //! Checks in the live test that the data sources and the list resource return the test object (the *subject*).
 
 use super::Lifecycle;
+use super::samples::Sample;
 use crate::body;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use gen_model::model::{DataSource, Kind, Lookup, Operation, Presence};
@@ -40,7 +41,8 @@ impl Lifecycle<'_> {
         let is_reference = self.test_plan.is_reference(name)
             || self.test_plan.overrides["create"][name].is_number();
         let value = &self.subject.config[name];
-        is_reference && body::text(value.get(0).unwrap_or(value)).is_some()
+        let is_in_every_object = !self.base[name].is_null();
+        is_reference && is_in_every_object && body::text(value.get(0).unwrap_or(value)).is_some()
     }
 
     /// The data source's arguments, from the subject's state; `None` if that lacks one.
@@ -98,7 +100,7 @@ impl Lifecycle<'_> {
             .then_some(config)
     }
 
-    /// Reads each singular data source, which must have the configured values that the server returns.
+    /// Reads each singular data source, which must have the values that the server returns.
     pub(super) async fn data_sources(&mut self) {
         let read = self.test_plan.resource.operations.read.as_ref();
         let mut sources = self.sources_with(read, false);
@@ -114,25 +116,9 @@ impl Lifecycle<'_> {
                 continue;
             };
             let found = self.fixture.terraform.read_data_source(&name, config).await;
-            let object = self.read().await;
-            let result = found.and_then(|found| {
-                let mut configured = self.subject.config.as_object().into_iter().flatten();
-                let lost = configured.find(|(name, value)| {
-                    let is_returned = body::covers(&self.stored(&object, name), value);
-                    is_returned
-                        && !source.arguments.contains_key(name.as_str())
-                        && found
-                            .get(name.as_str())
-                            .is_some_and(|own| !has_value(own, value))
-                });
-                lost.map_or(Ok(()), |(lost, _)| {
-                    Err(Failure::new(
-                        Cause::NotRead,
-                        format!("`data.{name}` does not have the server's `{lost}`"),
-                    )
-                    .of(lost))
-                })
-            });
+            let read = self.read().await;
+            let object = read.pointer(&self.test_plan.envelope()).unwrap_or(&read);
+            let result = found.and_then(|found| self.expect_values(&name, &source, &found, object));
             self.record(Step::DataSource, &name, result);
         }
     }
@@ -163,57 +149,99 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Checks that each plural data source and the list resource contain the subject.
+    /// The operation that lists the resource's objects.
+    fn collection(&self) -> Operation {
+        let operations = &self.test_plan.resource.operations;
+        operations.list.clone().unwrap_or_else(|| Operation {
+            method: gen_model::model::Method::Get,
+            ..operations.create.clone()
+        })
+    }
+
+    /// Checks that each plural data source has the subject with its values, and that the list resource has it.
     pub(super) async fn lists(&mut self) {
-        let resource = &self.test_plan.resource;
-        let collection = resource
-            .operations
-            .list
-            .clone()
-            .unwrap_or_else(|| Operation {
-                method: gen_model::model::Method::Get,
-                ..resource.operations.create.clone()
-            });
+        let collection = self.collection();
         for (name, source) in self.sources_with(Some(&collection), true) {
-            if let Some(config) = self
-                .arguments(&source, &collection)
-                .filter(|_| self.try_begin(Step::List))
+            if let Some(config) = self.arguments(&source, &collection)
+                && self.try_begin(Step::List)
             {
-                let result = self.expect_listed(Some(&name), &config).await;
+                let listed = self.expect_listed(Some(&name), &config).await;
+                let result =
+                    listed.and_then(|listed| self.expect_listed_values(&name, &source, &listed));
                 self.record_listing(&name, result).await;
             }
         }
-        if self
-            .fixture
-            .terraform
-            .core
-            .schemas()
-            .lists
-            .contains_key(&self.test_plan.type_name)
-            && self.try_begin(Step::List)
+        self.list_resource(&collection).await;
+    }
+
+    /// Compares the plural data sources once more, if the subject has an argument that no listed object has had.
+    pub(super) async fn compare_lists(&mut self, samples: &[Sample]) {
+        if samples
+            .iter()
+            .all(|sample| self.listed.contains(&sample.path))
         {
-            let state = self.state();
-            let names = self.fixture.terraform.core.schemas().lists[&self.test_plan.type_name]
-                .block
-                .attributes
-                .iter();
-            let needed = names.filter(|(name, one)| {
-                one.required
-                    || self.names_parent(name)
-                    || self.test_plan.is_optional_scope(name)
-                    || collection.path_parameters.values().any(|own| own == *name)
-            });
-            let config: Json = needed
-                .map(|(name, _)| (name.clone(), state[name].clone()))
-                .collect();
-            if self.lacks_scope(&config) {
-                let reason = "a `list` block takes a scope in a header only from the provider";
-                self.record(Step::List, "", Cell::not_applicable(reason));
-                return;
-            }
-            let result = self.expect_listed(None, &config).await;
-            self.record_listing("", result).await;
+            return;
         }
+        self.listed
+            .extend(samples.iter().map(|sample| sample.path.clone()));
+        let collection = self.collection();
+        for (name, source) in self.sources_with(Some(&collection), true) {
+            if self.outcome.is_proven(Step::List, &name)
+                && let Some(config) = self.arguments(&source, &collection)
+                && self.try_begin(Step::List)
+            {
+                let listed = self.fixture.terraform.read_data_source(&name, config).await;
+                let result =
+                    listed.and_then(|listed| self.expect_listed_values(&name, &source, &listed));
+                self.record(Step::List, &name, result);
+            }
+        }
+    }
+
+    /// For a trial of the data sources alone: the further arguments of each object with which one has failed before.
+    /// The smallest object would pass without them.
+    pub(super) fn groups_of_failed_data_sources(&self) -> Vec<Vec<String>> {
+        let mut groups = Vec::new();
+        for (key, failure) in self.earlier.failures() {
+            let is_of_data_source = matches!(key.0, Step::DataSource | Step::List);
+            if is_of_data_source && self.outcome.scope.is_some() && self.outcome.includes(key) {
+                let mut rows = self.rows();
+                rows.retain(|row| {
+                    body::get(&self.base, row).is_null()
+                        && !body::get(&failure.config, row).is_null()
+                });
+                groups.push(rows);
+            }
+        }
+        groups.dedup();
+        groups
+    }
+
+    async fn list_resource(&mut self, collection: &Operation) {
+        let schemas = self.fixture.terraform.core.schemas();
+        let Some(schema) = schemas.lists.get(&self.test_plan.type_name) else {
+            return;
+        };
+        if !self.try_begin(Step::List) {
+            return;
+        }
+        let state = self.state();
+        let needed = schema.block.attributes.iter().filter(|(name, argument)| {
+            argument.required
+                || self.names_parent(name)
+                || self.test_plan.is_optional_scope(name)
+                || collection.path_parameters.values().any(|own| own == *name)
+        });
+        let config: Json = needed
+            .map(|(name, _)| (name.clone(), state[name].clone()))
+            .collect();
+        if self.lacks_scope(&config) {
+            let reason = "a `list` block takes a scope in a header only from the provider";
+            self.record(Step::List, "", Cell::not_applicable(reason));
+            return;
+        }
+        let result = self.expect_listed(None, &config).await;
+        self.record_listing("", result.map(drop)).await;
     }
 
     /// Whether the subject is configured with a scope that its list takes, and that `config` lacks.
@@ -226,8 +254,8 @@ impl Lifecycle<'_> {
         })
     }
 
-    /// The plural data source, or else the list resource, must have the subject.
-    async fn expect_listed(&mut self, data_source: Option<&str>, config: &Json) -> Checked {
+    /// The plural data source, or else the list resource, must have the subject. Returns its whole result.
+    async fn expect_listed(&mut self, data_source: Option<&str>, config: &Json) -> Checked<Json> {
         let state = self.state();
         let id = self
             .test_plan
@@ -276,7 +304,7 @@ impl Lifecycle<'_> {
                 .into_iter()
                 .any(|one| body::mentions(one, &self.subject.marker) || has_id(one))
             {
-                return Ok(());
+                return Ok(listed);
             }
         }
         self.context
@@ -290,12 +318,4 @@ impl Lifecycle<'_> {
             format!("{list} does not have the new object"),
         ))
     }
-}
-
-/// A JSON attribute has a response's string in quotes.
-fn has_value(attribute: &Json, value: &Json) -> bool {
-    let decoded = attribute
-        .as_str()
-        .and_then(|text| serde_json::from_str::<Json>(text).ok());
-    body::covers(attribute, value) || decoded.is_some_and(|one| body::covers(&one, value))
 }

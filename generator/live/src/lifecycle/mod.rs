@@ -7,12 +7,15 @@
 
 mod cleanup;
 mod create;
+mod derived;
 mod destroy;
 mod drift;
 mod groups;
 mod import;
+mod listed_values;
 mod lists;
 mod raw_reads;
+mod removal_result;
 mod remove;
 mod samples;
 mod singleton;
@@ -63,6 +66,10 @@ struct Lifecycle<'a> {
     table: &'a Table,
     /// What the experiment has shown of each argument.
     statuses: BTreeMap<String, ArgumentStatus>,
+    /// The arguments from which the server derives others.
+    sources: BTreeSet<String>,
+    /// The further arguments with which an object has been compared in the plural data sources.
+    listed: BTreeSet<String>,
     subject: Instance,
     /// The smallest configuration.
     base: Json,
@@ -108,6 +115,8 @@ pub async fn run(
         fixture,
         table,
         statuses: derive::statuses(table, analysis, test_plan),
+        sources: derived::sources(table, test_plan),
+        listed: BTreeSet::new(),
         subject: Instance::default(),
         base: Json::Null,
         initial: Json::Null,
@@ -146,6 +155,7 @@ impl Lifecycle<'_> {
     /// Runs the checks in order and records their cells. Returns whether an object could be created.
     async fn steps(&mut self) -> bool {
         if !self.create_first().await {
+            self.try_optional_targets().await;
             return false;
         }
         self.import().await;
@@ -157,6 +167,27 @@ impl Lifecycle<'_> {
         }
         self.outcome.is_finished = !self.is_over();
         true
+    }
+
+    /// After a failed create, finds out which types of the optional references would be the next obstacles.
+    async fn try_optional_targets(&mut self) {
+        let test_plan = self.test_plan;
+        for (path, reference) in &test_plan.references {
+            let is_other_type = reference.type_name != test_plan.type_name;
+            let is_unproven = !self.context.server.has_created(&reference.type_name);
+            if !reference.is_needed
+                && is_other_type
+                && is_unproven
+                && self.is_in_scope(path)
+                && !self.is_over()
+                && let Err(failure) = self.fixture.second_target(path, reference).await
+            {
+                self.outcome.note(format!(
+                    "`{path}` cannot be tried either: {}",
+                    failure.message
+                ));
+            }
+        }
     }
 
     async fn check_everything(&mut self) {

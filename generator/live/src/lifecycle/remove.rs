@@ -2,15 +2,12 @@
 //! has. The result of one check of one argument is a *cell*.
 
 use super::Lifecycle;
-use super::raw_reads::Seen;
 use super::samples::Sample;
 use super::update::with_advice;
-use crate::body::{self, covers};
+use crate::body;
 use crate::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
-use crate::table::leaves_keys;
-use crate::table::trace::select;
-use gen_model::model::{Equality, Fact, Kind, Presence, Switched};
+use gen_model::model::{Equality, Fact, Presence, Switched};
 use serde_json::Value as Json;
 
 pub(super) const KEEPS_NAME: &str = "an object keeps its name";
@@ -198,101 +195,6 @@ impl Lifecycle<'_> {
                     std::slice::from_ref(sample),
                     with_advice(Err(failure), own),
                 );
-            }
-        }
-    }
-
-    /// Whether two objects that existed together got different values, as with a position in a queue.
-    fn differs_in_twin(&self, path: &str) -> bool {
-        let reads = self.table.twin_reads();
-        reads.is_some_and(|(one, other)| self.decoded(one, path) != self.decoded(other, path))
-    }
-
-    /// The failure for a free-form object that has lost its values and kept their keys, which the provider does not show.
-    fn leftover_keys(&self, sample: &Sample, read: &Json) -> Option<Box<Failure>> {
-        let Sample { path, value, .. } = sample;
-        let keys = self.tracer(path, value).own_keys(read)?;
-        let now = select(read, &keys);
-        if !leaves_keys(
-            self.test_plan.attribute(path)?,
-            value,
-            &select(&self.initial, &keys),
-            &now,
-        ) {
-            return None;
-        }
-        let message = "its keys stay on the server, without values, when it is removed";
-        Some(
-            Failure::new(Cause::NotRemoved, message)
-                .of(path)
-                .with_values(&Json::Null, &now),
-        )
-    }
-
-    /// Compares the argument in `read` with a new object's. `is_silent` means that the provider did not warn.
-    fn removal_cell(&self, sample: &Sample, read: &Json, is_silent: bool) -> Checked<Cell> {
-        let Sample { path, value, .. } = sample;
-        let [now, initial] = [read, &self.initial].map(|read| match self.seen.get(path) {
-            Some(Seen::Unread(keys)) => select(read, keys),
-            _ => self.decoded(read, path),
-        });
-        // Without a new object that lacks the argument, any other value will do.
-        let is_initial_unknown = self.table.is_borrowed || !body::get(&self.base, path).is_null();
-        let is_generated = !is_initial_unknown
-            && !body::is_blank(&initial)
-            && self.table.first_read().is_some()
-            && (self.constant_value(path).is_none() || self.differs_in_twin(path));
-        let is_restored = covers(&now, &initial) && covers(&initial, &now)
-            || now.is_null()
-            || !covers(&now, value)
-                && (is_initial_unknown
-                    || is_generated
-                    || body::is_blank(&initial) && !value.is_boolean());
-        let own = self.tracer(path, value).own_keys(&self.initial);
-        if now == false && own.is_some_and(|keys| select(&self.initial, &keys).is_null()) {
-            let message = "it is false when it is removed, and null in a new object";
-            return Ok(Cell::Limited(
-                Failure::new(Cause::NotRemoved, message).of(path),
-            ));
-        }
-        let Some(attribute) = self.test_plan.attribute(path).filter(|_| !is_restored) else {
-            return Ok(self
-                .leftover_keys(sample, read)
-                .map_or(Cell::Proven, Cell::Limited));
-        };
-        let is_choice = crate::plan::choices(attribute).is_some() && attribute.kind == Kind::String;
-        let is_kept = attribute.presence == Presence::OptionalComputed
-            && attribute.effective_reset().is_none()
-            && attribute.default.is_none()
-            && (attribute.is_mapped()
-                || is_choice
-                || matches!(attribute.kind, Kind::Integer | Kind::Number));
-        let may_be_default = (is_initial_unknown || initial.is_null())
-            && !body::mentions(value, &self.context.server.token);
-        let failure = |message: String| {
-            Failure::new(Cause::NotRemoved, message)
-                .of(path)
-                .with_values(&Json::Null, &now)
-        };
-        match is_silent && (is_kept || may_be_default) {
-            true if self.test_plan.name.as_ref() == Some(path) => {
-                Ok(Cell::not_applicable(KEEPS_NAME))
-            }
-            true if is_generated => Ok(Cell::not_applicable(
-                "the server generates it, and keeps it when it is removed",
-            )),
-            true => Ok(Cell::Limited(failure(
-                "it keeps its value when it is removed from the configuration".to_owned(),
-            ))),
-            false => {
-                let mut message = format!(
-                    "`{path}` was removed, but the server has {}",
-                    self.show(path, &now)
-                );
-                if !is_initial_unknown {
-                    message += &format!("; a new object has {}", self.show(path, &initial));
-                }
-                Err(failure(message))
             }
         }
     }

@@ -210,6 +210,8 @@ pub fn attribute_of((step, subject): &Key) -> Option<&str> {
 #[derive(Clone, Default)]
 pub struct Recorded {
     pub has_passed: bool,
+    /// Whether the resource has changed since.
+    pub is_stale: bool,
     /// The arguments whose update is proven and that have no open check, each with its proven checks.
     pub proven: BTreeMap<String, Vec<Step>>,
     /// Every proven check. Those of the whole object have an empty path.
@@ -217,6 +219,15 @@ pub struct Recorded {
 }
 
 impl Recorded {
+    /// What a new test may rely on. After a change of the resource, the experiment measures every argument again.
+    pub fn trusted(&self) -> Self {
+        let mut trusted = self.clone();
+        if self.is_stale {
+            trusted.proven.clear();
+        }
+        trusted
+    }
+
     pub fn has_proven(&self, key: &Key) -> bool {
         let path = attribute_of(key).unwrap_or_default();
         self.checks.contains(&(key.0.check(), path.to_owned()))

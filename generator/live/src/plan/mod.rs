@@ -21,14 +21,14 @@ mod values;
 
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub use planner::{Learned, Planner};
-pub use probes::{DEEPEST, Probe, candidates, unsorted};
+pub use probes::{Class, DEEPEST, Probe, candidates, unsorted};
 pub use references::Reference;
 pub use risk::is_harmless;
-pub use rules::{Companions, Rule, Rules};
+pub use rules::{Companions, Rule, Rules, suggestion};
 pub use scopes::{is_optional_scope, is_parameter};
 pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits, has_form};
-pub use values::{Adjustments, Demand, Format, Sampler, is_setting, may_address};
+pub use values::{Adjustments, Demand, Format, Sampler, is_setting, may_address, placeholders};
 
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{
@@ -231,23 +231,39 @@ impl TestPlan {
         self.references.contains_key(path) || self.untried.contains_key(path)
     }
 
-    /// Whether its shape shows a reference, or it is the id of an object whose type another argument gives, or it is
-    /// named for the id of one of the API's other collections.
+    /// Whether the argument refers to another object, so that no value may be made up for it.
     fn is_surely_reference(&self, path: &str, attribute: &Attribute) -> bool {
-        let noun = path
-            .strip_suffix("_id")
-            .filter(|one| !self.type_name.ends_with(one) && choices(attribute).is_none());
-        let has_type =
-            self.pair(path).is_some_and(|[_, id]| id == path) && choices(attribute).is_none();
         gen_emit::view::has_reference_shape(attribute)
-            || has_type
-                && (attribute.kind == Kind::Integer
-                    || validators::has_form(attribute, gen_model::model::Form::Uuid))
-            || noun.is_some_and(|one| self.nouns.get(one) == Some(&true))
-            || attribute.presence != Presence::Required
-                && self.nouns.get(path) == Some(&true)
-                && !self.nouns_with_uuids.contains(path)
-                && values::is_object_number(path, attribute)
+            || self.is_id_of_pair(path, attribute)
+            || self.is_id_of_collection(path, attribute)
+            || self.is_number_of_collection(path, attribute)
+    }
+
+    /// An integer or a UUID `object_id` beside `object_type`.
+    fn is_id_of_pair(&self, path: &str, attribute: &Attribute) -> bool {
+        let has_type = self.pair(path).is_some_and(|[_, id]| id == path);
+        let is_uuid = has_form(attribute, gen_model::model::Form::Uuid);
+        has_type && choices(attribute).is_none() && (attribute.kind == Kind::Integer || is_uuid)
+    }
+
+    /// The `rack_id` of a device, if the API has `/racks/{id}`. That of a rack is its own.
+    fn is_id_of_collection(&self, path: &str, attribute: &Attribute) -> bool {
+        let Some(noun) = path.strip_suffix("_id") else {
+            return false;
+        };
+        let is_own = self.type_name.ends_with(noun);
+        self.has_collection(noun) && !is_own && choices(attribute).is_none()
+    }
+
+    /// An optional number `rack`, if the API has `/racks/{id}` and those ids are not UUIDs.
+    fn is_number_of_collection(&self, path: &str, attribute: &Attribute) -> bool {
+        let may_have_numbers = self.has_collection(path) && !self.nouns_with_uuids.contains(path);
+        let is_optional = attribute.presence != Presence::Required;
+        may_have_numbers && is_optional && values::is_object_number(path, attribute)
+    }
+
+    fn has_collection(&self, noun: &str) -> bool {
+        self.nouns.get(noun) == Some(&true)
     }
 
     pub fn is_overridden(&self, path: &str) -> bool {
@@ -296,7 +312,8 @@ impl TestPlan {
         match self.overrides["skip"].as_str() {
             Some(reason) => Some(reason.to_owned()),
             None if let Some((step, name)) = self.unknown_override() => Some(format!(
-                "`{name}` under `{step}` in the `--overrides` file is not one of its attributes"
+                "`{name}` under `{step}` in the `--overrides` file is not one of its attributes{}",
+                suggestion(resource.attributes.keys(), name)
             )),
             None if let Some(name) = self.unknown_placeholder() => Some(format!(
                 "`{name}` in the `--overrides` file names no resource; `gen model` lists them"
@@ -337,8 +354,7 @@ impl TestPlan {
             self.overrides.to_string(),
             self.type_name.split_inclusive('_').next()?,
         );
-        let all =
-            values::placeholders(&text).filter(|one| one.starts_with(prefix) && one.contains('.'));
+        let all = placeholders(&text).filter(|one| one.starts_with(prefix) && one.contains('.'));
         all.map(|one| format!("{{{one}}}"))
             .find(|one| !self.references.contains_key(one))
     }
@@ -409,9 +425,9 @@ pub fn arguments(attributes: &AttributeMap, depth: usize) -> Vec<(String, &Attri
 pub fn import_id(resource: &Resource, state: &Json) -> String {
     let formats = resource.import_formats();
     let has_scope = |format: &&String| {
-        let mut names = values::placeholders(format);
+        let mut names = placeholders(format);
         names.any(|name| is_optional_scope(resource, name))
-            && values::placeholders(format).all(|name| !body::get(state, name).is_null())
+            && placeholders(format).all(|name| !body::get(state, name).is_null())
     };
     let format = formats.iter().find(has_scope).or(formats.first());
     let import = format.map_or_else(|| "singleton".to_owned(), String::clone);

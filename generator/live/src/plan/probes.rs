@@ -142,7 +142,7 @@ pub enum Class {
 }
 
 impl Class {
-    fn of(path: &str, attribute: &Attribute) -> Self {
+    pub fn of(path: &str, attribute: &Attribute) -> Self {
         let name = normalised(path.rsplit('.').next().unwrap_or(path));
         let has_example = attribute.example.is_some() || choices(attribute).is_some();
         let last = path

@@ -9,7 +9,15 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
-const CHECKS: [&str; 5] = ["create", "import", "update", "drift", "remove"];
+const CHECKS: [&str; 7] = [
+    "create",
+    "import",
+    "update",
+    "drift",
+    "remove",
+    "data_source",
+    "list",
+];
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(
@@ -73,27 +81,38 @@ impl Rules {
     }
 
     /// # Errors
-    /// The first entry that contradicts itself or the provider.
+    /// Each entry that contradicts itself or the provider, one on each line.
     pub fn check(&self, model: &Provider) -> Result<(), String> {
+        let mut mistakes = Vec::new();
         for (index, rule) in self.all.iter().enumerate() {
-            rule.check(model).map_err(|why| {
-                format!(
+            if let Err(why) = rule.check(model) {
+                mistakes.push(format!(
                     "entry {} of `rules` (`{}`): {why}",
                     index + 1,
                     rule.selector
-                )
-            })?;
+                ));
+            }
         }
-        let is_unused = |one: &&String| {
-            !model
+        for pattern in &self.fixtures {
+            if !model
                 .resources
                 .keys()
-                .any(|name| names_type(one, model, name))
-        };
-        let unused = self.fixtures.iter().find(is_unused);
-        unused.map_or(Ok(()), |one| {
-            Err(format!("`{one}` in `fixtures` matches no resource"))
-        })
+                .any(|name| names_type(pattern, model, name))
+            {
+                let near = suggestion(
+                    model.resources.keys().map(|name| short(model, name)),
+                    pattern,
+                );
+                mistakes.push(format!(
+                    "`{pattern}` in `fixtures` matches no resource{near}"
+                ));
+            }
+        }
+        if mistakes.is_empty() {
+            Ok(())
+        } else {
+            Err(mistakes.join("\n  "))
+        }
     }
 
     pub fn is_fixture(&self, model: &Provider, type_name: &str) -> bool {
@@ -191,41 +210,67 @@ impl Rule {
     }
 
     fn check(&self, model: &Provider) -> Result<(), String> {
+        self.check_selector(model)?;
+        if let Some(fault) = self.contradiction() {
+            return Err(fault.to_owned());
+        }
+        self.check_companions(model)?;
+        self.check_target(model)
+    }
+
+    fn check_selector(&self, model: &Provider) -> Result<(), String> {
+        if model
+            .resources
+            .keys()
+            .any(|name| !self.matches(model, name).is_empty())
+        {
+            return Ok(());
+        }
+        let (types, path) = self.selector.split_once(':').unwrap_or_default();
+        let named = model
+            .resources
+            .iter()
+            .filter(|(name, _)| names_type(types, model, name));
+        let known = named.flat_map(|(_, resource)| arguments(&resource.attributes, DEEPEST));
+        Err(format!(
+            "it matches no argument; write `match` as `RESOURCE:ARGUMENT`, such as `'*:colour'`{}",
+            suggestion(known.map(|(path, _)| path), path)
+        ))
+    }
+
+    /// What is wrong with the rule's keys, whatever the provider.
+    fn contradiction(&self) -> Option<&'static str> {
         let mut reasons = self.skip.iter().chain(self.accept.values());
         let has_searches = !self.values.is_empty() && self.values.iter().all(Json::is_object);
-        let fault = match () {
-            () if model
-                .resources
-                .keys()
-                .all(|name| self.matches(model, name).is_empty()) =>
-            {
-                "it matches no argument; write `match` as `RESOURCE:ARGUMENT`, such as `'*:colour'`"
-            }
-            () if self.source_count() > 1 => "keep only one of `values`, `reference` and `skip`",
-            () if self.lookup.is_some() && !has_searches => {
-                "`lookup` needs the data source's arguments under `values`, such as `[{name: Active}]`"
-            }
-            () if self.source_count() == 0
-                && self.accept.is_empty()
-                && !self.always
-                && self.companions().is_empty() =>
-            {
-                "it has no effect; add `values`, `reference`, `always`, `needs`, `excludes`, `skip` or `accept`"
-            }
-            () if self.values.contains(&Json::Null) => {
-                "null is not a value; to leave the argument out, give a reason under `skip`"
-            }
-            () if reasons.any(|one| one.trim().is_empty()) => "its reason is empty",
-            () if self
-                .accept
-                .keys()
-                .any(|one| !CHECKS.contains(&one.as_str())) =>
-            {
-                "`accept` takes the checks `create`, `import`, `update`, `drift` and `remove`"
-            }
-            () => return self.check_companions(model).and(self.check_target(model)),
-        };
-        Err(fault.to_owned())
+        let has_effect = self.has_source()
+            || self.always
+            || !self.accept.is_empty()
+            || !self.companions().is_empty();
+        if self.source_count() > 1 {
+            Some("keep only one of `values`, `reference` and `skip`")
+        } else if self.lookup.is_some() && !has_searches {
+            Some(
+                "`lookup` needs the data source's arguments under `values`, such as `[{name: Active}]`",
+            )
+        } else if !has_effect {
+            Some(
+                "it has no effect; add `values`, `reference`, `always`, `needs`, `excludes`, `skip` or `accept`",
+            )
+        } else if self.values.contains(&Json::Null) {
+            Some("null is not a value; to leave the argument out, give a reason under `skip`")
+        } else if reasons.any(|reason| reason.trim().is_empty()) {
+            Some("its reason is empty")
+        } else if self
+            .accept
+            .keys()
+            .any(|check| !CHECKS.contains(&check.as_str()))
+        {
+            Some(
+                "`accept` takes the checks `create`, `import`, `update`, `drift` and `remove`, and `data_source` and `list`",
+            )
+        } else {
+            None
+        }
     }
 
     fn check_companions(&self, model: &Provider) -> Result<(), String> {
@@ -255,11 +300,9 @@ impl Rule {
             None => ("resource", Vec::from_iter(model.resources.keys())),
         };
         if !known.contains(&&name) {
-            let near = nearest(known.iter().map(|one| one.as_str()), &name)
-                .map(|one| format!("; did you mean `{one}`?"));
             return Err(format!(
                 "the provider has no {kind} `{name}`{}",
-                near.unwrap_or_default()
+                suggestion(known, &name)
             ));
         }
         let unknown = key.filter(|key| {
@@ -269,6 +312,13 @@ impl Rule {
             Err(format!("`{name}` has no attribute `{key}`"))
         })
     }
+}
+
+/// The end of a message about the unknown `name`; empty if no known one is similar.
+pub fn suggestion<T: AsRef<str>>(known: impl IntoIterator<Item = T>, name: &str) -> String {
+    nearest(known, name)
+        .map(|near| format!("; did you mean `{}`?", near.as_ref()))
+        .unwrap_or_default()
 }
 
 fn short<'n>(model: &Provider, type_name: &'n str) -> &'n str {

@@ -171,8 +171,8 @@ impl Sampler<'_> {
         }
         let lacking = self.lacking_references();
         attributes.retain(|name, _| !lacking.contains(name));
-        let mut config = view::configuration(&attributes)
-            .ok_or("no valid value was found for a required argument")?;
+        let mut config =
+            view::configuration(&attributes).ok_or_else(|| why_no_sample(&attributes))?;
         self.make_unique(&attributes, &mut config, given);
         // The fixture fills in the references that are members of an object.
         for path in test_plan
@@ -259,6 +259,25 @@ impl Sampler<'_> {
                 && (test_plan.is_surely_reference(name, one) || test_plan.is_optional_scope(name))
         });
         lacking.map(|(name, _)| name.clone()).collect()
+    }
+
+    /// All arguments that a create needs, and for which the test has no value that it may send.
+    pub fn lacking_in_create(&self) -> Vec<String> {
+        let mut lacking = self.lacking_references();
+        if self.configuration().is_ok() {
+            return lacking;
+        }
+        for (name, attribute) in self.test_plan.resource.attributes.iter() {
+            let is_supplied =
+                self.test_plan.is_reference(name) || self.test_plan.is_overridden(name);
+            if attribute.presence == Presence::Required && !is_supplied {
+                let sample = self.sample(name, attribute);
+                if sample.is_none_or(|value| self.check_sample(name, attribute, &value).is_err()) {
+                    lacking.push(name.clone());
+                }
+            }
+        }
+        lacking
     }
 
     /// Puts the marker into the first optional texts.
@@ -371,6 +390,24 @@ impl Sampler<'_> {
         self.make_value_unique(name, attribute, &attribute.kind, &mut value);
         Some(value)
     }
+}
+
+/// Names the required arguments whose validators no made-up value passes.
+fn why_no_sample(attributes: &AttributeMap) -> String {
+    let mut names = Vec::new();
+    for (name, attribute) in attributes {
+        if attribute.presence == Presence::Required && documented(name, attribute).is_none() {
+            names.push(format!("`{name}`"));
+        }
+    }
+    if names.is_empty() {
+        return "no valid value was found for the arguments that exclude or need each other"
+            .to_owned();
+    }
+    format!(
+        "no valid value was found for the required {}",
+        names.join(", ")
+    )
 }
 
 /// The attribute's example, or else any valid value.

@@ -131,7 +131,11 @@ pub async fn run(
         fixer,
         type_name,
         table: Table::default(),
-        recorded: context.recorded.get(type_name).cloned().unwrap_or_default(),
+        recorded: context
+            .recorded
+            .get(type_name)
+            .map(Recorded::trusted)
+            .unwrap_or_default(),
         baseline: None,
         known: None,
         best,

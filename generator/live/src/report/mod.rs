@@ -1,6 +1,7 @@
 //! Holds the result of `gen test --live` as data, free of secrets. `text` and `junit` print it, `causes` groups its
 //! findings, `verdicts` announces its parts during the run, and `record` compares it with an earlier run.
 
+mod advice;
 mod causes;
 mod hooks;
 mod junit;
@@ -111,6 +112,8 @@ pub struct ResourceReport {
     remarks: Vec<String>,
     #[serde(skip)]
     needs_crate: hooks::NeedsCrate,
+    #[serde(skip)]
+    advice: advice::Advice,
     /// The steps that were reached.
     pub steps: BTreeMap<Step, Verdict>,
     /// By the argument's path.

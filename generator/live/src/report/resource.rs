@@ -41,6 +41,7 @@ impl Writer<'_> {
                 .iter()
                 .map(|(adaptation, paths)| (adaptation.name(), paths.clone()))
                 .collect(),
+            advice: self.advice(),
             unused: self.tested.unused.clone(),
             notes: outcome
                 .notes

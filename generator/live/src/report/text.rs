@@ -40,6 +40,7 @@ impl Report {
                     .map(|one| format!("  {}\n", commented(&one.line, &one.evidence))),
             );
         }
+        text += &super::advice::text(&self.resources);
         if !self.unresolved.is_empty() {
             text += "\nno resource was found for these creates; name the operations of each under `resources`, or `ignore` it:\n";
             text.extend(
@@ -239,7 +240,7 @@ fn details(
             names.join(", ")
         ));
     }
-    lines.extend(untried(type_name, resource, causes));
+    lines.extend(untried(resource, causes));
     if verbose {
         lines.push(format!("{} requests", resource.requests));
     }
@@ -329,9 +330,8 @@ fn faults(
 }
 
 /// Lists the arguments that were not verified, in one line for each reason, unless `causes` has them.
-fn untried(type_name: &str, resource: &ResourceReport, causes: &Causes) -> Vec<String> {
+fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
     let mut by_reason = BTreeMap::<&str, Vec<String>>::new();
-    let mut wants_value = false;
     for (path, reason) in &resource.unverified {
         let checks = resource.arguments.get(path).into_iter().flatten();
         let open = checks
@@ -354,21 +354,15 @@ fn untried(type_name: &str, resource: &ResourceReport, causes: &Causes) -> Vec<S
             }
             () => format!("`{path}`"),
         };
-        // An update alone stays open where a change replaces the object, whatever its value.
-        wants_value |=
-            open.iter().any(|step| *step != Step::Update) && !resource.unreturned.contains(path);
         by_reason.entry(reason).or_default().push(name);
     }
-    let help = wants_value.then(|| {
-        format!("to test one of these, give it a value under `resources.{type_name}.update` in the `--overrides` file")
-    });
     for (step, reason) in &resource.waived {
         by_reason.entry(reason).or_default().push(step.to_string());
     }
     let lines = by_reason
         .iter()
         .map(|(reason, names)| format!("not verified: {}: {reason}", names.join(", ")));
-    lines.chain(help).collect()
+    lines.collect()
 }
 
 fn commented(line: &str, evidence: &str) -> String {

@@ -238,6 +238,13 @@ impl Server {
         self.state().objects.len()
     }
 
+    /// Whether the server may have taken any create of the type in this run.
+    pub fn has_created(&self, type_name: &str) -> bool {
+        let is_created =
+            |object: &Object| object.type_name == type_name && object.stage != Stage::Rejected;
+        self.state().objects.iter().any(is_created)
+    }
+
     pub fn own_object_count(&self) -> usize {
         let worker = self.worker().number;
         self.state()

@@ -114,10 +114,21 @@ impl Server {
         }
     }
 
-    /// For a command that writes. Its ownership check takes the provider's last read, which must therefore be a new one.
+    /// For a destroy. Its ownership check takes the provider's last read, which must therefore be a new one.
     pub fn withhold_reads(&self) {
         for read in &mut self.worker().repeats.reads {
             read.is_offered = false;
+        }
+    }
+
+    /// For an apply. If the worker's latest request was a read that has proven an object to be the run's, the provider
+    /// may take it as its read before the write. The server still gets `GET /pets/7` directly before `PATCH /pets/7`.
+    pub fn offer_only_proof(&self) {
+        self.withhold_reads();
+        let mut worker = self.worker();
+        let has_fresh_proof = worker.proof.is_some() && !worker.repeats.polls;
+        if let Some(latest) = worker.repeats.reads.last_mut() {
+            latest.is_offered = has_fresh_proof;
         }
     }
 

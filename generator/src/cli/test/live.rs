@@ -288,7 +288,10 @@ fn select(
     })?;
     record.add_fixtures(&mut options.overrides, &analysis.model);
     record.mention_stale(&analysis.model);
-    Ok(record.narrow(options.select(analysis, arguments.live.fix)))
+    let selection = record.narrow(options.select(analysis, arguments.live.fix));
+    let invalid = options.invalid_values(analysis, &selection);
+    values::reject_invalid(arguments, &invalid, record.record.is_some())?;
+    Ok(selection)
 }
 
 /// The changes that the fixed mapping would make to the crate of `--lock`.

@@ -209,7 +209,8 @@ impl Record {
         steps.is_some_and(|all| all.get(&Step::Destroy.to_string()) == Some(&Grade::Proven))
     }
 
-    pub(crate) fn baselines(&self) -> BTreeMap<String, Recorded> {
+    pub(crate) fn baselines(&self, model: &Provider) -> BTreeMap<String, Recorded> {
+        let stale = self.stale(model, &|_| None);
         let proven = |(path, grades): (&String, &BTreeMap<String, Grade>)| {
             let is_proven = |step: &Step| grades.get(&step.to_string()) == Some(&Grade::Proven);
             let is_closed = path != OBJECT
@@ -225,6 +226,7 @@ impl Record {
         let baseline = |(name, rows): (&String, &Rows)| {
             let recorded = Recorded {
                 has_passed: self.has_passed(name),
+                is_stale: stale.contains_key(name),
                 proven: rows.iter().filter_map(proven).collect(),
                 checks: proven_checks(rows),
             };

@@ -1,6 +1,7 @@
 //! Tells the user which values the live test lacks: before a run, or as a draft of the overrides.
 
 use super::{Arguments, files, problem};
+use crate::cli::arguments::Format;
 use crate::cli::{DONE, project, report};
 use crate::diagnostic::harmless;
 use crate::files::Problem;
@@ -16,11 +17,68 @@ pub fn announce(
 ) {
     let input = &arguments.input;
     mention_unused_overrides(arguments);
+    mention_skipped(arguments, options, selection);
     let text = Forecast::new(options, analysis, selection).text(input.verbose);
     if !text.is_empty() {
         let help =
             "`--draft-overrides FILE` in place of `--live` writes a rule to fill in for each.";
         report::note(&harmless(&(text + help)), input.format);
+    }
+}
+
+/// For a dry run: prints the lines that the overrides lack, and the guesses that the run would make.
+pub fn print_missing(
+    arguments: &Arguments,
+    options: &Options,
+    analysis: &Analysis,
+    selection: &Selection,
+) {
+    mention_unused_overrides(arguments);
+    if arguments.input.format != Format::Json {
+        report::out(&harmless(
+            &Forecast::new(options, analysis, selection).preview(),
+        ));
+    }
+}
+
+/// Ends a run whose overrides have `invalid` values. One that only compares with a record gets a warning instead,
+/// because the record may have their checks as failed, and so does a draft of the overrides.
+pub fn reject_invalid(
+    arguments: &Arguments,
+    invalid: &[String],
+    has_record: bool,
+) -> Result<(), Problem> {
+    if invalid.is_empty() {
+        return Ok(());
+    }
+    let path = crate::cli::test::overrides_path(arguments).unwrap_or_default();
+    let mistakes = problem(
+        format!(
+            "`{}` has invalid values:\n  {}",
+            path.display(),
+            invalid.join("\n  ")
+        ),
+        "correct each value, or narrow the `match` of its rule; `gen explain RESOURCE.ARGUMENT` describes the argument",
+    );
+    let only_compares = has_record && !arguments.record && !arguments.live.fix;
+    if only_compares || arguments.live.draft_overrides.is_some() {
+        report::message("warning", &mistakes, arguments.input.format);
+        return Ok(());
+    }
+    Err(mistakes)
+}
+
+/// Names the skipped resources that the user has asked for or given values, so that the run can be stopped at once.
+fn mention_skipped(arguments: &Arguments, options: &Options, selection: &Selection) {
+    for (name, reason) in &selection.skipped {
+        let entry = &options.overrides["resources"][name];
+        let is_expected = options.named.contains(name) || entry.is_object();
+        if is_expected && entry["skip"].is_null() {
+            report::note(
+                &harmless(&format!("`{name}` will be skipped: {reason}")),
+                arguments.input.format,
+            );
+        }
     }
 }
 

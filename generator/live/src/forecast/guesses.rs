@@ -1,0 +1,116 @@
+//! Lists what a live test will guess: the targets of references, and the values that no schema constrains. A reader sees
+//! at once that `qzxwvkaaa` is no time zone, which would otherwise take a run to find out.
+
+use super::text::{hint, rule_line, type_pattern};
+use super::{MARKER, with_sampler};
+use crate::body;
+use crate::plan::{Class, Planner, Sampler, choices};
+use gen_lower::report::Analysis;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The types that have each guess, without the provider's prefix.
+#[derive(Default)]
+pub struct Guesses {
+    /// By the argument and its target.
+    targets: BTreeMap<(String, String), BTreeSet<String>>,
+    /// By the argument and its hint.
+    required: BTreeMap<(String, String), BTreeSet<String>>,
+    optional: BTreeMap<(String, String), BTreeSet<String>>,
+}
+
+impl Guesses {
+    /// Of a type that is created and not `tested`, only the create's arguments count.
+    pub fn new(
+        analysis: &Analysis,
+        planner: &Planner,
+        created: &BTreeSet<String>,
+        tested: &BTreeSet<String>,
+    ) -> Self {
+        let mut guesses = Self::default();
+        for test_plan in created.iter().filter_map(|name| planner.test_plan(name)) {
+            let is_tested = tested.contains(&test_plan.type_name);
+            with_sampler(&test_plan, |sampler| {
+                guesses.add(analysis, sampler, is_tested)
+            });
+        }
+        guesses
+    }
+
+    fn add(&mut self, analysis: &Analysis, sampler: &Sampler, is_tested: bool) {
+        let test_plan = sampler.test_plan;
+        let config = sampler.configuration().unwrap_or_default();
+        for path in test_plan.rows() {
+            let has_rule = test_plan
+                .rules
+                .get(&path)
+                .is_some_and(|rule| rule.has_source());
+            if has_rule || test_plan.is_overridden(&path) || test_plan.is_key(&path) {
+                continue;
+            }
+            let is_in_create = !body::get(&config, &path).is_null();
+            let reference = test_plan
+                .references
+                .get(&path)
+                .or(test_plan.unused_references.get(&path));
+            let (section, detail) = match (reference, free_value_hint(sampler, &path)) {
+                (Some(reference), _) if is_tested || reference.is_needed => (
+                    &mut self.targets,
+                    analysis.short(&reference.type_name).to_owned(),
+                ),
+                (None, Some(hint)) if is_in_create => (&mut self.required, hint),
+                (None, Some(hint)) if is_tested && has_sample(sampler, &path) => {
+                    (&mut self.optional, hint)
+                }
+                _ => continue,
+            };
+            let types = section.entry((path, detail)).or_default();
+            types.insert(analysis.short(&test_plan.type_name).to_owned());
+        }
+    }
+
+    pub fn text(&self) -> String {
+        let mut text = String::new();
+        if !self.targets.is_empty() {
+            text += "\nThese references get a new object. Correct a wrong type, or use `lookup` where a new object will not do:\n";
+        }
+        for ((path, target), types) in &self.targets {
+            text += &format!(
+                "  - {}\n",
+                rule_line(&type_pattern(types), path, &format!("reference: {target}"))
+            );
+        }
+        for (title, section) in [
+            ("Each create gets", &self.required),
+            ("Later steps get", &self.optional),
+        ] {
+            if !section.is_empty() {
+                text += &format!(
+                    "\n{title} a made-up value for these. Add the rule if the server takes only certain values:\n"
+                );
+            }
+            for ((path, hint), types) in section {
+                let rule = rule_line(&type_pattern(types), path, "values: [FIRST, SECOND]");
+                text += &format!("  - {rule}  # {hint}\n");
+            }
+        }
+        text
+    }
+}
+
+/// `None` if any made-up value is likely to be valid, as for a description, a flag, a number or an enumeration.
+fn free_value_hint(sampler: &Sampler, path: &str) -> Option<String> {
+    let attribute = sampler.test_plan.attribute(path)?;
+    let is_free = matches!(
+        Class::of(path, attribute),
+        Class::Word | Class::Words | Class::Labels | Class::Other
+    );
+    let is_guess = is_free && choices(attribute).is_none() && !sampler.test_plan.is_reference(path);
+    is_guess.then(|| hint(attribute))
+}
+
+fn has_sample(sampler: &Sampler, path: &str) -> bool {
+    sampler
+        .probe(path)
+        .is_some_and(|probe| probe.new_value(&Json::Null, None, MARKER).is_some())
+}

@@ -1,0 +1,147 @@
+//! Turns what a live test has left open into lines for the overrides file. Types that need the same rule share one.
+
+use super::ResourceReport;
+use super::resource::Writer;
+use crate::body;
+use crate::forecast::{rule_line, type_pattern};
+use crate::outcome::{Cell, Step};
+use crate::plan::{Planner, TestPlan};
+use std::collections::{BTreeMap, BTreeSet};
+
+const VALUES: &str = "values: [FIRST, SECOND]";
+
+/// What the overrides lack for one type. Types are named without the provider's prefix.
+#[derive(Debug, Default)]
+pub struct Advice {
+    fixtures: BTreeSet<String>,
+    /// The type, its argument, and the keys of the rule. The type may be one that a reference needs.
+    rules: Vec<(String, String, String)>,
+}
+
+impl Writer<'_> {
+    pub(super) fn advice(&self) -> Advice {
+        let (analysis, mut advice) = (&self.fixer.analysis, Advice::default());
+        let planner = self.context.options.planner(analysis);
+        let test_plans = planner.with_parents(self.type_name).unwrap_or_default();
+        let Some((own, targets)) = test_plans.split_last() else {
+            return advice;
+        };
+        for target in targets {
+            for path in self
+                .context
+                .obstacle(target)
+                .into_iter()
+                .flat_map(|obstacle| obstacle.arguments)
+            {
+                let keys = self.source_keys(target, &path);
+                advice
+                    .rules
+                    .push((analysis.short(&target.type_name).to_owned(), path, keys));
+            }
+        }
+        if !self.context.effort.is_quick {
+            for path in own.rows() {
+                self.advise_on(&planner, own, path, &mut advice);
+            }
+        }
+        advice
+    }
+
+    /// Adds what would close the open checks of one argument.
+    fn advise_on(
+        &self,
+        planner: &Planner,
+        test_plan: &TestPlan,
+        path: String,
+        advice: &mut Advice,
+    ) {
+        let (analysis, outcome) = (&self.fixer.analysis, &self.tested.outcome);
+        let mut open = Step::CHECKS.to_vec();
+        open.retain(|step| outcome.cell(*step, &path).is_some_and(Cell::is_open));
+        let has_failed = outcome
+            .failures()
+            .any(|((_, own), _)| body::is_related(own, &path));
+        // The advice is then for the target's own arguments.
+        let lacks_target = test_plan
+            .references
+            .get(&path)
+            .is_some_and(|target| !self.context.server.has_created(&target.type_name));
+        if open.is_empty() || has_failed || lacks_target {
+            return;
+        }
+        if let Some(target) = test_plan.unused_references.get(&path)
+            && !planner.may_create(&target.type_name)
+            && planner.with_parents(&target.type_name).is_ok()
+        {
+            advice
+                .fixtures
+                .insert(analysis.short(&target.type_name).to_owned());
+            return;
+        }
+        let lacks_value = |step: &Step| {
+            *step != Step::Remove && matches!(outcome.cell(*step, &path), Some(Cell::NotTried(_)))
+        };
+        let takes_no_second_value =
+            test_plan.replaces(&path) && outcome.is_proven(Step::Create, &path);
+        let keys = if open.iter().any(lacks_value) && !takes_no_second_value {
+            self.source_keys(test_plan, &path)
+        } else {
+            let checks = Vec::from_iter(open.iter().map(|step| format!("{step}: REASON")));
+            format!("accept: {{{}}}", checks.join(", "))
+        };
+        advice
+            .rules
+            .push((analysis.short(self.type_name).to_owned(), path, keys));
+    }
+
+    /// The keys that give the argument other values. Where a new target has not worked, an existing one may.
+    fn source_keys(&self, test_plan: &TestPlan, path: &str) -> String {
+        let analysis = &self.fixer.analysis;
+        let target = test_plan
+            .references
+            .get(path)
+            .or(test_plan.unused_references.get(path));
+        let is_reference = test_plan.is_reference(path) && !test_plan.is_optional_scope(path);
+        match target {
+            Some(target) if analysis.model.data_sources.contains_key(&target.type_name) => {
+                format!(
+                    "lookup: {}, values: [{{KEY: FIRST}}, {{KEY: SECOND}}]",
+                    analysis.short(&target.type_name)
+                )
+            }
+            None if is_reference => "reference: RESOURCE".to_owned(),
+            _ => VALUES.to_owned(),
+        }
+    }
+}
+
+/// The section of the report; empty if no type has advice.
+pub fn text(resources: &BTreeMap<String, ResourceReport>) -> String {
+    let mut fixtures = BTreeSet::<&str>::new();
+    let mut types_by_rule = BTreeMap::<(&str, &str), BTreeSet<String>>::new();
+    for resource in resources.values() {
+        fixtures.extend(resource.advice.fixtures.iter().map(String::as_str));
+        for (type_name, path, keys) in &resource.advice.rules {
+            types_by_rule
+                .entry((path.as_str(), keys.as_str()))
+                .or_default()
+                .insert(type_name.clone());
+        }
+    }
+    let mut lines = String::new();
+    if !fixtures.is_empty() {
+        lines += &format!("fixtures: [{}]\n", Vec::from_iter(fixtures).join(", "));
+    }
+    if !types_by_rule.is_empty() {
+        lines += "rules:\n";
+    }
+    for ((path, keys), types) in &types_by_rule {
+        lines += &format!("  - {}\n", rule_line(&type_pattern(types), path, keys));
+    }
+    if lines.is_empty() {
+        return lines;
+    }
+    format!(
+        "\nadd to the `--overrides` file, and fill in the capitals; `gen guide live` has other remedies:\n{lines}"
+    )
+}

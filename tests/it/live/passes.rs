@@ -1,0 +1,91 @@
+//! A pass covers the data sources and the values that the server derives, and names the runtime's adaptations.
+
+use super::printed;
+use super::shop::Shop;
+use super::updates::{shop, vans};
+use serde_json::{Value as Json, json};
+
+/// A shop whose list has another form of each shelf than its read.
+fn listing(change: fn(&mut Json)) -> Shop {
+    shop("motto: {type: string}", false, move |call| {
+        let (status, mut body) = call.usual();
+        let shelves = body.as_array_mut().into_iter().flatten();
+        shelves
+            .filter(|shelf| shelf["motto"].is_string())
+            .for_each(change);
+        (status, body)
+    })
+}
+
+#[test]
+fn a_list_that_loses_an_optional_value_fails_until_that_is_accepted() {
+    let shop = listing(|shelf| shelf["motto"] = json!({"text": shelf["motto"], "language": "en"}));
+    for words in ["shelf", "shelf --fix"] {
+        let report = shop.project.json(words, 1);
+        let failed = &report["resources"]["shop_shelf"]["steps"]["list"]["failed"];
+        assert!(
+            failed[0]["detail"].to_string().contains("motto"),
+            "{report}"
+        );
+    }
+    let accepting = "rules: [{match: 'shelf:motto', accept: {list: it is translated}}]";
+    assert_eq!(shop.project.overridden("shelf", accepting, 0)["passed"], 1);
+}
+
+#[test]
+fn a_value_that_the_servers_list_omits_is_only_noted() {
+    let shop = listing(|shelf| shelf["motto"] = Json::Null);
+    let text = printed(&shop.project.output("shelf -y", 0));
+    assert!(
+        text.contains("`motto` is null in `data.shop_shelves`"),
+        "{text}"
+    );
+}
+
+#[test]
+fn an_argument_from_which_the_server_derives_another_is_tried_alone() {
+    let shop = vans(
+        "motto: {type: string}, slogan: {type: string}",
+        &[],
+        |call| {
+            let own = call
+                .objects
+                .get(call.path)
+                .and_then(|van| van["slogan"].as_str());
+            let has_own = own.is_some_and(|text| !text.is_empty() && !text.starts_with("length"));
+            if let Some(motto) = call.body.get("motto")
+                && call.body.get("slogan").is_none()
+                && !has_own
+            {
+                let motto = motto.as_str().filter(|text| !text.is_empty());
+                call.body["slogan"] = motto.map(|text| format!("length {}", text.len())).into();
+            }
+            call.usual()
+        },
+    );
+    let report = shop.project.json("van", 1);
+    let steps = report["resources"]["shop_van"]["steps"].to_string();
+    assert!(steps.contains(r#""attribute":"slogan""#), "{report}");
+    assert_eq!(shop.project.json("van --fix", 0)["failed"], 0);
+    shop.assert_untouched();
+}
+
+#[test]
+fn the_report_names_the_adaptations_of_each_type() {
+    let shop = shop("motto: {type: string}", false, |call| {
+        if (call.method, call.path) == ("POST", "/vans") {
+            call.body["motto"] = "".into();
+        }
+        call.usual()
+    });
+    let report = shop.project.json("van shelf", 0);
+    let adaptations = |name: &str| &report["resources"][name]["adaptations"];
+    assert!(
+        adaptations("shop_van")["complete_create"]
+            .to_string()
+            .contains("motto"),
+        "{report}"
+    );
+    assert!(adaptations("shop_shelf").is_null(), "{report}");
+    assert!(printed(&shop.project.output("van -y", 0)).contains("adaptation: `complete_create`"));
+}
