@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 /// The specification wants the folder to have the skill's name.
 const NAME: &str = "terraform-provider-from-openapi";
 const DESCRIPTION: &str = "Makes a Terraform or OpenTofu provider from an OpenAPI or Swagger document with the gen \
-    command, and reviews and corrects it. Use when asked to make, generate, review, correct or regenerate a provider \
+    command, and reviews, corrects and proves it. Use when asked to make, generate, review, correct, test or regenerate a provider \
     from an API document, or to edit its mapping.yaml.";
 const MARKER: &str =
     "<!-- Written by `gen skill`, which replaces this file while it has this line. -->";
