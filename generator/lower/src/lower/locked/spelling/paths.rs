@@ -1,5 +1,12 @@
 //! Gives the document's path parameters the names that they have in the lock, by position. Inference and the mapping
 //! then see the paths that they saw before.
+//!
+//! | The lock has | The document now has | Inference sees |
+//! | --- | --- | --- |
+//! | `/teams/{id}` | `/teams/{team_id}` | `/teams/{id}` |
+//! | `/teams/{id}` | Also a new `/teams/{team_id}/keys` | `/teams/{id}/keys` |
+//! | `/users/{id}` | `/users/{username}`, which asks for another key | `/users/{username}` |
+//! | `/v2/teams` | `/{version}/teams`, with the default `v2` | `/v2/teams` |
 
 use super::meaning::Selected;
 use crate::infer;
@@ -12,8 +19,16 @@ use crate::openapi::{Api, Location, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
 
-/// A parameter: the path up to it, without names, and its name in the document.
-type Parameter = (String, String);
+/// An operation of the lock, with the attributes of its type.
+type Locked<'a> = (&'a model::Operation, &'a AttributeMap);
+
+/// A parameter of a path of the document.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Parameter {
+    /// The path up to it, without names: `/teams/{}/keys/{}`.
+    prefix: String,
+    name: String,
+}
 
 /// The locked names of the document's parameters.
 #[derive(Default)]
@@ -29,130 +44,168 @@ struct Names {
 pub fn restore(api: &mut Api, mapping: &Mapping, previous: &Provider) {
     keep_versions(api, previous);
     let names = Names::of(api, previous);
-    if names.by_parameter.iter().all(|((_, new), old)| new == old)
-        && names
-            .by_path
-            .iter()
-            .all(|(path, old)| infer::parameters(path) == *old)
-    {
+    if names.match_the_document() {
         return;
     }
-    let is_provided = |name: &String| {
-        let mut provided = mapping.provider.parameters.keys();
-        provided.any(|one| {
-            naming::fold(one) == naming::fold(name) && !previous.parameters.contains_key(one)
-        })
-    };
     for operation in &mut api.operations {
-        let own = names.by_path.get(&operation.path);
-        let all = parameters(&operation.path).into_iter().enumerate();
-        let pairs = Vec::from_iter(all.map(|(at, one)| {
-            let locked = own.map_or(names.by_parameter.get(&one), |own| own.get(at));
-            let locked = locked.filter(|_| !names.refused.contains(&one) && !is_provided(&one.1));
-            (one.1.clone(), locked.cloned().unwrap_or(one.1))
-        }));
-        if BTreeSet::from_iter(pairs.iter().map(|(_, old)| old)).len() == pairs.len() {
-            rename(operation, &BTreeMap::from_iter(pairs));
+        if let Some(renames) = names.renames(&operation.path, mapping, previous) {
+            rename(operation, &renames);
         }
     }
     (api.operations).sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
 }
 
-/// Fills in a leading parameter whose default the locked paths have in its place, as they have for `{version}`.
+/// Turns `/{version}/teams` into `/v2/teams`, if locked paths start with the parameter's default.
 fn keep_versions(api: &mut Api, previous: &Provider) {
-    let starts = BTreeSet::from_iter(
+    let first_segments = BTreeSet::from_iter(
         operation_index::calls(previous).filter_map(|(call, _)| call.path.split('/').nth(1)),
     );
-    let pinned = |operation: &Operation| {
-        let (name, rest) = operation.path.strip_prefix("/{")?.split_once("}/")?;
-        let at = (operation.parameters.iter())
-            .position(|one| one.location == Location::Path && one.name == name)?;
-        let schema = api.schema(operation.parameters[at].schema.as_ref()?);
-        let value = schema
-            .default
-            .as_ref()
-            .or(schema.values.first())?
-            .as_str()?;
-        (starts.contains(value) && value.contains(char::is_numeric))
-            .then(|| (at, format!("/{value}/{rest}")))
-    };
-    if starts.iter().any(|start| start.starts_with('{')) {
+    let has_leading_parameter = first_segments
+        .iter()
+        .any(|segment| segment.starts_with('{'));
+    if has_leading_parameter {
         return;
     }
-    let all = Vec::from_iter(api.operations.iter().map(pinned));
-    for (operation, pinned) in api.operations.iter_mut().zip(all) {
-        if let Some((at, path)) = pinned {
-            operation.parameters.remove(at);
+    let fill = |operation: &Operation| with_locked_version(api, operation, &first_segments);
+    let filled_paths = Vec::from_iter(api.operations.iter().map(fill));
+    for (operation, filled) in api.operations.iter_mut().zip(filled_paths) {
+        if let Some((index, path)) = filled {
+            operation.parameters.remove(index);
             operation.path = path;
         }
     }
 }
 
+/// The index of the leading parameter, and the path with its default in its place.
+fn with_locked_version(
+    api: &Api,
+    operation: &Operation,
+    first_segments: &BTreeSet<&str>,
+) -> Option<(usize, String)> {
+    let (name, rest) = operation.path.strip_prefix("/{")?.split_once("}/")?;
+    let index = (operation.parameters.iter())
+        .position(|parameter| parameter.location == Location::Path && parameter.name == name)?;
+    let schema = api.schema(operation.parameters[index].schema.as_ref()?);
+    let default = schema.default.as_ref().or(schema.values.first())?;
+    let value = default.as_str()?;
+    let is_locked_version = first_segments.contains(value) && value.contains(char::is_numeric);
+    is_locked_version.then(|| (index, format!("/{value}/{rest}")))
+}
+
 impl Names {
+    /// Pairs each locked operation with those of the document that differ at most in the names of path parameters.
     fn of(api: &Api, previous: &Provider) -> Self {
         let mut documented: BTreeMap<_, Vec<&Operation>> = BTreeMap::new();
         for operation in &api.operations {
             let (method, path) = operation_index::spelled(operation);
-            documented
-                .entry((method, blank(&path)))
-                .or_default()
-                .push(operation);
+            let shape = (method, without_names(&path));
+            documented.entry(shape).or_default().push(operation);
         }
         let mut names = Self::default();
         for (call, attributes) in operation_index::calls(previous) {
-            let all = documented
-                .get(&(call.method, blank(&call.path)))
-                .map_or(&[][..], Vec::as_slice);
-            // Paths that differ only in these names cannot be told apart by position.
-            let is_one = all
-                .windows(2)
-                .all(|two| infer::parameters(&two[0].path) == infer::parameters(&two[1].path));
-            for operation in all {
-                match is_one {
-                    true => names.add(api, previous, (call, attributes), operation),
-                    false => drop(
-                        names
-                            .by_path
-                            .insert(operation.path.clone(), infer::parameters(&operation.path)),
-                    ),
+            let Some(matches) = documented.get(&(call.method, without_names(&call.path))) else {
+                continue;
+            };
+            let is_ambiguous = differ_in_names(matches);
+            for operation in matches {
+                if is_ambiguous {
+                    names.keep_documented(&operation.path);
+                } else {
+                    names.refuse_other_keys(api, previous, (call, attributes), &operation.path);
+                    names.add(&call.path, &operation.path);
                 }
             }
         }
         names
     }
 
-    /// Where the lock has several names, the document's wins, and otherwise the first.
-    fn add(
+    fn keep_documented(&mut self, path: &str) {
+        self.by_path
+            .insert(path.to_owned(), infer::parameters(path));
+    }
+
+    fn refuse_other_keys(
         &mut self,
         api: &Api,
         previous: &Provider,
-        locked: (&model::Operation, &AttributeMap),
-        operation: &Operation,
+        locked: Locked<'_>,
+        path: &str,
     ) {
-        let (old, new) = (
-            infer::parameters(&locked.0.path),
-            parameters(&operation.path),
-        );
-        let is_same = new.iter().map(|(_, name)| name).eq(&old);
-        if !is_same {
-            // Inference must also see the new name if the key's property has been renamed with it.
-            let is_refused = |object: &Selected, names: [&str; 2], key: Option<&Attribute>| {
-                object.is_other_key(names, key)
-                    || key.is_some_and(|one| object.has_renamed(one, names[1]))
-            };
-            let others = positions(api, previous, locked, &operation.path, is_refused);
-            self.refused
-                .extend(others.into_iter().map(|at| new[at].clone()));
-        }
-        for (old, new) in old.iter().zip(new) {
-            if *old == new.1 || !self.by_parameter.contains_key(&new) {
-                self.by_parameter.insert(new, old.clone());
-            }
-        }
-        if is_same || !self.by_path.contains_key(&operation.path) {
-            self.by_path.insert(operation.path.clone(), old);
+        let documented = parameters(path);
+        for position in renamed_positions(api, previous, locked, path, needs_new_name) {
+            self.refused.insert(documented[position].clone());
         }
     }
+
+    /// Where the lock has several names, the document's wins, and otherwise the first.
+    fn add(&mut self, locked_path: &str, path: &str) {
+        let locked_names = infer::parameters(locked_path);
+        let documented = parameters(path);
+        let documented_names = documented.iter().map(|parameter| &parameter.name);
+        let has_same_names = documented_names.eq(&locked_names);
+        for (locked_name, parameter) in locked_names.iter().zip(documented) {
+            if *locked_name == parameter.name || !self.by_parameter.contains_key(&parameter) {
+                self.by_parameter.insert(parameter, locked_name.clone());
+            }
+        }
+        if has_same_names || !self.by_path.contains_key(path) {
+            self.by_path.insert(path.to_owned(), locked_names);
+        }
+    }
+
+    fn match_the_document(&self) -> bool {
+        let (mut parameters, mut paths) = (self.by_parameter.iter(), self.by_path.iter());
+        parameters.all(|(parameter, locked)| parameter.name == *locked)
+            && paths.all(|(path, locked)| infer::parameters(path) == *locked)
+    }
+
+    /// The name that each parameter of `path` gets. `None` if two would get the same, as in `/teams/{id}/keys/{id}`.
+    fn renames(
+        &self,
+        path: &str,
+        mapping: &Mapping,
+        previous: &Provider,
+    ) -> Option<BTreeMap<String, String>> {
+        let (mut renames, mut taken) = (BTreeMap::new(), BTreeSet::new());
+        for (position, parameter) in parameters(path).into_iter().enumerate() {
+            let keeps_name = self.refused.contains(&parameter)
+                || is_new_provider_argument(&parameter.name, mapping, previous);
+            let name = match self.locked_name(path, position, &parameter) {
+                Some(locked) if !keeps_name => locked.clone(),
+                _ => parameter.name.clone(),
+            };
+            if !taken.insert(name.clone()) {
+                return None;
+            }
+            renames.insert(parameter.name, name);
+        }
+        Some(renames)
+    }
+
+    fn locked_name(&self, path: &str, position: usize, parameter: &Parameter) -> Option<&String> {
+        match self.by_path.get(path) {
+            Some(names) => names.get(position),
+            None => self.by_parameter.get(parameter),
+        }
+    }
+}
+
+/// `/users/{id}` and `/users/{name}` cannot be distinguished by position.
+fn differ_in_names(operations: &[&Operation]) -> bool {
+    let mut pairs = operations.windows(2);
+    pairs.any(|pair| infer::parameters(&pair[0].path) != infer::parameters(&pair[1].path))
+}
+
+/// Whether the mapping has moved the parameter to the provider block since the lock, under the document's name.
+fn is_new_provider_argument(name: &str, mapping: &Mapping, previous: &Provider) -> bool {
+    mapping.provider.parameters.keys().any(|argument| {
+        naming::fold(argument) == naming::fold(name) && !previous.parameters.contains_key(argument)
+    })
+}
+
+/// Inference must see the new name if it asks for another key, or if the key's property has been renamed with it.
+fn needs_new_name(object: &Selected, [old, new]: [&str; 2], key: Option<&Attribute>) -> bool {
+    object.is_other_key([old, new], key) || key.is_some_and(|key| object.has_renamed(key, new))
 }
 
 /// The positions at which `path` asks for another key than the locked `call` did.
@@ -162,56 +215,65 @@ pub fn other_keys(
     call: (&model::Operation, &AttributeMap),
     path: &str,
 ) -> Vec<usize> {
-    positions(api, previous, call, path, Selected::is_other_key)
+    renamed_positions(api, previous, call, path, Selected::is_other_key)
 }
 
-fn positions(
+/// The positions of the renamed parameters that pass `test`. That gets the object which the parameter selects, the old
+/// and the new name, and the attribute that has filled it.
+fn renamed_positions(
     api: &Api,
     previous: &Provider,
-    (call, attributes): (&model::Operation, &AttributeMap),
+    (call, attributes): Locked<'_>,
     path: &str,
     test: fn(&Selected, [&str; 2], Option<&Attribute>) -> bool,
 ) -> Vec<usize> {
-    let pairs = infer::parameters(&call.path)
-        .into_iter()
-        .zip(parameters(path));
-    let others = pairs.enumerate().filter(|(_, (old, (start, new)))| {
-        let attribute = call
-            .path_parameters
-            .get(old)
-            .and_then(|name| attributes.find(name));
-        old != new && test(&selected(api, previous, start), [old, new], attribute)
-    });
-    others.map(|(at, _)| at).collect()
+    let locked_names = infer::parameters(&call.path);
+    let mut positions = Vec::new();
+    for (position, (old, new)) in locked_names.iter().zip(parameters(path)).enumerate() {
+        if *old == new.name {
+            continue;
+        }
+        let object = selected(api, previous, &new.prefix);
+        let address = call.path_parameters.get(old);
+        let key = address.and_then(|address| attributes.find(address));
+        if test(&object, [old.as_str(), new.name.as_str()], key) {
+            positions.push(position);
+        }
+    }
+    positions
 }
 
-/// The object at the path `start`.
-fn selected(api: &Api, previous: &Provider, start: &str) -> Selected {
-    let fixed = Template::new(start).prefix();
-    let is_it = |path: &str| path.starts_with(fixed) && blank(path).trim_end_matches('/') == start;
-    let read = (api.operations.iter()).find(|one| one.method == Method::Get && is_it(&one.path));
-    let locked = operation_index::calls(previous)
-        .find(|(one, _)| one.method == model::Method::Get && is_it(&one.path));
-    let body = Body::response(api, read, locked.map_or("", |(one, _)| &one.unwraps));
+/// The object that a read of `prefix` returns: a team for `/teams/{}`.
+fn selected(api: &Api, previous: &Provider, prefix: &str) -> Selected {
+    let fixed = Template::new(prefix).prefix();
+    let is_its_path =
+        |path: &str| path.starts_with(fixed) && without_names(path).trim_end_matches('/') == prefix;
+    let read = (api.operations.iter())
+        .find(|operation| operation.method == Method::Get && is_its_path(&operation.path));
+    let locked_read = operation_index::calls(previous)
+        .find(|(call, _)| call.method == model::Method::Get && is_its_path(&call.path));
+    let envelope = locked_read.map_or("", |(call, _)| &call.unwraps);
+    let body = Body::response(api, read, envelope);
+    let properties = body.names(api);
     Selected {
-        noun: naming::singular(infer::fixed_segments(start).pop().unwrap_or_default()),
-        properties: body
-            .names(api)
-            .iter()
-            .map(|one| naming::fold(one))
-            .collect(),
+        noun: naming::singular(infer::fixed_segments(prefix).pop().unwrap_or_default()),
+        properties: properties.iter().map(|name| naming::fold(name)).collect(),
     }
 }
 
 fn parameters(path: &str) -> Vec<Parameter> {
-    let blank = blank(path);
-    let starts = blank
+    let shape = without_names(path);
+    let prefixes = shape
         .match_indices("{}")
-        .map(|(at, _)| blank[..at + 2].to_owned());
-    starts.zip(infer::parameters(path)).collect()
+        .map(|(start, braces)| shape[..start + braces.len()].to_owned());
+    prefixes
+        .zip(infer::parameters(path))
+        .map(|(prefix, name)| Parameter { prefix, name })
+        .collect()
 }
 
-fn blank(path: &str) -> String {
+/// `/teams/{}/keys` for `/teams/{id}/keys`.
+fn without_names(path: &str) -> String {
     map_braces(path, |_| String::new())
 }
 
@@ -219,17 +281,16 @@ fn map_braces(path: &str, change: impl Fn(&str) -> String) -> String {
     Template::new(path).fill(|inside| format!("{{{}}}", change(inside)))
 }
 
+/// Renames the parameters in the path and in their declarations. `{file+}` keeps its sign.
 fn rename(operation: &mut Operation, names: &BTreeMap<String, String>) {
     operation.path = map_braces(&operation.path, |written| {
         let name = crate::openapi::catch_all(written).0;
         written.replacen(name, names.get(name).map_or(name, String::as_str), 1)
     });
-    for parameter in operation
-        .parameters
-        .iter_mut()
-        .filter(|one| one.location == Location::Path)
-    {
-        if let Some(name) = names.get(&parameter.name) {
+    for parameter in &mut operation.parameters {
+        if parameter.location == Location::Path
+            && let Some(name) = names.get(&parameter.name)
+        {
             parameter.name.clone_from(name);
         }
     }
