@@ -3,12 +3,14 @@
 //! `findings` lists what may be wrong with a finished model, as questions with their repairs.
 //!
 //! A sheet is a list of rows. `decisions` writes them from the model alone, and `evidence` adds the document's text and
-//! the operations nearby. `record` stores the rows that a reviewer has accepted, and compares later ones with them by the
-//! digests of `digest`. `review` chooses the sheets of a run and gives each its state, and `print` lays them out.
+//! the operations nearby. `record` stores the rows that a reviewer has accepted with the parts of the model that
+//! `behaviour` gives, and compares later ones with them.
+//! `review` chooses the sheets of a run and gives each its state, and `print` lays them out.
 //!
 //! Only `gen` uses this crate, so its items are no stable API.
 #![doc(hidden)]
 
+mod behaviour;
 mod decisions;
 pub mod digest;
 mod evidence;
@@ -27,9 +29,10 @@ use gen_lower::for_review::{audit, fit, lexicon};
 use gen_lower::report;
 use gen_model::{diagnostic, model, naming, source};
 
+pub use behaviour::Behaviour;
 pub use print::text;
 pub use record::Record;
-pub use review::{Review, Subject};
+pub use review::{Review, Subject, Verdict};
 pub use row::Detail;
 pub use sheet::{Sheet, State};
 pub use tally::{Tally, with_other_evidence};

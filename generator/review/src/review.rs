@@ -1,12 +1,16 @@
 //! One run of `gen review`: finds what the user has named, and builds each sheet with its state and its questions.
 
+mod acceptance;
 mod risks;
 mod unmanaged;
 
+pub use acceptance::Verdict;
+
+use crate::behaviour::Behaviour;
 use crate::decisions::{self, Managed, Shapes, Unmanaged};
 use crate::evidence::Document;
 use crate::findings::{Entry, Findings};
-use crate::record::{Accepted, Change, Record};
+use crate::record::Record;
 use crate::row::{Detail, Label, Row};
 use crate::sheet::{Sheet, SheetKind, State};
 use crate::spelling::{first_words, word};
@@ -35,6 +39,7 @@ pub struct Review<'a> {
     analysis: &'a Analysis,
     document: Document<'a>,
     shapes: Shapes,
+    behaviour: Behaviour<'a>,
     record: &'a Record,
     /// The type names of the resources that have passed the live test as they are now.
     proven: &'a BTreeSet<String>,
@@ -62,6 +67,7 @@ impl<'a> Review<'a> {
             analysis,
             document: Document::new(&analysis.api, &analysis.model),
             shapes: Shapes::default(),
+            behaviour: Behaviour::new(&analysis.model),
             record,
             proven,
         }
@@ -214,33 +220,6 @@ impl<'a> Review<'a> {
         sheets
     }
 
-    /// The state of each resource, and of the provider's own sheet.
-    pub fn states(&self) -> Vec<(Subject, State)> {
-        let resources = Managed::all(&self.analysis.model).map(|managed| {
-            let accepted = self.record.of_resource(managed.name());
-            let (state, _) = compare(accepted, || self.rows(managed, Detail::Brief));
-            (Subject::Resource(managed.type_name.to_owned()), state)
-        });
-        let (state, _) = compare(self.record.of_provider(), || self.provider_rows());
-        resources.chain([(Subject::Provider, state)]).collect()
-    }
-
-    /// The record in which the provider and the resources among `subjects` are accepted as they are now.
-    pub fn accepting(&self, subjects: &[Subject]) -> Record {
-        let mut record = self.record.clone();
-        for subject in subjects {
-            match subject {
-                Subject::Provider => record.accept_provider(&self.provider_rows()),
-                Subject::Resource(name) if let Some(managed) = self.managed(name) => {
-                    record.accept(managed.name(), &self.rows(managed, Detail::Brief));
-                }
-                _ => {}
-            }
-        }
-        record.list(Managed::all(&self.analysis.model).map(Managed::name));
-        record
-    }
-
     fn rows(&self, managed: Managed<'_>, detail: Detail) -> Vec<Row> {
         let decided = decisions::resource(managed, &self.shapes, detail);
         self.document.resource_rows(managed, decided)
@@ -253,11 +232,8 @@ impl<'a> Review<'a> {
     }
 
     fn resource_sheet(&self, managed: Managed<'_>, asked: &Asked, detail: Detail) -> Sheet {
-        let mut rows = self.rows(managed, Detail::Brief);
-        let (state, changes) = compare(self.record.of_resource(managed.name()), || rows.clone());
-        if detail == Detail::Full {
-            rows = self.rows(managed, detail);
-        }
+        let mut rows = self.rows(managed, detail);
+        let (state, changes) = self.compare(&Subject::Resource(managed.type_name.to_owned()));
         let remarks = asked.remarks.get(managed.type_name).into_iter().flatten();
         insert_notes(&mut rows, remarks);
         Sheet {
@@ -320,7 +296,7 @@ impl<'a> Review<'a> {
     ) -> Vec<Sheet> {
         let model = &self.analysis.model;
         let mut rows = self.provider_rows();
-        let (state, changes) = compare(self.record.of_provider(), || rows.clone());
+        let (state, changes) = self.compare(&Subject::Provider);
         rows.extend(
             model
                 .candidates
@@ -350,11 +326,7 @@ impl<'a> Review<'a> {
             );
             rows.push(row.with_details(risks(*managed, sheet).1));
         }
-        let removed = self
-            .record
-            .accepted_names()
-            .filter(|name| self.managed(name).is_none());
-        let removed = first_words(removed, 10);
+        let removed = first_words(self.removed(), 10);
         if !removed.is_empty() {
             rows.push(Row::new(
                 Label::Resource,
@@ -390,21 +362,6 @@ impl<'a> Review<'a> {
             });
         [sheet].into_iter().chain(changed).collect()
     }
-}
-
-fn compare(accepted: Option<&[Accepted]>, rows: impl FnOnce() -> Vec<Row>) -> (State, Vec<Change>) {
-    let Some(accepted) = accepted else {
-        return (State::Unreviewed, Vec::new());
-    };
-    let changes = Change::between(accepted, &rows());
-    (
-        if changes.is_empty() {
-            State::Reviewed
-        } else {
-            State::Changed
-        },
-        changes,
-    )
 }
 
 /// With only one attribute and its members.

@@ -1,5 +1,6 @@
 //! Counts the resources that are reviewed, changed since, and proven on a real server.
 
+use crate::behaviour::{Behaviour, Parts};
 use crate::decisions::{self, Managed, Shapes};
 use crate::evidence::Document;
 use crate::record::{Change, Record};
@@ -28,8 +29,9 @@ pub fn with_other_evidence(api: &Api, model: &Provider, record: &Record) -> BTre
     let differs = |managed: &Managed<'_>| {
         record.of_resource(managed.name()).is_some_and(|accepted| {
             let decided = decisions::resource(*managed, &shapes, Detail::Brief);
-            let changes = Change::between(accepted, &document.resource_rows(*managed, decided));
-            changes.iter().any(Change::is_of_evidence)
+            let rows = document.resource_rows(*managed, decided);
+            let changes = Change::between(accepted, &rows, Parts::new());
+            changes.iter().any(|change| change.is_of_evidence)
         })
     };
     let changed = Managed::all(model).filter(differs);
@@ -41,7 +43,7 @@ pub fn with_other_evidence(api: &Api, model: &Provider, record: &Record) -> BTre
 impl Tally {
     /// Compares the model's decisions with the record. `proven` is left at 0.
     pub fn of(model: &Provider, record: &Record, with_other_evidence: &BTreeSet<String>) -> Self {
-        let shapes = Shapes::default();
+        let (shapes, behaviour) = (Shapes::default(), Behaviour::new(model));
         let mut tally = Self::default();
         for managed in Managed::all(model) {
             let Some(accepted) = record.of_resource(managed.name()) else {
@@ -51,7 +53,7 @@ impl Tally {
             let decided = decisions::resource(managed, &shapes, Detail::Brief);
             let rows = Vec::from_iter(decided.into_iter().map(|decided| decided.row));
             let has_changed = with_other_evidence.contains(managed.type_name)
-                || Change::between(accepted, &rows)
+                || Change::between(accepted, &rows, behaviour.of_resource(managed))
                     .iter()
                     .any(|change| change.decision);
             tally.add(if has_changed {

@@ -199,6 +199,20 @@ pub fn analyse_by(input: &InputArguments, analyse: Analyse) -> Option<(Analysis,
     attempt(input, sources, &inputs, analyse).report_unlocked(input)
 }
 
+/// Like [`analyse_by`], without printing its diagnostics. `None` for an input that cannot be read a second time.
+pub fn analyse_silently(input: &InputArguments, analyse: Analyse) -> Option<Analysis> {
+    let mut paths = input
+        .spec
+        .iter()
+        .chain(&input.mapping)
+        .chain(&input.overlay);
+    if paths.any(|path| crate::source::stream_name(path).is_some()) {
+        return None;
+    }
+    let (sources, inputs) = open(input, project::mapping(input), &mut Vec::new())?;
+    attempt(input, sources, &inputs, analyse).analysis.ok()
+}
+
 /// Like [`analyse_by`], under the project's lock unless `--lock` names another.
 pub fn analyse_locked(input: &InputArguments, analyse: Analyse) -> Option<(Analysis, Sink)> {
     if input.lock.is_some() {

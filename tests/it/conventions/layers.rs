@@ -38,7 +38,9 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
         &[
             &["digest", "prose", "spelling"],
             &["row"],
-            &["decisions", "record"],
+            &["decisions"],
+            &["behaviour"],
+            &["record"],
             &["findings"],
             &["evidence", "sheet"],
             &["tally", "print"],

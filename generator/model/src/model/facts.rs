@@ -5,6 +5,7 @@
 //! only printed.
 
 mod data;
+mod effects;
 #[cfg(test)]
 mod tests;
 
@@ -20,6 +21,9 @@ macro_rules! facts {
         }
 
         impl Fact {
+            #[doc(hidden)]
+            pub const ALL: &[Self] = &[$(Self::$fact,)*];
+
             /// Its rule name in `model.yaml`.
             pub const fn rule(self) -> &'static str {
                 match self {

@@ -1,16 +1,21 @@
 //! The differences between an accepted sheet and the present one.
+//!
+//! The model's parts decide whether the provider has changed, and the rows put that into words. Only a sheet that was
+//! accepted without parts, in format 1, is judged by the digests of its rows.
 
-use super::Accepted;
-use crate::row::Row;
+use super::{Accepted, covers_model};
+use crate::behaviour::{Fields, Parts, differing};
+use crate::row::{Label, Row};
 use gen_lower::report::one_line;
 use serde::Serialize;
+use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One row that differs.
+/// One row or part that differs.
 #[derive(Clone, Debug, Serialize)]
 pub struct Change {
     pub row: String,
-    /// What the row stated; `None` if it is new.
+    /// What the row stated; `None` if it is new, and empty for a part that no row states.
     pub before: Option<String>,
     /// `None` if the row is gone.
     pub now: Option<String>,
@@ -19,64 +24,129 @@ pub struct Change {
     pub schema: bool,
     pub removed_sentences: Vec<String>,
     pub added_sentences: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) fields: Vec<FieldChange>,
+    /// Whether the document says something else, or has something new that the provider does not use.
+    #[serde(skip)]
+    pub(crate) is_of_evidence: bool,
 }
 
+/// One field of the model that differs. It is `None` where it has its default.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct FieldChange {
+    pub field: String,
+    pub before: Option<Json>,
+    pub now: Option<Json>,
+}
+
+/// A line as it was accepted, and as it is now.
+type Pair<'a> = (Option<&'a Accepted>, Option<&'a Accepted>);
+
 impl Change {
-    pub fn between(accepted: &[Accepted], rows: &[Row]) -> Vec<Self> {
-        let mut earlier =
-            BTreeMap::from_iter(accepted.iter().map(|accepted| (&accepted.row, accepted)));
-        let mut changes = Vec::new();
-        for now in Accepted::all(rows) {
-            let change = Self::of(earlier.remove(&now.row), Some(&now));
-            if change.decision || change.is_of_evidence() {
-                changes.push(change);
-            }
+    pub(crate) fn between(accepted: &[Accepted], rows: &[Row], parts: Parts) -> Vec<Self> {
+        let has_parts = covers_model(accepted);
+        let present = if has_parts {
+            Accepted::all(rows.iter(), parts)
+        } else {
+            Accepted::all(rows.iter().filter(|row| !row.is_recent), Parts::new())
+        };
+        let pairs = pairs(accepted, &present);
+        let is_same_model = has_parts
+            && pairs
+                .iter()
+                .all(|(before, now)| model(*before) == model(*now));
+        let mut changes = Vec::from_iter(pairs.into_iter().map(Self::of));
+        if is_same_model {
+            changes
+                .iter_mut()
+                .for_each(|change| change.decision = false);
         }
-        let gone = earlier
-            .into_values()
-            .filter(|before| !before.decision.is_empty());
-        changes.extend(gone.map(|before| Self::of(Some(before), None)));
+        changes.retain(|change| change.decision || change.is_of_evidence);
         without_removed_members(changes)
     }
 
-    /// Whether the document says something else, or has something new that the provider does not use.
-    pub(crate) fn is_of_evidence(&self) -> bool {
-        let has_other_sentences =
-            !self.added_sentences.is_empty() || !self.removed_sentences.is_empty();
-        self.schema || has_other_sentences || self.before.is_none() && !self.decision
-    }
-
     /// The record is a file that anyone may have edited, so its text is made harmless again.
-    fn of(before: Option<&Accepted>, now: Option<&Accepted>) -> Self {
-        let only_in = |side: Option<&Accepted>, other: Option<&Accepted>| {
-            let known = BTreeSet::from_iter(other.into_iter().flat_map(|other| &other.quotes));
-            let sentences = side.into_iter().flat_map(|side| &side.quotes);
-            Vec::from_iter(
-                sentences
-                    .filter(|sentence| !known.contains(sentence))
-                    .map(|sentence| one_line(sentence)),
-            )
-        };
-        let decision =
-            |side: Option<&Accepted>| side.map(|side| side.decision.clone()).unwrap_or_default();
-        let both = before.zip(now);
-        Self {
+    fn of((before, now): Pair<'_>) -> Self {
+        let mut change = Self {
             row: now
                 .or(before)
-                .map(|accepted| one_line(&accepted.row))
+                .map(|line| one_line(&line.row))
                 .unwrap_or_default(),
             before: before.map(|before| one_line(&before.text)),
             now: now.map(|now| now.text.clone()),
-            decision: decision(before) != decision(now),
-            schema: both.is_some_and(|(before, now)| before.schema != now.schema),
-            removed_sentences: if now.is_some() {
-                only_in(before, now)
-            } else {
-                Vec::new()
-            },
-            added_sentences: only_in(now, before),
+            decision: digest(before) != digest(now) || model(before) != model(now),
+            schema: false,
+            removed_sentences: Vec::new(),
+            added_sentences: Vec::new(),
+            fields: field_changes((before, now)),
+            is_of_evidence: false,
+        };
+        match (before, now) {
+            (Some(before), Some(now)) if before.is_row() && now.is_row() => {
+                change.schema = before.schema != now.schema;
+                change.removed_sentences = sentences_only_in(before, now);
+                change.added_sentences = sentences_only_in(now, before);
+                change.is_of_evidence = change.schema
+                    || !change.removed_sentences.is_empty()
+                    || !change.added_sentences.is_empty();
+            }
+            (None, Some(now)) => {
+                change.added_sentences = sentences_only_in(now, &Accepted::default());
+                change.is_of_evidence = !change.decision;
+            }
+            _ => {}
         }
+        change
     }
+}
+
+fn model(line: Option<&Accepted>) -> Option<&Fields> {
+    line?.model.as_ref()
+}
+
+fn digest(line: Option<&Accepted>) -> &str {
+    line.map_or("", |line| &line.decision)
+}
+
+/// Pairs the lines by their keys, and a renamed security scheme by what the document says of it.
+fn pairs<'a>(accepted: &'a [Accepted], present: &'a [Accepted]) -> Vec<Pair<'a>> {
+    let mut unpaired = BTreeMap::from_iter(accepted.iter().map(|line| (&line.row, line)));
+    let by_key = Vec::from_iter(present.iter().map(|now| (unpaired.remove(&now.row), now)));
+    let mut pairs = Vec::new();
+    for (mut before, now) in by_key {
+        if before.is_none() && is_scheme(now) {
+            let mut former = unpaired.values().copied();
+            before = former.find(|line| is_scheme(line) && line.quotes == now.quotes);
+        }
+        pairs.push((before, Some(now)));
+    }
+    pairs.extend(unpaired.into_values().map(|before| (Some(before), None)));
+    pairs
+}
+
+fn is_scheme(line: &Accepted) -> bool {
+    let label: &str = Label::Scheme.into();
+    line.row.split(' ').next() == Some(label)
+}
+
+fn sentences_only_in(line: &Accepted, other: &Accepted) -> Vec<String> {
+    let known = BTreeSet::from_iter(&other.quotes);
+    let own = line
+        .quotes
+        .iter()
+        .filter(|sentence| !known.contains(sentence));
+    own.map(|sentence| one_line(sentence)).collect()
+}
+
+fn field_changes((before, now): Pair<'_>) -> Vec<FieldChange> {
+    let none = Fields::new();
+    let (before, now) = (model(before).unwrap_or(&none), model(now).unwrap_or(&none));
+    let changes = differing(before, now).map(|field| FieldChange {
+        field: one_line(field),
+        before: before.get(field).cloned(),
+        now: now.get(field).cloned(),
+    });
+    changes.collect()
 }
 
 /// The members of a removed object need no lines of their own.

@@ -1,18 +1,23 @@
 //! The record of accepted sheets, which users commit beside the mapping. `changes` compares a sheet with it.
 //!
-//! Each row is one line, and every resource has a key even before it is accepted. So two branches that accept different
+//! Each row is one line, with the part of the model that it states. The other parts follow, one a line.
+//!
+//! Every resource has a key even before it is accepted. So two branches that accept different
 //! resources change lines that are apart, and Git merges them.
 
 mod changes;
 
 pub use changes::Change;
+pub(crate) use changes::FieldChange;
 
+use crate::behaviour::{Fields, Parts};
 use crate::row::{Detail, Row, Tracking};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
-const FORMAT: u32 = 1;
+/// Format 1 lacks the parts of the model. Its sheets stay as they are until they are accepted again.
+const FORMAT: u32 = 2;
 const HEADER: &str = "# Written by `gen review --accept`. Commit it. After a merge conflict, keep either side and run `gen review`.";
 
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
@@ -21,7 +26,7 @@ pub struct Record {
     #[serde(rename = "format")]
     _format: serde::de::IgnoredAny,
     provider: Option<Vec<Accepted>>,
-    /// By name without the provider's prefix; `None` until it is accepted.
+    /// By name without the provider's prefix, such as `pet` or `data.pets`; `None` until it is accepted.
     #[serde(deserialize_with = "empty_if_null")]
     resources: BTreeMap<String, Option<Vec<Accepted>>>,
 }
@@ -34,8 +39,8 @@ where
     Ok(Option::deserialize(deserializer)?.unwrap_or_default())
 }
 
-/// A row as it was accepted.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+/// A row, a part of the model, or both, as they were accepted.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Accepted {
     row: String,
@@ -49,15 +54,37 @@ pub struct Accepted {
     schema: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     quotes: Vec<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    model: Option<Fields>,
+}
+
+/// Whether a sheet was accepted with all its parts of the model, and not only with what its rows state.
+pub(crate) fn covers_model(sheet: &[Accepted]) -> bool {
+    sheet.iter().any(|line| line.model.is_some())
 }
 
 impl Accepted {
+    fn all<'r>(rows: impl Iterator<Item = &'r Row>, mut parts: Parts) -> Vec<Self> {
+        let mut lines = Self::of_rows(rows);
+        for line in &mut lines {
+            line.model = parts.remove(&line.row);
+        }
+        lines.extend(parts.into_iter().map(|(name, fields)| Self {
+            row: name,
+            model: Some(fields),
+            ..Self::default()
+        }));
+        lines
+    }
+
+    fn is_row(&self) -> bool {
+        self.model.is_none() || !self.text.is_empty()
+    }
+
     /// The tracked rows. Rows with the same key are numbered.
-    fn all(rows: &[Row]) -> Vec<Self> {
+    fn of_rows<'r>(rows: impl Iterator<Item = &'r Row>) -> Vec<Self> {
         let mut counts = BTreeMap::<String, usize>::new();
-        let tracked = rows
-            .iter()
-            .filter(|row| row.tracking != Tracking::Untracked);
+        let tracked = rows.filter(|row| row.tracking != Tracking::Untracked);
         let accepted = tracked.map(|row| {
             let count = counts.entry(row.key()).or_default();
             *count += 1;
@@ -76,6 +103,7 @@ impl Accepted {
                 },
                 schema: row.schema.clone(),
                 quotes: title.into_iter().chain(sentences).cloned().collect(),
+                model: None,
             }
         });
         accepted.collect()
@@ -91,9 +119,9 @@ impl Record {
             format: u32,
         }
         let Versioned { format } = gen_model::source::from_yaml(text)?;
-        if format != FORMAT {
+        if !(1..=FORMAT).contains(&format) {
             return Err(format!(
-                "it has format {format}, and this version reads format {FORMAT}"
+                "it has format {format}, and this version reads formats 1 to {FORMAT}"
             ));
         }
         let record: Self = gen_model::source::from_yaml(text)?;
@@ -114,21 +142,30 @@ impl Record {
         Ok(record)
     }
 
-    pub(crate) fn accept_provider(&mut self, rows: &[Row]) {
-        self.provider = Some(Accepted::all(rows));
+    pub(crate) fn accept_provider(&mut self, rows: &[Row], parts: Parts) {
+        self.provider = Some(Accepted::all(rows.iter(), parts));
     }
 
-    pub(crate) fn accept(&mut self, name: &str, rows: &[Row]) {
-        self.resources
-            .insert(name.to_owned(), Some(Accepted::all(rows)));
+    pub(crate) fn accept(&mut self, name: &str, rows: &[Row], parts: Parts) {
+        let lines = Accepted::all(rows.iter(), parts);
+        self.resources.insert(name.to_owned(), Some(lines));
     }
 
-    /// Gives each of the provider's resources a key. An accepted sheet stays, in case its resource comes back.
+    pub(crate) fn forget(&mut self, name: &str) {
+        self.resources.remove(name);
+    }
+
+    /// Gives each of these types a key. An accepted sheet stays until its removal is accepted.
     pub(crate) fn list<'a>(&mut self, names: impl Iterator<Item = &'a str>) {
         self.resources.retain(|_, rows| rows.is_some());
         for name in names {
             self.resources.entry(name.to_owned()).or_default();
         }
+    }
+
+    /// Whether a data source, an action or an ephemeral resource has appeared since the provider's sheet was accepted.
+    pub(crate) fn is_new_type(&self, name: &str) -> bool {
+        self.of_provider().is_some_and(covers_model) && !self.resources.contains_key(name)
     }
 
     pub(crate) fn of_provider(&self) -> Option<&[Accepted]> {
@@ -181,11 +218,13 @@ mod tests {
             row.add_quote(Quote::prose("", &quote, 0));
             let rows = [row.clone(), row];
             let mut record = Record::default();
-            record.accept("null", &rows);
+            let fields = Fields::from([(quote.clone(), json!([text, u64::MAX, null]))]);
+            let parts = Parts::from([("settings".to_owned(), fields)]);
+            record.accept("null", &rows, parts.clone());
             record.list(["null", "other"].into_iter());
             let read = Record::parse(&record.to_yaml()).map_err(TestCaseError::fail)?;
             prop_assert_eq!(&read, &record);
-            let changes = Change::between(read.of_resource("null").unwrap(), &rows);
+            let changes = Change::between(read.of_resource("null").unwrap(), &rows, parts);
             prop_assert!(changes.is_empty());
         }
     }

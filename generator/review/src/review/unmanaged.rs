@@ -1,6 +1,6 @@
 //! Finds and builds the sheets of data sources, actions and ephemeral resources.
 
-use super::{Asked, Review, Subject, compare};
+use super::{Asked, Review, Subject};
 use crate::decisions::{self, Definition, Unmanaged};
 use crate::row::{Detail, Label, Row};
 use crate::sheet::{Sheet, SheetKind};
@@ -46,8 +46,7 @@ impl<'a> Review<'a> {
         asked: &Asked,
         detail: Detail,
     ) -> Sheet {
-        let accepted = self.record.of_resource(&unmanaged.name());
-        let (state, changes) = compare(accepted, || self.unmanaged_rows(unmanaged, Detail::Brief));
+        let (state, changes) = self.compare(&Subject::Resource(unmanaged.address()));
         let mut sheet = Sheet {
             state: Some(state),
             changes,

@@ -1,6 +1,7 @@
 //! `gen review`: prints sheets, accepts them, or checks that all are accepted. `record_file` reads and writes the record,
-//! and `counts` reports it for other commands.
+//! `check` prints the result of `--check`, and `counts` reports the record for other commands.
 
+mod check;
 mod counts;
 mod page;
 mod record_file;
@@ -12,9 +13,9 @@ use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, project, proofs, report};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_review::{Detail, Review, State, Subject};
+use gen_review::{Detail, Review, Subject};
 use serde_json::json;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::Path;
 
 const EXAMPLES: &str = "\
@@ -39,7 +40,7 @@ pub struct Arguments {
     #[arg(value_name = "NAME")]
     names: Vec<String>,
 
-    /// Take every resource
+    /// Take every resource, data source, action and ephemeral resource; with `--accept`, also the provider's sheet
     #[arg(long, conflicts_with = "check")]
     all: bool,
 
@@ -51,7 +52,7 @@ pub struct Arguments {
     #[arg(long, conflicts_with = "check")]
     accept: bool,
 
-    /// Exit with 1 while a resource is not reviewed, or an accepted sheet has changed; with names, only of those
+    /// Exit with 1 while a resource is not reviewed, or an accepted sheet has changed or is gone; with names, only of those
     #[arg(long)]
     check: bool,
 
@@ -99,7 +100,11 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     }
     if arguments.check {
         let named = (!arguments.names.is_empty()).then_some(&subjects[..]);
-        return Ok(check(&review, named, input));
+        let mut verdict = review.verdict(named);
+        if input.lock.is_none() && !arguments.no_lock {
+            check::excuse_lock(&mut verdict, &record, input);
+        }
+        return Ok(check::print(&verdict, input.format));
     }
     let detail = if arguments.full {
         Detail::Full
@@ -122,16 +127,23 @@ fn proven(input: &InputArguments, analysis: &Analysis) -> BTreeSet<String> {
 fn subjects(arguments: &Arguments, review: &Review<'_>) -> Result<Vec<Subject>, Problem> {
     let mut subjects = Vec::new();
     for name in &arguments.names {
-        subjects.push(
-            review
-                .find(name)
-                .map_err(|nearest| unknown(name, nearest))?,
-        );
+        if arguments.accept
+            && let Some(removed) = review.find_removed(name)
+        {
+            subjects.push(removed);
+        } else {
+            subjects.push(
+                review
+                    .find(name)
+                    .map_err(|nearest| unknown(name, nearest))?,
+            );
+        }
     }
     if arguments.all {
         subjects.extend(review.resources());
+        subjects.extend(review.other_types());
     }
-    if subjects.is_empty() {
+    if subjects.is_empty() || arguments.all && arguments.accept {
         subjects.push(Subject::Provider);
     }
     let mut seen = BTreeSet::new();
@@ -195,55 +207,6 @@ fn print_accepted(review: &Review<'_>, subjects: &[Subject], path: &Path, format
             listed(&names)
         )),
     }
-}
-
-/// The provider's own sheet must be accepted only if it is `named`.
-fn check(review: &Review<'_>, named: Option<&[Subject]>, input: &InputArguments) -> u8 {
-    let mut by_state = BTreeMap::<State, Vec<String>>::new();
-    let mut is_provider_open = false;
-    for (subject, state) in review.states() {
-        if named.is_none() && (&subject, state) == (&Subject::Provider, State::Unreviewed) {
-            is_provider_open = true;
-        } else if named.is_none_or(|named| named.contains(&subject)) {
-            by_state
-                .entry(state)
-                .or_default()
-                .push(review.name(&subject));
-        }
-    }
-    let mut take = |state: State| by_state.remove(&state).unwrap_or_default();
-    let (reviewed, changed, unreviewed) = (
-        take(State::Reviewed),
-        take(State::Changed),
-        take(State::Unreviewed),
-    );
-    let has_passed = changed.is_empty() && unreviewed.is_empty();
-    if input.format == Format::Json {
-        report::json(&json!({"reviewed": reviewed, "changed": changed, "unreviewed": unreviewed}));
-    } else {
-        for (label, names) in [
-            ("changed since the review", &changed),
-            ("not reviewed", &unreviewed),
-        ] {
-            if !names.is_empty() {
-                report::out(&format!("{label}: {}\n", listed(names)));
-            }
-        }
-        report::out(&match has_passed {
-            true => format!("{} reviewed\n", report::count(reviewed.len(), "sheet")),
-            false => {
-                "`gen review NAME…` prints them, and `gen review --accept NAME…` accepts them\n"
-                    .to_owned()
-            }
-        });
-    }
-    if is_provider_open && has_passed {
-        report::note(
-            "the provider's own sheet is not accepted yet; `gen review` prints it",
-            input.format,
-        );
-    }
-    if has_passed { DONE } else { WRONG }
 }
 
 fn listed(names: &[String]) -> String {

@@ -1,7 +1,9 @@
 //! `gen review`: its sheets, its record, and the instructions.
 
+mod check;
 mod credentials;
 mod instructions;
+mod mutations;
 mod record;
 mod sheets;
 mod types;

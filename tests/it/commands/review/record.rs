@@ -199,8 +199,8 @@ fn a_damaged_record_is_an_error_and_is_never_overwritten() {
     let damaged = [
         (String::new(), "it is empty"),
         (
-            edited(&record, "format: 1", "format: 2"),
-            "this version reads format 1",
+            edited(&record, "format: 2", "format: 3"),
+            "this version reads formats 1 to 2",
         ),
         (
             edited(

@@ -1,0 +1,267 @@
+//! What the acceptance of a sheet covers: the whole model as `model.yaml` stores it, less what cannot matter.
+//!
+//! A new field of the model is therefore covered without a change here, and leaves records valid while it has its
+//! default, which the model omits. This file divides the model into named parts, and `attributes` adds a part for each
+//! attribute. `canonical` and `expression` give equal behaviour one spelling, and `fields` prepares it for the record.
+//!
+//! Records store the result, so a change of a name or a spelling in this folder makes them stale.
+
+mod attributes;
+mod canonical;
+mod expression;
+mod fields;
+
+pub use fields::{Fields, is_digest};
+
+use crate::decisions::{Definition, Managed, Unmanaged};
+use attributes::Objects;
+use gen_model::model::{Provider, Reason};
+use gen_model::naming;
+use serde_json::{Value as Json, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What cannot matter in a type or an attribute. Of the reasons, those with an effect are kept.
+const IGNORED: [&str; 5] = ["at", "description", "doubts", "example", "reasons"];
+
+/// What cannot matter in the provider. `*` stands for every key.
+const IGNORED_IN_PROVIDER: [&str; 17] = [
+    // How it is published.
+    "name",
+    "registry",
+    "version",
+    // How the model came about.
+    "format_version",
+    "mapping_version",
+    "candidates",
+    "skipped",
+    // Documentation and tests.
+    "title",
+    "description",
+    "pages",
+    "docs",
+    "tests",
+    "extensions.formats",
+    "extensions.example_scheme",
+    "extensions.arguments.*.description",
+    "parameters.*.description",
+    "variables.*.description",
+];
+
+/// The part with all that has no part of its own. Every sheet has it.
+const SETTINGS: &str = "settings";
+
+/// By name. A part that one row of the sheet states has that row's key: `create`, `attribute size`.
+pub type Parts = BTreeMap<String, Fields>;
+
+pub struct Behaviour<'a> {
+    model: &'a Provider,
+    objects: Objects,
+}
+
+impl<'a> Behaviour<'a> {
+    pub fn new(model: &'a Provider) -> Self {
+        let objects = Objects::default();
+        Self { model, objects }
+    }
+
+    /// The parts of every sheet, by the name of its type. The provider's own has the empty name.
+    pub fn of_all_sheets(&self) -> BTreeMap<String, Parts> {
+        let mut sheets = BTreeMap::from([(String::new(), self.of_provider())]);
+        for managed in Managed::all(self.model) {
+            sheets.insert(managed.name().to_owned(), self.of_resource(managed));
+        }
+        for unmanaged in Unmanaged::all(self.model) {
+            sheets.insert(unmanaged.name(), self.of_unmanaged(unmanaged));
+        }
+        sheets
+    }
+
+    pub(crate) fn of_provider(&self) -> Parts {
+        let model = self.model;
+        let mut settings = json!(provider_block(model));
+        for path in IGNORED_IN_PROVIDER {
+            remove(&mut settings, path);
+        }
+        // Each resource has whether it takes them.
+        let defaulted = Vec::from_iter(model.extensions.default_values.keys());
+        settings["extensions"]["default_values"] = json!(defaulted);
+        let prefix = format!("{}_", naming::environment_variable(&model.name));
+        canonical::mask_variable_prefix(&mut settings, &prefix);
+
+        let mut parts = Parts::new();
+        for (index, scheme) in model.authentication.iter().enumerate() {
+            // The names stay, because their order is the order of preference.
+            let place = &mut settings["authentication"][index];
+            let credential = std::mem::replace(place, json!(scheme.name()));
+            parts.insert(
+                format!("credential {}", scheme.name()),
+                fields::of(credential),
+            );
+        }
+        parts.insert(SETTINGS.to_owned(), fields::of(settings));
+        parts
+    }
+
+    /// With the data sources on its sheet.
+    pub(crate) fn of_resource(&self, managed: Managed<'a>) -> Parts {
+        let attributes = self
+            .objects
+            .parts("attribute", &managed.resource.attributes);
+        let mut parts = self.lifecycle(managed);
+        for source in managed.data_sources() {
+            let name = source.name();
+            for (part, fields) in unlike(self.of_unmanaged(source), &attributes) {
+                parts.insert(format!("{name} {part}"), fields);
+            }
+        }
+        parts.extend(attributes);
+        parts
+    }
+
+    /// All of a resource but its attributes.
+    fn lifecycle(&self, managed: Managed<'a>) -> Parts {
+        let mut resource = managed.resource.clone();
+        resource.attributes = Default::default();
+        canonical::omit_default_import(&mut resource);
+        for former in &mut resource.state.moved_from {
+            *former = self.mask_type_prefix(former);
+        }
+        let mut settings = effective(json!(resource), &resource.reasons);
+        let defaulted = self.model.extensions.defaulted(managed.type_name);
+        settings["default_values"] = defaulted.collect();
+
+        let mut parts = Parts::new();
+        if let Json::Object(operations) = settings["operations"].take() {
+            for (step, operation) in operations {
+                let row = if step == "delete" {
+                    "destroy"
+                } else {
+                    step.as_str()
+                };
+                parts.insert(row.to_owned(), fields::of(operation));
+            }
+        }
+        parts.insert(SETTINGS.to_owned(), fields::of(settings));
+        parts
+    }
+
+    pub(crate) fn of_unmanaged(&self, unmanaged: Unmanaged<'a>) -> Parts {
+        let mut parts = Parts::new();
+        let settings = match unmanaged.definition {
+            Definition::DataSource(source) => {
+                parts.extend(self.objects.parts("argument", &source.arguments));
+                parts.extend(self.objects.parts("attribute", &source.attributes));
+                let mut rest = source.clone();
+                rest.arguments = Default::default();
+                rest.attributes = Default::default();
+                rest.hooks_of = self.mask_type_prefix(&source.hooks_of);
+                effective(json!(rest), &source.reasons)
+            }
+            Definition::Action(action) => {
+                parts.extend(self.objects.parts("attribute", &action.arguments));
+                let mut rest = action.clone();
+                rest.arguments = Default::default();
+                effective(json!(rest), &action.reasons)
+            }
+            Definition::Ephemeral(ephemeral) => {
+                parts.extend(self.objects.parts("attribute", &ephemeral.attributes));
+                let mut rest = ephemeral.clone();
+                rest.attributes = Default::default();
+                effective(json!(rest), &ephemeral.reasons)
+            }
+        };
+        parts.insert(SETTINGS.to_owned(), fields::of(settings));
+        parts
+    }
+
+    fn mask_type_prefix(&self, type_name: &str) -> String {
+        canonical::mask_prefix(type_name, &format!("{}_", self.model.name))
+    }
+}
+
+/// The model without its types, which have sheets of their own, and without the objects that those share.
+fn provider_block(model: &Provider) -> Provider {
+    let mut block = model.clone();
+    block.resources.clear();
+    block.data_sources.clear();
+    block.actions.clear();
+    block.ephemeral.clear();
+    block.objects.clear();
+    if let Some(connection) = &mut block.connection {
+        canonical::omit_default_limits(connection);
+    }
+    block
+}
+
+/// A stored type or attribute without what cannot matter, and with the facts among its `reasons` as fields.
+fn effective(mut stored: Json, reasons: &[Reason]) -> Json {
+    for key in IGNORED {
+        remove(&mut stored, key);
+    }
+    if let Some(message) = stored.get_mut("deprecated") {
+        *message = json!(true);
+    }
+    let mut facts = BTreeMap::<&str, Vec<Json>>::new();
+    for reason in reasons {
+        if let Some((key, source)) = reason.expression() {
+            stored["jq"][key] = json!(expression::without_layout(source));
+        } else if let Some((rule, data)) = reason.effect() {
+            facts.entry(rule).or_default().push(data);
+        }
+    }
+    for (rule, mut data) in facts {
+        data.dedup();
+        stored[rule] = match &data[..] {
+            [only] => only.clone(),
+            several => json!(several),
+        };
+    }
+    stored
+}
+
+/// Removes the members at a dotted path.
+fn remove(value: &mut Json, path: &str) {
+    let Json::Object(members) = value else {
+        return;
+    };
+    let Some((first, rest)) = path.split_once('.') else {
+        members.remove(path);
+        return;
+    };
+    for (key, member) in members {
+        if first == "*" || first == key.as_str() {
+            remove(member, rest);
+        }
+    }
+}
+
+/// Reduces the attributes of a data source to their differences from the resource's, so that one edit is one change.
+fn unlike(mut parts: Parts, of_resource: &Parts) -> Parts {
+    let mut lacking = Vec::new();
+    for (name, theirs) in of_resource {
+        let Some(own) = parts.remove(name) else {
+            lacking.push(name);
+            continue;
+        };
+        let differences = Fields::from_iter(differing(&own, theirs).map(|field| {
+            let value = own.get(field).cloned().unwrap_or_default();
+            (format!("unlike_resource.{field}"), value)
+        }));
+        if !differences.is_empty() {
+            parts.insert(name.clone(), differences);
+        }
+    }
+    if !lacking.is_empty() {
+        let settings = parts.entry(SETTINGS.to_owned()).or_default();
+        settings.insert("lacks".to_owned(), json!(lacking));
+    }
+    parts
+}
+
+/// The names of the fields that have two values, or that only one side has.
+pub fn differing<'f>(left: &'f Fields, right: &'f Fields) -> impl Iterator<Item = &'f String> {
+    let names = BTreeSet::from_iter(left.keys().chain(right.keys()));
+    names
+        .into_iter()
+        .filter(move |name| left.get(*name) != right.get(*name))
+}

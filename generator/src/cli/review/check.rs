@@ -1,0 +1,86 @@
+//! `gen review --check`: prints what has changed since the review, and what the record does not cover.
+
+use super::{MOST_NAMES, listed};
+use crate::cli::arguments::{Format, InputArguments};
+use crate::cli::{DONE, WRONG, input, report};
+use gen_review::{Record, Review, Verdict};
+use serde_json::json;
+use std::collections::BTreeSet;
+
+/// 0.1.5 did not use the project's lock, so a check that fails on its sheets is repeated without that.
+pub fn excuse_lock(verdict: &mut Verdict, record: &Record, input: &InputArguments) {
+    if verdict.has_passed() || verdict.not_covered.partly_accepted.is_empty() {
+        return;
+    }
+    if let Some(unlocked) = input::analyse_silently(input, gen_lower::analyse_draft) {
+        verdict.excuse_lock(&Review::new(&unlocked, record, &BTreeSet::new()).verdict(None));
+    }
+}
+
+/// Returns the exit code.
+pub fn print(verdict: &Verdict, format: Format) -> u8 {
+    if format == Format::Json {
+        report::json(&json!(verdict));
+    } else if verdict.has_passed() {
+        let sheets = report::count(verdict.reviewed.len(), "sheet");
+        report::out(&format!("{sheets} reviewed\n"));
+    } else {
+        report::out(&failure(verdict));
+    }
+    if !verdict.has_passed() {
+        return WRONG;
+    }
+    for note in limits(verdict) {
+        report::note(&note, format);
+    }
+    DONE
+}
+
+fn failure(verdict: &Verdict) -> String {
+    let mut text = String::new();
+    for (label, names) in [
+        ("changed since the review", &verdict.changed),
+        ("not reviewed", &verdict.unreviewed),
+        ("accepted, but no longer generated", &verdict.removed),
+    ] {
+        if !names.is_empty() {
+            text += &format!("{label}: {}\n", listed(names));
+        }
+    }
+    if !verdict.changed.is_empty() {
+        text += &format!("\n{}\n", verdict.differences(MOST_NAMES));
+    }
+    if verdict.changed.is_empty() && verdict.unreviewed.is_empty() {
+        return text + "`gen review --accept NAME…` accepts their removal\n";
+    }
+    text + "`gen review NAME…` prints them, and `gen review --accept NAME…` accepts them\n"
+}
+
+/// What a check that has passed does not show.
+fn limits(verdict: &Verdict) -> Vec<String> {
+    let not_covered = &verdict.not_covered;
+    let mut notes = Vec::new();
+    if !not_covered.unaccepted.is_empty() {
+        notes.push(format!(
+            "the check does not cover the sheets that are not accepted yet: {}; `gen review NAME…` prints them",
+            listed(&not_covered.unaccepted)
+        ));
+    }
+    if !not_covered.partly_accepted.is_empty() {
+        notes.push(format!(
+            "accepted with gen 0.1.5: {}. For these, the check does not cover data sources, the lock, a removed resource, \
+             retries, state upgrades, `derived` and other settings without a row; accept them again to cover those",
+            listed(&not_covered.partly_accepted)
+        ));
+    }
+    if !not_covered.lock.is_empty() {
+        notes.push(format!(
+            "the locked provider differs from the accepted one in {}; `gen review NAME…` shows how",
+            listed(&not_covered.lock)
+        ));
+    }
+    if not_covered.hand_written_code {
+        notes.push("the check does not cover the code of hooks and hand-written types".to_owned());
+    }
+    notes
+}

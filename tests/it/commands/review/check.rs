@@ -1,0 +1,177 @@
+//! `gen review --check` on a provider with every kind of type: edits, removals, the lock, and the records of releases.
+
+use super::edited;
+use crate::commands::{Project, assert_has};
+use generator::source::from_yaml;
+use serde_json::{Value as Json, json};
+
+const DOCUMENT: &str = include_str!("yard/openapi.yaml");
+const MAPPING: &str = include_str!("yard/mapping.yaml");
+const RECORD: &str = "review.record.yaml";
+/// Written by that release, and never regenerated.
+const RECORD_OF_0_1_5: &str = include_str!("yard/0.1.5.record.yaml");
+
+fn yard() -> Project {
+    let project = Project::new(DOCUMENT);
+    project.write("mapping.yaml", MAPPING);
+    project
+}
+
+fn accepted() -> Project {
+    let project = yard();
+    project.text("review --accept --all");
+    project
+}
+
+/// Both streams.
+fn check(project: &Project, code: i32) -> String {
+    let output = project.output("review --check", code);
+    String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8")
+}
+
+fn patch_mapping(project: &Project, patch: &Json) {
+    let mut mapping: Json = from_yaml(MAPPING).expect("YAML");
+    json_patch::merge(&mut mapping, patch);
+    project.write("mapping.yaml", &mapping.to_string());
+}
+
+fn apply(project: &Project, edit: &Json) {
+    let patch = match (edit.get("mapping"), edit.get("tray")) {
+        (Some(patch), _) => patch.clone(),
+        (_, Some(entry)) => json!({"resources": {"tray": entry}}),
+        _ => json!({}),
+    };
+    patch_mapping(project, &patch);
+    let [old, new] = [0_usize, 1].map(|side| edit["document"][side].as_str().unwrap_or_default());
+    assert!(DOCUMENT.contains(old), "no `{old}`");
+    project.write("openapi.yaml", &DOCUMENT.replace(old, new));
+}
+
+#[test]
+fn only_the_edits_that_matter_fail_and_each_is_shown() {
+    let project = accepted();
+    let edits: Vec<Json> = from_yaml(include_str!("yard/edits.yaml")).expect("YAML");
+    let mut wrong = String::new();
+    for edit in &edits {
+        apply(&project, edit);
+        let output = project
+            .command("review --check")
+            .output()
+            .expect("gen runs");
+        let text = String::from_utf8_lossy(&output.stdout);
+        let is_right = match edit["shows"].as_str() {
+            Some(shown) => output.status.code() == Some(1) && text.contains(shown),
+            None => output.status.success(),
+        };
+        if !is_right || text.contains("+ …\n") || text.contains("- …\n") {
+            wrong += &format!(
+                "{edit}\n{text}{}\n",
+                String::from_utf8_lossy(&output.stderr)
+            );
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong}");
+}
+
+#[test]
+fn a_removal_fails_until_it_is_accepted() {
+    for names in ["hose", "acme_hose", "provider", "--all"] {
+        let project = accepted();
+        patch_mapping(&project, &json!({"ignore": ["hose"]}));
+        project.text("review --accept tray");
+        check(&project, 1);
+        project.text(&format!("review --accept {names}"));
+        check(&project, 0);
+    }
+}
+
+#[test]
+fn other_types_are_required_only_if_they_are_new_since_the_providers_review() {
+    let project = yard();
+    project.text("review --accept provider hose tray");
+    assert_has(
+        &check(&project, 0),
+        &["not accepted yet: data.door, action.ring, ephemeral.pass"],
+    );
+    project.output("review --check data.door", 1);
+    patch_mapping(&project, &json!({"actions": {"issue": "POST /passes"}}));
+    project.text("review --accept provider tray");
+    assert_has(&check(&project, 1), &["not reviewed: action.issue\n"]);
+    project.text("review --accept action.issue");
+    check(&project, 0);
+}
+
+#[test]
+fn a_released_record_stays_valid_for_what_it_covered() {
+    let project = yard();
+    project.write(RECORD, RECORD_OF_0_1_5);
+    let uncovered = json!({"ignore": ["hose"], "provider": {"http": {"retry": {"max": 0}}}});
+    for patch in [&json!({}), &uncovered] {
+        patch_mapping(&project, patch);
+        assert_has(
+            &check(&project, 0),
+            &["accepted with gen 0.1.5", "hose", "retries", "data.door"],
+        );
+    }
+    apply(&project, &json!({"tray": {"on_destroy": "forget"}}));
+    assert_has(
+        &check(&project, 1),
+        &["changed since the review: tray\n", "- DELETE"],
+    );
+    project.text("review --accept tray");
+    assert_has(
+        &check(&project, 0),
+        &["accepted with gen 0.1.5: hose, provider."],
+    );
+}
+
+#[test]
+fn the_lock_counts_except_for_a_released_record() {
+    let project = accepted();
+    let delete = "    delete: {responses: {\"204\": {description: Deleted}}}\n";
+    project.write("openapi.yaml", &edited(DOCUMENT, delete, ""));
+    project.text("provider --sdk 1.0.0");
+    project.write("openapi.yaml", DOCUMENT);
+    assert_has(
+        &check(&project, 1),
+        &["changed since the review: tray\n", "- DELETE"],
+    );
+    project.write(RECORD, RECORD_OF_0_1_5);
+    assert_has(
+        &check(&project, 0),
+        &["the locked provider differs from the accepted one in tray"],
+    );
+}
+
+#[test]
+fn generating_the_accepted_provider_changes_nothing() {
+    let project = accepted();
+    assert_has(
+        &project.text("provider --sdk 1.0.0"),
+        &["2 of 2 resources reviewed"],
+    );
+    check(&project, 0);
+}
+
+#[test]
+fn a_changed_secret_is_noticed_and_never_stored_or_printed() {
+    let with = |secret: &str| {
+        json!({
+            "provider": {"headers": {"X-Api-Token": secret}},
+            "resources": {"tray": {"attributes": {"name": {"sensitive": true, "default": secret}}}},
+            "actions": {"ring": {"query": {"access_token": secret}}},
+        })
+    };
+    let project = yard();
+    patch_mapping(&project, &with("swordfish"));
+    project.text("review --accept --all");
+    patch_mapping(&project, &with("catfish"));
+    let text = check(&project, 1);
+    assert_has(
+        &text,
+        &["changed since the review: tray, action.ring, provider\n"],
+    );
+    for text in [text, project.read(RECORD)] {
+        assert!(!text.contains("fish"), "{text}");
+    }
+}

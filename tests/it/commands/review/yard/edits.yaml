@@ -1,0 +1,47 @@
+# Edits after a review. `mapping` and `tray` are JSON Merge Patches of the mapping and of its entry `tray`, and `document`
+# replaces a string. With `shows`, the check must fail and print that. Without, it must pass.
+- {mapping: {provider: {http: {retry: {max: 0}}}}, shows: "connection.retries: (default) -> 0"}
+- {mapping: {provider: {http: {retry: {codes: [500]}}}}, shows: "[500]"}
+- {mapping: {provider: {tls: [insecure]}}, shows: connection.insecure}
+- {mapping: {provider: {headers: {X-Yard: south}}}, shows: "X-Yard: south"}
+- {mapping: {provider: {auth: {api_key: {scheme: key, env: OTHER_KEY}}}}, shows: OTHER_KEY}
+- {mapping: {ignore: [hose]}, shows: "no longer generated: hose"}
+- {mapping: {actions: null}, shows: "no longer generated: action.ring"}
+- {mapping: {actions: {issue: POST /passes}}, shows: "not reviewed: action.issue"}
+- {mapping: {actions: {ring: {attributes: {times: {required: true}}}}}, shows: "optional"}
+- {mapping: {ephemeral: {pass: {close: POST /bell}}}, shows: "close.path: (default) -> /bell"}
+- {mapping: {data_sources: {door: {attributes: {combination: {sensitive: false}}}}}, shows: "sensitive: true -> (default)"}
+- {tray: {data_sources: {many: false}}, shows: "data.trays settings: removed"}
+- {tray: {data_sources: {one: {by: [note]}}}, shows: "[note]"}
+- {tray: {derived: {path: "trays/{id}"}}, shows: "state.derived.path: (default) -> trays/{id}"}
+- {tray: {schema_version: 1, upgrades: {"0": {drop: [old]}}}, shows: "state.upgrades.0.stated.0.drop"}
+- {tray: {moved_from: [pot]}, shows: state.moved_from}
+- {tray: {attributes: {left: {block: single}}}, shows: state.blocks.left}
+- {tray: {attributes: {lit: {default: false}}}, shows: "default.boolean: (default) -> false"}
+- {tray: {attributes: {right.shape: {sensitive: true}}}, shows: attribute right.shape}
+- {tray: {attributes: {maker.town: {sensitive: true}}}, shows: members.town has changed}
+- {tray: {attributes: {minutes: {to: {jq: ". * 6"}}}}, shows: ". * 6\n"}
+- {tray: {attributes: {note: {to: {jq: '"# a  \(.)"'}}}}, shows: jq.to}
+- {tray: {attributes: {note: {to: {jq: '"# b \(.)"'}}}}, shows: "# b"}
+- {document: ["in: header", "in: query"], shows: "location: header -> query"}
+- {document: [":8001", ":8002"], shows: ":8002"}
+- {document: ["times: {type: integer}", "times: {type: string}"], shows: action.ring}
+- {document: [" fennel_of_spring,", ""], shows: "  + …, endive_of_spring, garlic_of_spring, …"}
+
+- {mapping: {provider: {http: {timeout: 1m, retry: {max: 3, codes: [504, 503, 502, 429, 408]}}}}}
+- {mapping: {provider: {name: other, registry: someone/other}}}
+- {mapping: {provider: {headers: {X-Yard: null, x-yard: north}}}}
+- {mapping: {data_sources: {door: {description: The way in.}}}}
+- {mapping: {rules: [{match: "*:name", sensitive: false}]}}
+- {tray: {description: Ours., docs: {note: Mind it.}, attributes: {name: {description: Ours., example: basil}}}}
+- {tray: {attributes: {right.shape: {description: As seen from below.}}}}
+- {tray: {attributes: {name: {required: true, replace: false, from: /name, to: name}}}}
+- {tray: {import: "{id}", identity: [id], on_destroy: delete, gone: [410, 404]}}
+- {tray: {update: {call: "PATCH /trays/{trayId}", body: changed}}}
+- {tray: {wait: {done: [ready, dry]}}}
+- {tray: {attributes: {minutes: {to: {jq: "# To seconds.\n.*60  # \"Sixty\"\n"}}}}}
+- {tray: {attributes: {note: {to: {jq: '"# a \( . )"'}}}}}
+- {document: ["key:", "gate:"]}
+- {document: [Corner, Edge]}
+- {document: [trayId, tray_id]}
+- {document: ["endive_of_spring, fennel_of_spring", "fennel_of_spring, endive_of_spring"]}
