@@ -1,7 +1,7 @@
 //! One row on a resource's sheet for each of its data sources: how it finds objects, and what only it shows.
 
 use super::Document;
-use crate::decisions::{Definition, Managed, reads_one_page};
+use crate::decisions::{Definition, Managed, Unmanaged, reads_one_page};
 use crate::row::{Label, Row};
 use crate::spelling::{first_words, words};
 use gen_input::openapi::Location;
@@ -15,7 +15,7 @@ const MOST_NAMES: usize = 6;
 pub fn rows(document: &Document<'_>, managed: Managed<'_>) -> Vec<Row> {
     let resource = managed.resource;
     let mut rows = Vec::new();
-    for unmanaged in managed.data_sources() {
+    for unmanaged in readers(managed) {
         let Definition::DataSource(source) = unmanaged.definition else {
             continue;
         };
@@ -33,6 +33,29 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>) -> Vec<Row> {
         rows.push(Row::new(Label::Data, &name, &format!("{name} {finds}")).with_details(details));
     }
     rows
+}
+
+/// Its own data sources, and those that read its objects under another name, and so lack its settings.
+fn readers(managed: Managed<'_>) -> Vec<Unmanaged<'_>> {
+    let (model, operations) = (managed.model, &managed.resource.operations);
+    let mut readers = managed.data_sources();
+    for (type_name, source) in &model.data_sources {
+        let mut reads = operations.read.iter().chain(&operations.list);
+        let has_same_objects =
+            reads.any(|call| call.path == source.read.path && call.unwraps == source.read.unwraps);
+        let is_known = readers
+            .iter()
+            .any(|known| known.type_name == type_name.as_str());
+        if has_same_objects && !is_known && !model.resources.contains_key(type_name) {
+            let definition = Definition::DataSource(source);
+            readers.push(Unmanaged {
+                model,
+                type_name,
+                definition,
+            });
+        }
+    }
+    readers
 }
 
 /// `by stand, id, or by name`

@@ -146,7 +146,8 @@ pub fn dropped_by_resource(document: &Document<'_>, managed: Managed<'_>) -> Vec
     );
     // The provider also looks in the envelope for a value that only the create returns.
     let shown_once = bodies::first_steps(&resource.attributes, |attribute| {
-        (attribute.returned == Returned::Never).then_some(attribute.wire.as_str())
+        let is_searched = attribute.returned == Returned::Never || attribute.sensitive;
+        is_searched.then_some(attribute.wire.as_str())
     });
     dropped(document, &calls, &|name| {
         shown_once.contains(name) || names_task(&resource.waiting.waits, name)

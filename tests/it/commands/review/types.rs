@@ -112,6 +112,25 @@ fn a_value_that_only_a_data_source_shows_is_named() {
 }
 
 #[test]
+fn a_secret_of_the_resource_that_another_data_source_shows_is_named() {
+    let mapping = edited(
+        MAPPING,
+        "door: {call: GET /door}",
+        "ovens: {call: GET /kilns}",
+    ) + "    attributes: {about: {sensitive: true}}\n";
+    let sheet = project(KILNS, &mapping).text("review kiln");
+    let leaks = Vec::from_iter(
+        sheet
+            .lines()
+            .filter(|line| line.contains("shows about, which the resource hides")),
+    );
+    assert!(
+        matches!(leaks[..], [line] if line.contains("data.ovens")),
+        "{sheet}"
+    );
+}
+
+#[test]
 fn each_other_type_has_a_sheet() {
     let kilns = project(KILNS, MAPPING);
     assert_has(
