@@ -175,3 +175,15 @@ fn a_changed_secret_is_noticed_and_never_stored_or_printed() {
         assert!(!text.contains("fish"), "{text}");
     }
 }
+
+/// The file is never regenerated. This fails if a new field of the model is stored with its default, or a part is respelled.
+#[test]
+fn a_stored_record_with_the_model_stays_fresh() {
+    let path = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/it/commands/review/yard/format-2.record.yaml"
+    );
+    let project = yard();
+    project.write(RECORD, &std::fs::read_to_string(path).expect(path));
+    assert_eq!(project.text("review --check"), "6 sheets reviewed\n");
+}
