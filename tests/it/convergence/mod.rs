@@ -41,6 +41,7 @@ mod secret_writes;
 pub(crate) mod sequences;
 pub(crate) mod shared_lists;
 mod siblings;
+mod side_effects;
 mod structures;
 mod unconfirmed;
 mod unconverted;

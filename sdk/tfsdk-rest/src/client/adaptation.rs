@@ -71,7 +71,7 @@ adaptations! {
     AddParent = "add_parent",
     /// The server refuses an element under `members`, so a planned removal is sent first.
     MakeRoom = "make_room",
-    /// The `PATCH` of an element's parent is rejected for another property, so only the collection is sent.
+    /// The `PATCH` of an element's parent is still rejected without the properties that were named, so only the collection is sent.
     OnlyCollection = "only_collection",
     /// A conditional write fails because the version has changed, so it is repeated with the new version.
     NewVersion = "new_version",

@@ -1,18 +1,21 @@
 //! Compares the object before the writes of an RPC with the object after them, and finds each argument that has changed
 //! although the plan showed no change. Two reads have the same shape, whatever hooks and expressions do to requests.
 
+mod raw;
+
+pub(crate) use raw::{Converted, find_raw};
+
 use super::comparison::{folded, parsed};
 use super::plan::{is_version, stale_members};
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::changes::value_changed;
-use crate::value::followers::Changes;
+use crate::value::followers::{Changes, Tie};
 use crate::value::secrets::may_be_secret;
-use crate::value::{changed, decode_quietly, elements, is_empty, is_zero, member, pair, places};
+use crate::value::{changed, elements, is_empty, is_zero, member, pair};
 use crate::wire::request::kept::may_be_another;
 use crate::wire::request::{Content, Phase, address, is_of_another_variant};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
-use tfsdk::value::json::Json;
 use tfsdk_conventions::{id, secret, stamp};
 
 /// By address, what the reads before and after showed; `None` if that may be secret.
@@ -84,11 +87,11 @@ impl Search {
         if sides.before == sides.after || !is_compared(attribute) {
             return;
         }
-        // The server derives or clears the rivals of a configured argument.
-        let has_rival =
-            || attribute.is_form() || siblings.iter().any(|other| other.excludes(attribute));
+        let has_rival = [object.plan, object.prior]
+            .into_iter()
+            .any(|side| has_rival(siblings, attribute, side));
         let is_excluded =
-            sides.plan.is_null() && has_rival() || is_of_another_variant(attribute, object.plan);
+            sides.plan.is_null() && has_rival || is_of_another_variant(attribute, object.plan);
         if !is_excluded {
             self.value(&[outer, &[attribute]].concat(), &attribute.kind, sides);
         }
@@ -151,9 +154,13 @@ impl Search {
                 };
             }
         }
-        if !kind.members().is_empty() {
+        let is_added_by_both =
+            sides.prior.is_null() && !sides.plan.is_null() && !sides.refreshed.is_null();
+        let overwrites_theirs =
+            is_added_by_both && value_changed(kind, Equality::Exact, sides.before, sides.after);
+        if !kind.members().is_empty() && !overwrites_theirs {
             self.value(chain, kind, sides);
-        } else if self.is_unplanned(chain[chain.len() - 1], kind, sides) {
+        } else if overwrites_theirs || self.is_unplanned(chain[chain.len() - 1], kind, sides) {
             let [before, after] =
                 [sides.before, sides.after].map(|value| Value::map([(key, value.clone())]));
             self.add(chain, [&before, &after]);
@@ -229,16 +236,48 @@ impl Search {
         // A planned value has only been encoded again, as a salted hash is. That leaves those that the state hides, which
         // the server fills in again to fit an edit around them.
         let is_refilled = self.is_edited && !is_zero(sides.after);
-        let follows_plan = self.planned.tie_of(attribute, sides.before).is_some();
+        let follows_plan = match self.planned.tie_of(attribute, sides.before) {
+            Some(Tie::Mention) => !is_zero(sides.after),
+            tie => tie.is_some(),
+        };
         sides.plan.is_null() && !is_refilled && !follows_plan
     }
 
     fn add(&mut self, chain: &[&'static Attribute], values: [&Value; 2]) {
-        let is_secret = holds_secret(chain) || values.into_iter().any(names_credential);
-        self.found
-            .entry(address(chain))
-            .or_insert_with(|| (!is_secret).then(|| values.map(Value::clone)));
+        add(&mut self.found, chain, values);
     }
+}
+
+pub(super) fn add(found: &mut Unplanned, chain: &[&'static Attribute], values: [&Value; 2]) {
+    let is_secret = holds_secret(chain) || values.into_iter().any(names_credential);
+    found
+        .entry(address(chain))
+        .or_insert_with(|| (!is_secret).then(|| values.map(Value::clone)));
+}
+
+/// Whether `object` sets an argument that excludes `attribute`. The server then derives or clears that.
+pub(super) fn has_rival(siblings: &[Attribute], attribute: &Attribute, object: &Value) -> bool {
+    let is_set =
+        |other: &Attribute| !matches!(member(object, other.name), Value::Null | Value::Unknown(_));
+    attribute.is_form()
+        || siblings
+            .iter()
+            .any(|other| other.excludes(attribute) && is_set(other))
+}
+
+/// Whether the server has given two objects different ids. A computed member that requests have `named` is one too.
+pub(crate) fn has_another_id(
+    members: &[Attribute],
+    named: &[&Attribute],
+    objects: [&Value; 2],
+) -> bool {
+    members.iter().any(|attribute| {
+        let is_named = named.iter().any(|other| other.name == attribute.name);
+        let is_address = is_named && !attribute.is_argument() && !stamp::is_version(attribute.name);
+        let is_id = id::OPAQUE.contains(&attribute.name) || is_address;
+        let [left, right] = objects.map(|object| member(object, attribute.name));
+        is_id && !is_empty(left) && !is_empty(right) && left != right
+    })
 }
 
 /// Whether the write has undone what someone else did to a part of a removed value or an edited document. The plan showed
@@ -290,17 +329,29 @@ fn loses_their_part(kind: &Kind, sides: Sides<'_>) -> bool {
     }
 }
 
-/// Whether the write has removed an element of `kind` that someone else had added since the plan.
+/// Whether the write has removed an element of `kind` that someone else had added or edited since the plan, or has
+/// overwritten one that they had added.
 fn loses_their_element(kind: &Kind, list: Sides<'_>) -> bool {
-    let [in_prior, in_after] = [list.prior, list.after]
-        .map(|other| counterparts(kind, elements(list.refreshed), elements(other)));
-    in_prior
-        .into_iter()
-        .zip(in_after)
-        .any(|places| places == (None, None))
+    let [found, prior, before, after] =
+        [list.refreshed, list.prior, list.before, list.after].map(elements);
+    let [in_prior, in_before, in_after] =
+        [prior, before, after].map(|other| counterparts(kind, found, other));
+    let is_edited = |old: &Value, new: &Value| {
+        !kind.members().is_empty() && value_changed(kind, Equality::Exact, old, new)
+    };
+    found.iter().enumerate().any(
+        |(index, element)| match (in_prior[index], in_after[index]) {
+            (None, None) => true,
+            (Some(old), None) => is_edited(&prior[old], element),
+            (None, Some(new)) => {
+                in_before[index].is_some_and(|old| is_edited(&before[old], &after[new]))
+            }
+            (Some(_), Some(_)) => false,
+        },
+    )
 }
 
-fn is_compared(attribute: &Attribute) -> bool {
+pub(super) fn is_compared(attribute: &Attribute) -> bool {
     attribute.is_argument() && attribute.returned && !attribute.write_only && !is_version(attribute)
 }
 
@@ -323,7 +374,7 @@ fn names_credential(value: &Value) -> bool {
 }
 
 /// For each element of `left`, the position of the same one in `right`. An object stays the same unless its key changes.
-fn counterparts(kind: &Kind, left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
+pub(super) fn counterparts(kind: &Kind, left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
     let Kind::Object(members) = kind else {
         let positions = BTreeMap::from_iter(right.iter().map(folded).zip(0..));
         return left
@@ -338,131 +389,4 @@ fn counterparts(kind: &Kind, left: &[Value], right: &[Value]) -> Vec<Option<usiz
     pairs
         .map(|(element, partner)| partner.filter(|at| is_same(element, &right[*at])))
         .collect()
-}
-
-/// An object in a response, before and after its hooks and expressions.
-#[derive(Clone, Copy)]
-pub(crate) struct Converted<'a> {
-    pub raw: &'a Json,
-    pub json: &'a Json,
-}
-
-impl<'a> Converted<'a> {
-    /// The raw value from which the one at the pointer `place` was converted.
-    fn raw_at(mut self, place: &str) -> Option<&'a Json> {
-        for step in place.split('/').skip(1) {
-            let pointer = format!("/{step}");
-            let json = self.json.pointer(&pointer)?;
-            let raw = match self.raw.as_array().zip(self.json.as_array()) {
-                Some((raw, converted)) => source_of(step.parse().ok()?, converted, raw)?,
-                None => self.raw.pointer(&pointer)?,
-            };
-            self = Self { raw, json };
-        }
-        Some(self.raw)
-    }
-}
-
-/// The element of `raw` that became `converted[index]`. An expression may filter or sort a list, so that is the one with
-/// the most equal properties. Among several, the position decides if no element has left the list.
-fn source_of<'a>(index: usize, converted: &[Json], raw: &'a [Json]) -> Option<&'a Json> {
-    let element = converted.get(index)?;
-    if raw.get(index) == Some(element) {
-        return raw.get(index);
-    }
-    let equal_properties = |candidate: &Json| {
-        let properties = element.as_object().into_iter().flatten();
-        properties
-            .filter(|(name, value)| candidate.get(name).is_some_and(|other| other.eq(value)))
-            .count()
-    };
-    let counts = Vec::from_iter(raw.iter().map(equal_properties));
-    let most = *counts.iter().max()?;
-    let best = Vec::from_iter((0..raw.len()).filter(|at| counts[*at] == most));
-    match best[..] {
-        [only] => raw.get(only),
-        _ if raw.len() == converted.len() && best.contains(&index) => raw.get(index),
-        _ => None,
-    }
-}
-
-/// The changes that a conversion hides, as whole minutes hide that 90 seconds have become 60.
-pub(crate) fn find_raw(attributes: &'static [Attribute], reads: [Converted<'_>; 2]) -> Unplanned {
-    let mut found = Unplanned::new();
-    for chain in leaves(attributes, &[]) {
-        let address = address(&chain);
-        let [before, after] = reads.map(|read| raw_by_converted(attributes, &address, read));
-        let change = before.iter().find_map(|(converted, old)| {
-            let new = after.get(converted)?;
-            // Elements may share a converted value, and the plan may take it from some of them.
-            let lost = old.iter().find(|raw| !new.contains(raw))?;
-            let gained = new.iter().find(|raw| !old.contains(raw));
-            let replacement = gained.or(new.get(old.len() - 1))?;
-            Some([lost.clone(), replacement.clone()])
-        });
-        if let Some(values) = change {
-            let is_secret = values.iter().any(names_credential);
-            found.insert(address, (!is_secret).then_some(values));
-        }
-    }
-    found
-}
-
-/// The paths to the arguments without members. The stored form of a secret may change with every write.
-fn leaves(
-    attributes: &'static [Attribute],
-    outer: &[&'static Attribute],
-) -> Vec<Vec<&'static Attribute>> {
-    let mut found = Vec::new();
-    for attribute in attributes {
-        let chain = [outer, &[attribute]].concat();
-        match attribute.kind.members() {
-            _ if !is_compared(attribute) || may_be_secret(attribute) => {}
-            [] if attribute.inline => {}
-            [] => found.push(chain),
-            members => found.extend(leaves(members, &chain)),
-        }
-    }
-    found
-}
-
-/// The raw values of the attribute at `address`, by what each was converted to.
-fn raw_by_converted(
-    attributes: &[Attribute],
-    address: &str,
-    read: Converted<'_>,
-) -> BTreeMap<Value, Vec<Value>> {
-    let mut found = BTreeMap::<_, Vec<_>>::new();
-    for place in places::of(attributes, address, read.json, places::in_response) {
-        let raw = read.raw_at(&place).and_then(comparable);
-        if let Some((raw, converted)) = raw.zip(read.json.pointer(&place)) {
-            found
-                .entry(decode_quietly(&Kind::Dynamic, converted))
-                .or_default()
-                .push(raw);
-        }
-    }
-    found
-}
-
-/// A raw value without its order and its timestamps. An object with an id is another object, which changes by itself.
-fn comparable(json: &Json) -> Option<Value> {
-    match json {
-        Json::Null => None,
-        Json::Object(_) if id::PLAIN.iter().any(|name| json.get(name).is_some()) => None,
-        Json::Object(properties) => {
-            let lasting = properties
-                .iter()
-                .filter(|(name, _)| !stamp::is_of_server(name));
-            let values =
-                lasting.filter_map(|(name, value)| Some((name.clone(), comparable(value)?)));
-            Some(Value::map(values))
-        }
-        Json::Array(all) => {
-            let mut values = all.iter().map(comparable).collect::<Option<Vec<_>>>()?;
-            values.sort();
-            Some(Value::List(values))
-        }
-        scalar => Some(decode_quietly(&Kind::Dynamic, scalar).undynamic().clone()),
-    }
 }

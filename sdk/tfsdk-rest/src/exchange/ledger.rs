@@ -71,17 +71,25 @@ impl Entry {
     }
 }
 
+/// A request for one element under `members`. It has none of the object's other values.
+#[derive(Clone, Debug)]
+pub(crate) struct MemberEntry {
+    pub collection: &'static Attribute,
+    /// The scalar that it adds to a set.
+    pub added: Option<Value>,
+    pub adaptations: Adaptations,
+}
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ledger {
     entries: Vec<Entry>,
     /// The adaptations since the last entry.
     pending: BTreeSet<Adaptation>,
-    /// The elements that a request of their own has added to a set, or may have added.
-    added: Vec<(&'static Attribute, Value)>,
+    members: Vec<MemberEntry>,
     /// Those of the request that was built last.
     secrets: RewrittenSecrets,
-    /// The lists of objects for which such a request was accepted, or may have been applied.
-    lists: BTreeSet<&'static str>,
+    /// The paths of the values of others that the writes have changed.
+    side_effects: BTreeSet<String>,
     /// The addresses of the planned values that a read after the write has lacked.
     lost: BTreeSet<String>,
     /// The generated secrets for which the response to a write had the mask of another value.
@@ -118,22 +126,41 @@ impl Ledger {
         self.entries.push(entry);
     }
 
-    pub(crate) fn add_element(&mut self, set: &'static Attribute, element: Value) {
-        self.added.push((set, element));
+    pub(crate) fn add_member(&mut self, entry: MemberEntry) {
+        self.members.push(entry);
     }
 
-    pub(crate) fn add_list(&mut self, list: &Attribute) {
-        self.lists.insert(list.name);
+    pub(crate) fn has_written(&self) -> bool {
+        !self.entries.is_empty() || !self.members.is_empty()
     }
 
-    /// The collections that have had a request for one of their elements, apart from the removal of a scalar.
+    pub(crate) fn has_adapted(&self, adaptation: Adaptation) -> bool {
+        self.entries
+            .iter()
+            .any(|entry| entry.adaptations.has(adaptation))
+            || self
+                .members
+                .iter()
+                .any(|entry| entry.adaptations.has(adaptation))
+    }
+
+    /// The collections that have had a request for one of their elements.
     pub(crate) fn edited_collections(&self) -> impl Iterator<Item = &'static str> {
-        let sets = self.added.iter().map(|(set, _)| set.name);
-        sets.chain(self.lists.iter().copied())
+        self.members.iter().map(|entry| entry.collection.name)
     }
 
-    pub(crate) fn added_elements(&self) -> &[(&'static Attribute, Value)] {
-        &self.added
+    pub(crate) fn added_elements(&self) -> impl Iterator<Item = (&'static Attribute, &Value)> {
+        self.members
+            .iter()
+            .filter_map(|entry| Some((entry.collection, entry.added.as_ref()?)))
+    }
+
+    pub(crate) fn add_side_effects(&mut self, paths: impl IntoIterator<Item = String>) {
+        self.side_effects.extend(paths);
+    }
+
+    pub(crate) fn take_side_effects(&mut self) -> BTreeSet<String> {
+        std::mem::take(&mut self.side_effects)
     }
 
     pub(crate) fn add_lost(&mut self, addresses: impl IntoIterator<Item = String>) {
@@ -152,7 +179,7 @@ impl Ledger {
         std::mem::take(&mut self.outdated_secrets)
     }
 
-    /// In the order in which they were sent.
+    /// The requests for the object itself, in the order in which they were sent.
     pub(crate) fn entries(&self) -> &[Entry] {
         &self.entries
     }

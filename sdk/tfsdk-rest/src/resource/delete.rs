@@ -70,7 +70,9 @@ impl RestResource {
                 }
                 let plan = self.with_values(prior, &values);
                 let known = known.config(&plan).plan(&plan);
-                let exchange = self.exchange(self.client()?, request.context, known);
+                let exchange = self
+                    .exchange(self.client()?, request.context, known)
+                    .keeping_originals();
                 let _turn = self.take_turn_for_update(&exchange, prior).await?;
                 self.reset(&exchange, &request, &values, &mut response.diagnostics)
                     .await
@@ -197,20 +199,20 @@ impl RestResource {
         plan
     }
 
-    /// The object as it is now. The state may be stale, as under `-refresh=false` or in a saved plan.
-    async fn before_reset(
+    /// The state for the object as it was `found`. `state` may be stale, as under `-refresh=false` or in a saved plan.
+    fn before_reset(
         &self,
-        exchange: &Exchange<'_>,
         state: &Value,
+        mut found: Value,
         values: &[(&'static str, Literal)],
-    ) -> Result<Value, Failure> {
-        let Some(mut found) = self.fetch(exchange, state).await? else {
-            return Ok(state.clone());
-        };
-        self.keep_identity(&mut found.value, state);
+    ) -> Value {
+        if found.is_null() {
+            return state.clone();
+        }
+        self.keep_identity(&mut found, state);
         let wanted = self.with_values(state, values);
-        let mut current = self.refreshed(state, found.value.clone());
-        let stored = self.managed_part(state, found.value);
+        let mut current = self.refreshed(state, found.clone());
+        let stored = self.managed_part(state, found);
         for (name, _) in values {
             // A read may lag, so a value counts as reset only if the state agrees.
             let seen = [at(state, name), at(&stored, name)];
@@ -219,7 +221,7 @@ impl RestResource {
                 put(&mut current, name, other.clone());
             }
         }
-        Ok(current)
+        current
     }
 
     /// Updates the object to `values`. Sends nothing if a read shows that it has them already.
@@ -230,7 +232,9 @@ impl RestResource {
         values: &[(&'static str, Literal)],
         diagnostics: &mut Diagnostics,
     ) -> Result<(), Failure> {
-        let prior = &Box::pin(self.before_reset(exchange, request.prior, values)).await?;
+        let found = Box::pin(self.fetch(exchange, request.prior)).await?;
+        let found = found.map(|found| found.value).unwrap_or_default();
+        let prior = &self.before_reset(request.prior, found.clone(), values);
         let plan = self.with_values(prior, values);
         let content = Content::update(&plan, &plan, prior);
         self.renew_tag(exchange, prior, content).await?;
@@ -245,7 +249,7 @@ impl RestResource {
         if let Some(update) = requests.main {
             let write = Write::new(exchange, update, prior, decision);
             Box::pin(self.read_before_write(write)).await?;
-            match self.send_update(write).await? {
+            match self.send_reset(write).await? {
                 Reply::Gone(failure) => {
                     return self.confirm_deleted(exchange, update, prior, failure).await;
                 }
@@ -260,6 +264,9 @@ impl RestResource {
         let (due, mut state) = (&requests.follow_ups, prior.clone());
         self.send_follow_ups(exchange, (decision, prior), due, &mut state)
             .await?;
+        let wanted = self.with_values(&Value::Object(Default::default()), values);
+        Box::pin(self.warn_of_reset_on_destroy(exchange, prior, [&wanted, &found], diagnostics))
+            .await;
         self.warn_of_resent_secrets(exchange, decision, diagnostics);
         self.warn_of_erased(exchange, prior, decision, diagnostics)
             .await;

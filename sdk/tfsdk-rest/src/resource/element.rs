@@ -1,17 +1,22 @@
 //! Writes a resource that is one element of a list or map in a parent object, such as a rule of a firewall: reads the
 //! parent, changes the element, and writes the parent back. Other elements and unmanaged properties are preserved.
 
+mod neighbours;
+
 use super::{RestResource, find, write::Write};
 use crate::client::observe::Adaptation;
-use crate::declaration::{Element, Kind, Method, Operation};
+use crate::convergence::unplanned::has_another_id;
+use crate::declaration::{Element, Equality, Kind, Method, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
+use crate::value::changes::value_changed;
 use crate::value::{decode_quietly, entries, look_up, pointer};
 use crate::wire::edit::{Edit, Matcher};
 use crate::wire::request::{
     Content, Masks, Phase, Request, argument, is_merge_patch, unseen_secrets,
 };
 use crate::wire::response::{parent_omits_collection, parse_quietly, unwrap};
+use neighbours::{Omitted, ParentWrite};
 use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -41,7 +46,7 @@ impl RestResource {
         };
         let _turn = self.take_turn(exchange, write.arguments).await?;
         let mut pauses = self.read_retries(exchange);
-        let (mut has_retried, mut is_partial) = (false, false);
+        let (mut has_retried, mut omitted) = (false, Omitted::default());
         loop {
             let accepted = match exchange.call(read, write.arguments, None).await? {
                 gone @ Reply::Gone(_) if intent == Intent::Remove => return Ok(gone),
@@ -68,8 +73,8 @@ impl RestResource {
             }
             let has_others =
                 elements_of(&body, element).count() > usize::from(intent == Intent::Put);
-            if let (true, Json::Object(all)) = (is_partial, &mut body) {
-                all.retain(|name, _| !others.contains(name));
+            if let Json::Object(properties) = &mut body {
+                properties.retain(|name, _| !omitted.contains(name));
             }
             let of_siblings = self.unseen_secrets_of_siblings(&body);
             let note_erased = |after: Option<&Json>| {
@@ -102,16 +107,14 @@ impl RestResource {
                     }
                     exchange.adapt(Adaptation::NewVersion);
                 }
-                // Some `PATCH`es erase what they lack, so the other properties are left out only if the API refuses one.
                 Reply::Refused(failure, Refusal::Other)
-                    if !is_partial
-                        && operation.method == Method::Patch
-                        && failure.is_invalid_request()
-                        && others.iter().any(|name| failure.rejection().mentions(name)) =>
+                    if operation.method == Method::Patch && failure.is_invalid_request() =>
                 {
+                    let Some(adaptation) = omitted.follow(failure.rejection(), others) else {
+                        return Ok(Reply::Refused(failure, Refusal::Other));
+                    };
                     has_retried = false;
-                    is_partial = true;
-                    exchange.adapt(Adaptation::OnlyCollection);
+                    exchange.adapt(adaptation);
                 }
                 Reply::Accepted(accepted) => {
                     let json = parse_quietly(&accepted.response.body).unwrap_or_default();
@@ -119,6 +122,15 @@ impl RestResource {
                     let after = after.filter(|one| one.pointer(&at).is_some());
                     note_erased(after);
                     self.record_element(write, (read, element), [&shown, &before, &parent], after);
+                    let written = ParentWrite {
+                        read,
+                        element,
+                        before: &before,
+                        intended: &parent,
+                        omitted: &omitted,
+                        was_stale,
+                    };
+                    Box::pin(self.compare_parent(write, &written, after)).await;
                     return Ok(Reply::Accepted(accepted));
                 }
                 reply @ Reply::Refused(_, Refusal::Fault) => {
@@ -273,6 +285,12 @@ impl RestResource {
                     .element_to_send(write.operation, &self.decision_for_echo(write), current)
                     .map(Some)
             }
+            Intent::Remove if current.is_some_and(|json| self.is_another_element(write, json)) => {
+                Err(Failure::new(format!(
+                    "Someone else has replaced the element with {which} since the plan: {call} returned it with another \
+                 ID and other values. Nothing was changed. Plan again to see that element."
+                )))
+            }
             Intent::Remove => Ok(None),
         };
         match (parent.pointer_mut(&at), read.entries, read.among) {
@@ -351,6 +369,16 @@ impl RestResource {
             }
         }
         Ok(None)
+    }
+
+    /// Whether `json` has only its key in common with the state. The write of a sibling may renew an id alone.
+    fn is_another_element(&self, write: Write<'_>, json: &Json) -> bool {
+        let (attributes, state) = (self.declaration.attributes, write.decision.content().prior);
+        let mut stored = decode_quietly(&Kind::Object(attributes), &as_read(write.exchange, json));
+        self.keep_identity(&mut stored, state);
+        let current = self.refreshed(state, stored);
+        has_another_id(attributes, &[], [state, &current])
+            && value_changed(&Kind::Object(attributes), Equality::Exact, &current, state)
     }
 
     /// Sends the request or, for an element, applies `intent` to its parent.

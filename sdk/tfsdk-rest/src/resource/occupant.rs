@@ -2,7 +2,7 @@
 
 use super::RestResource;
 use super::in_list::in_path;
-use crate::declaration::Validator;
+use crate::declaration::{Attribute, Validator};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::value::{declared, look_up, put};
@@ -11,25 +11,27 @@ use tfsdk::Value;
 
 impl RestResource {
     /// Whether objects have a key of their own, unlike singletons and a fixed set of settings.
+    ///
+    /// | Requests | Keyed |
+    /// | --- | --- |
+    /// | The object is found in `GET /users` | Yes |
+    /// | `POST /users`, then `GET /user?id=7` | Yes: the path of the create lacks the key |
+    /// | `PUT` and `GET /users/{name}` | Yes |
+    /// | `PUT` and `GET /settings/{section}`, with an enum of sections | No |
+    /// | `PUT` and `GET /users/{name}/profile` | No: the key is the parent's |
     pub(super) fn is_keyed(&self) -> bool {
-        let binding = self.declaration.binding;
-        let Some(read) = &binding.read else {
+        let Some(read) = &self.declaration.binding.read else {
             return false;
         };
-        let path = read.path.split('?').next().unwrap_or_default();
-        let last = path.trim_end_matches('/').rsplit('/').next();
         let key = self
             .identity()
             .pop()
             .and_then(|name| declared(self.declaration.attributes, name));
-        let is_setting = key.is_some_and(|key| {
-            key.validators
-                .iter()
-                .any(|one| matches!(one, Validator::OneOf(_)))
-        });
-        !read.among.is_empty()
-            || key.is_some() && !self.is_created_in_place()
-            || last.is_some_and(|last| last.contains('{')) && !is_setting
+        let is_found_in_list = !read.among.is_empty();
+        let has_key_outside_create_path = key.is_some() && !self.is_created_in_place();
+        let path_ends_in_free_key =
+            has_parameter_in_last_segment(read.path) && !key.is_some_and(is_enum);
+        is_found_in_list || has_key_outside_create_path || path_ends_in_free_key
     }
 
     /// Whether the path of the create has the whole identity, or an id that was read by it.
@@ -78,4 +80,18 @@ impl RestResource {
         put(&mut other, name, unused);
         matches!(self.fetch(exchange, &other).await, Ok(Some(_)))
     }
+}
+
+/// True for `/users/{name}/` and `/users/{name}.json`, and false for `/user?name={name}`.
+fn has_parameter_in_last_segment(template: &str) -> bool {
+    let path = template.split('?').next().unwrap_or_default();
+    let last = path.trim_end_matches('/').rsplit('/').next();
+    last.is_some_and(|segment| segment.contains('{'))
+}
+
+fn is_enum(attribute: &Attribute) -> bool {
+    attribute
+        .validators
+        .iter()
+        .any(|validator| matches!(validator, Validator::OneOf(_)))
 }

@@ -3,6 +3,7 @@
 //! remaining differences. How the server rewrote values is saved in the *memory*, a part of the private state.
 
 use super::RestResource;
+use super::update::Round;
 use crate::convergence::findings::{Finding, Mismatch};
 use crate::convergence::{
     Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
@@ -95,6 +96,7 @@ impl RestResource {
         stored: Value,
         diagnostics: &mut Diagnostics,
     ) -> Settled {
+        self.note_lost_foreign(written, &stored);
         let mut observed = self.observe_in_any_order(written, stored).await;
         let (mut was_blanked, mut was_refused, mut enforced) = (false, false, Vec::new());
         let mut has_leftovers = false;
@@ -102,7 +104,7 @@ impl RestResource {
         let mut named = BTreeSet::new();
         let update = self.declaration.binding.update.iter();
         for operation in update.chain(self.follow_ups(When::Update)) {
-            let mut next = self.plan_repair(written, &observed, (operation, false));
+            let mut next = self.plan_repair(written, &observed, operation, Round::First);
             let mut is_second = false;
             while let Some(repair) = next.take() {
                 let mut stored = match Box::pin(self.repair(written, &repair)).await {
@@ -130,7 +132,7 @@ impl RestResource {
                 repair.warn_of_doubtful(diagnostics);
                 named.extend(repair.doubtful.iter().map(ToString::to_string));
                 if repair.may_need_nulls && !std::mem::replace(&mut is_second, true) {
-                    next = self.plan_repair(written, &observed, (operation, true));
+                    next = self.plan_repair(written, &observed, operation, Round::Second);
                 }
             }
         }

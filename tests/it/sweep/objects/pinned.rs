@@ -206,3 +206,59 @@ async fn the_plan_shows_that_a_removed_argument_replaces_its_element() {
     run.core.apply_plan(&plan, config).await.unwrap();
     assert_eq!(run.state()[0]["id"], "p2");
 }
+
+#[tokio::test]
+async fn no_request_goes_to_an_element_that_was_added_since_the_plan() {
+    let same_key = with(pool("other3", 1), "zone", "east");
+    for (intrusion, wanted) in [
+        (Intrusion::Recreate, vec![pool("b", 1)]),
+        (
+            Intrusion::Recreate,
+            vec![with(pool("a", 1), "zone", "south"), pool("b", 2)],
+        ),
+        (Intrusion::Add, vec![pool("a", 1), pool("b", 1), same_key]),
+    ] {
+        let mut run = created(Draw::default(), &[pool("a", 1), pool("b", 1)]).await;
+        let config = run.config(&json!(wanted));
+        let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
+        run.api.state().intrude(intrusion);
+        let error = run
+            .core
+            .apply_plan(&plan, config)
+            .await
+            .unwrap_err()
+            .to_string();
+        assert!(error.contains("since the plan"), "{error}");
+        assert_eq!(run.api.take_writes(), [""; 0]);
+        assert!(!writes(&mut run, &wanted).await.is_empty());
+    }
+}
+
+#[tokio::test]
+async fn renewed_ids_stop_no_removal() {
+    let mut run = created(Draw::default(), &[pool("a", 1), pool("b", 1)]).await;
+    let config = run.config(&json!([pool("b", 1)]));
+    let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
+    for pool in &mut run.api.state().pools {
+        pool.values["id"] = json!(format!("q{}", pool.serial));
+    }
+    run.core.apply_plan(&plan, config).await.unwrap();
+    assert_eq!(names(&run), ["b"]);
+}
+
+#[tokio::test]
+async fn the_overwritten_values_of_a_shared_element_are_named() {
+    let draw = Draw {
+        features: vec![Feature::Shared],
+        ..Draw::default()
+    };
+    let mut run = created(draw, &[pool("a", 1)]).await;
+    run.api.state().intrude(Intrusion::Add);
+    let config = run.config(&json!([
+        pool("a", 1),
+        with(pool("other2", 1), "zone", "east")
+    ]));
+    let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
+    let warnings = format!("{:?}", run.core.apply_plan(&plan, config).await.unwrap());
+    assert!(warnings.contains("`pools.size` has changed"), "{warnings}");
+}

@@ -1,6 +1,6 @@
 //! Takes the provider of a draw through its steps, and judges the server and the state after each apply.
 
-use super::draw::{Draw, Feature, Step, Update};
+use super::draw::{Draw, Feature, Intrusion, Step, Update};
 use super::server::{Pool, Server, UNDOCUMENTED};
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
@@ -135,7 +135,9 @@ impl Run {
                 })?;
                 self.judge_result(step).map(|()| true)
             }
-            Err(Failure::Errors(errors)) if had_trouble => {
+            Err(Failure::Errors(errors))
+                if had_trouble || removes_recreated(step, &plan, &before) =>
+            {
                 let text = format!("{errors:?}");
                 require(!text.contains("hunter-"), Kind::SecretShown, || {
                     text.clone()
@@ -174,9 +176,12 @@ impl Run {
                         && !(old.is_foreign && self.draw.has(Feature::Shared))
                 }
             };
+            let is_recreated = planned
+                .iter()
+                .any(|seen| seen.serial == old.serial && seen.values["size"] != old.values["size"]);
             let now = server.pools.iter().find(|pool| pool.serial == old.serial);
             require(
-                now.is_some() || is_announced,
+                now.is_some() || is_announced && !is_recreated,
                 Kind::ForeignValueLost,
                 || format!("{old:?} is gone"),
             )?;
@@ -233,6 +238,17 @@ impl Run {
             format!("the state has {stated:?} of {:?}", server.pools)
         })
     }
+}
+
+/// Whether the plan removes or replaces the pool that someone has created again since, which is the first.
+fn removes_recreated(step: &Step, plan: &Plan, pools: &[Pool]) -> bool {
+    let (Some(Intrusion::Recreate), Some(wanted), Some(pool)) =
+        (step.before_apply, &step.pools, pools.first())
+    else {
+        return false;
+    };
+    let position = wanted.iter().position(|own| own["name"] == pool.name());
+    position.is_none_or(|index| format!("{:?}", plan.warnings).contains(&format!("pools[{index}]")))
 }
 
 pub async fn run(draw: &Draw, steps: &[Step], mut transcript: Transcript) -> Result<(), Fault> {

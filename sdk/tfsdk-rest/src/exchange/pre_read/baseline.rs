@@ -54,13 +54,9 @@ impl PreRead {
         self.latest.clone()
     }
 
-    /// Keeps a read between the requests for the elements of a list.
-    pub(crate) fn set_latest(&mut self, value: &Value, captured: &Captured) {
-        self.latest = Some(Arc::new(Baseline {
-            value: value.clone(),
-            captured: captured.clone(),
-            has_parts: true,
-        }));
+    /// Whether the last object that was decoded comes from its own read, and not from the response to a write.
+    pub(crate) fn is_read_since_write(&self) -> bool {
+        self.is_read_since_write
     }
 
     /// The reads that the values of a body may come from.
@@ -82,6 +78,21 @@ impl Exchange<'_> {
         });
     }
 
+    /// Keeps a read around the requests for `members`. It is the baseline of an update that begins with those.
+    pub(crate) fn note_read_of_members(&self, value: &Value, captured: &Captured) {
+        let read = Baseline {
+            value: value.clone(),
+            captured: captured.clone(),
+            has_parts: true,
+        };
+        let has_written = self.ledger().has_written();
+        if has_written {
+            self.pre_read().latest = Some(Arc::new(read));
+        } else {
+            self.keep_read(read);
+        }
+    }
+
     /// Keeps an object of a response that no hook or expression has seen yet.
     pub(crate) fn note_json_before_write(&self, raw: &Json) -> Result<(), Failure> {
         let json = self.writable(raw)?;
@@ -100,9 +111,7 @@ impl Exchange<'_> {
 
     /// Keeps the object in the `response` to a main read or write, before the expression of that operation changes it.
     pub(in crate::exchange) fn note_received(&self, request: &Request, response: &Response) {
-        let (Some(transforms), Some(resource), Some(operation)) =
-            (self.transforms, self.resource, request.operation)
-        else {
+        let (Some(resource), Some(operation)) = (self.resource, request.operation) else {
             return;
         };
         let is_read = resource
@@ -113,6 +122,10 @@ impl Exchange<'_> {
         if !is_read && !self.is_main(operation) {
             return;
         }
+        self.pre_read().is_read_since_write = is_read && operation.among.is_empty();
+        let Some(transforms) = self.transforms else {
+            return;
+        };
         let mut object = None;
         if transforms.takes_response(operation) && operation.among.is_empty() {
             let body = response::parse_quietly(&response.body).unwrap_or_default();
@@ -127,9 +140,10 @@ impl Exchange<'_> {
             .entries()
             .last()
             .map(|entry| entry.decision.phase);
+        let has_written = self.ledger().has_written();
         let (read, mut pre_read) = (Arc::new(read), self.pre_read());
         let is_baseline = match last_write {
-            None => true,
+            None => !has_written,
             Some(Phase::Create) => pre_read.baseline.is_none(),
             Some(Phase::Update) => false,
         };

@@ -10,10 +10,14 @@ use tfsdk::Value;
 pub(crate) struct ConcurrentChanges {
     /// The prior state of an update; null in any other RPC.
     prior: Value,
+    /// Whether that state is an object which a create has found, so that no plan has shown it.
+    is_adoption: bool,
     /// Whether a read before the first write has been compared with it.
     is_checked: bool,
     /// Whether the server rejects the update unless the object is as in that state.
     is_guarded: bool,
+    /// Whether the read has failed before a request that replaces more than the plan changes.
+    is_unread: bool,
     /// The attributes that were read only just before their own requests, as those under `members` are.
     late_reads: BTreeMap<&'static str, Value>,
     /// Whether the object after the writes has been compared with that before them.
@@ -44,12 +48,28 @@ impl ConcurrentChanges {
         &self.prior
     }
 
+    pub(crate) fn mark_adoption(&mut self) {
+        self.is_adoption = true;
+    }
+
+    pub(crate) fn is_adoption(&self) -> bool {
+        self.is_adoption
+    }
+
     pub(crate) fn mark_guarded(&mut self) {
         self.is_guarded = true;
     }
 
     pub(crate) fn is_guarded(&self) -> bool {
         self.is_guarded
+    }
+
+    pub(crate) fn mark_unread(&mut self) {
+        self.is_unread = true;
+    }
+
+    pub(crate) fn is_unread(&self) -> bool {
+        self.is_unread
     }
 
     pub(crate) fn mark_reported(&mut self) {

@@ -39,6 +39,7 @@ pub(crate) struct PreRead {
     /// The shared sets that a write sends back.
     orders: Vec<Order>,
     was_tried: bool,
+    is_read_since_write: bool,
     is_current: bool,
     needs_parts: bool,
     blanks_omitted: bool,

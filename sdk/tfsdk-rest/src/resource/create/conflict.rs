@@ -6,6 +6,7 @@ use crate::declaration::{OnConflict, OnDestroy};
 use crate::exchange::{Exchange, check_types};
 use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
+use crate::resource::update::Occasion;
 use crate::schema::is_valid;
 use crate::schema::replacement::may_be_change;
 use crate::value::{changed, declared, fill, look_up, nothing, put, put_into};
@@ -201,15 +202,16 @@ impl RestResource {
             state: prior.clone(),
             ..UpdateResponse::default()
         };
-        self.update_locked(update, Default::default(), &mut updated)
-            .await
-            .map_err(|failure| {
-                failure.and(&format!(
-                    "The object{shown_ids} already exists, and the provider could not adopt it. It is \
-                 not in the state, and the next apply tries again."
-                ))
-            })?;
+        let outcome = self
+            .update_locked(update, Occasion::Adoption, &mut updated)
+            .await;
         response.diagnostics.extend(updated.diagnostics);
+        outcome.map_err(|failure| {
+            failure.and(&format!(
+                "The object{shown_ids} already exists, and the provider could not adopt it. It is \
+                 not in the state, and the next apply tries again."
+            ))
+        })?;
         response.diagnostics.warning(
             format!(
                 "{} was adopted instead of created",

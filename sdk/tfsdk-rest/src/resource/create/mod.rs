@@ -123,7 +123,12 @@ impl RestResource {
         let object = self.identify_created(&creation, response).await?;
         let origin_warning = self.check_origin(&creation, &object, response)?;
         response.created(object.state.clone());
+        let known = object.state.clone();
         let completed = self.complete_created(&creation, object, response).await;
+        if completed.is_err() {
+            Box::pin(self.warn_of_erased(&exchange, &known, decision, &mut response.diagnostics))
+                .await;
+        }
         if let Some(origin_warning) = origin_warning {
             let enforced = completed.as_deref().unwrap_or_default();
             origin_warning.report(enforced, &mut response.diagnostics);

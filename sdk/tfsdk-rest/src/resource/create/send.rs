@@ -99,6 +99,12 @@ impl RestResource {
                 Err(failure)
             }
             // Before the first write, APIs fail this read with all kinds of statuses.
+            Err(failure)
+                if !failure.is_invalid_request() && !failure.rejection().reports_absence() =>
+            {
+                write.exchange.concurrent_changes().mark_unread();
+                Ok(())
+            }
             _ => Ok(()),
         }
     }

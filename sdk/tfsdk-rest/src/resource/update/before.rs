@@ -46,7 +46,7 @@ impl RestResource {
     }
 
     /// The object from the reads before the writes, and the arguments that they had.
-    fn merged_reads(
+    pub(super) fn merged_reads(
         &self,
         exchange: &Exchange<'_>,
         prior: &Value,
@@ -81,7 +81,7 @@ impl RestResource {
         })
     }
 
-    fn is_from_further_read(&self, attribute: &Attribute) -> bool {
+    pub(super) fn is_from_further_read(&self, attribute: &Attribute) -> bool {
         further_reads::of(self.declaration)
             .any(|read| further_reads::supplied(read).contains(&attribute.name))
     }

@@ -309,8 +309,14 @@ impl RestResource {
         if !secrets.is_empty() {
             self.forget_removed(decision, &mut secrets);
         }
-        let names = erased.iter().map(|property| &property.pointer[1..]);
-        let names = Vec::from_iter(names.chain(secrets.iter().map(String::as_str))).join("`, `");
+        let mut names = Vec::from_iter(
+            erased
+                .iter()
+                .map(|property| property.pointer[1..].to_owned()),
+        );
+        names.extend(secrets);
+        let named = BTreeSet::from_iter(names.clone());
+        let names = names.join("`, `");
         if !names.is_empty() {
             let failure = Failure::new(format!(
                 "The request replaced the object, and the provider could not send back `{}`, which Terraform does not \
@@ -326,6 +332,7 @@ impl RestResource {
                 failure.to_string(),
             );
         }
+        Box::pin(self.warn_of_losses(exchange, known, decision, &named, diagnostics)).await;
     }
 
     /// The paths of the resource's own secrets that came from an earlier request of this run, not from the read. That

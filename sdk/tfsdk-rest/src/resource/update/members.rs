@@ -2,28 +2,35 @@
 //!
 //! A `list` of objects also has a key, and may have a request that updates one element. Its `plan` shows which ones are
 //! replaced. A `session` pairs them in `slots` with a `snapshot` of the server, builds their `requests`, and `send`s them.
-//! A full update has them `in_parent`, and an `adoption` removes none.
+//! A full update has them `in_parent`, and an `adoption` removes none. No request goes to an element that someone else
+//! has added in one of the `races` with the plan. Each request, also for a scalar, is an `attempt` in the loop of all updates.
 
 mod adoption;
+mod attempt;
 mod in_parent;
 mod list;
 mod plan;
+mod races;
 mod requests;
 mod send;
 mod session;
 mod slots;
 mod snapshot;
 
+pub(super) use attempt::MemberWrite;
+
+use super::decide::Way;
+use super::send::Target;
 use crate::convergence::is_respelled;
 use crate::declaration::{Attribute, Body, Kind, Operation, Sent, Step};
-use crate::exchange::ledger::Outcome;
 use crate::exchange::poll::WaitFailure;
-use crate::exchange::{Exchange, Refusal, Reply, check_types};
+use crate::exchange::{Exchange, Reply, check_types};
 use crate::failure::Failure;
 use crate::resource::{RestResource, write::Write};
 use crate::value::{changed, collection, elements, identifying, member, put};
 use crate::wire::request::{Content, Decision, Phase};
 use crate::wire::response::Decoded;
+use attempt::{AddedBy, Change};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk_conventions::placeholder::{self, ElementEdit};
@@ -283,32 +290,17 @@ impl RestResource {
             Phase::Create => Step::Create,
             Phase::Update => Step::Update,
         };
-        let arguments = edit.arguments(known, attribute, element);
-        let decision = decision.of_element(known, attribute, element);
-        let mut may_be_applied = false;
+        let ways = [Way::new(decision.of_element(known, attribute, element), [])];
+        let write = Write::new(exchange, operation, known, &ways[0].decision);
+        let mut target = MemberWrite::new(self, exchange, Change::Scalar(attribute, edit, element));
+        let reply = Box::pin(self.send_attempts(write, &ways, Target::Member(&mut target))).await;
+        let (may_be_applied, added_by) = (target.outcome.is_some(), target.added_by);
         let request = async {
-            let write = Write::new(exchange, operation, &arguments, &decision);
-            let reply = self.send_onto(write, None).await;
-            let outcome = Outcome::of(exchange, &reply);
-            may_be_applied = outcome == Some(Outcome::Doubtful);
-            if edit == Edit::Add && outcome.is_some() {
-                exchange.ledger().add_element(attribute, element.clone());
-            }
-            let is_done = |current: &Value| {
-                let stored = elements(member(current, attribute.name));
-                let (present, _) = partition(attribute, stored, std::slice::from_ref(element));
-                present.is_empty() == (edit == Edit::Remove)
+            let accepted = match reply? {
+                Reply::Gone(_) if edit == Edit::Remove => return Ok(()),
+                _ if added_by == Some(AddedBy::EarlierAttempt) => return Ok(()),
+                reply => reply.accepted_write()?,
             };
-            let reply = Box::pin(self.refusal_unless(exchange, known, reply?, is_done)).await;
-            let accepted = match (edit, reply) {
-                (Edit::Remove, Reply::Gone(_)) => return Ok(()),
-                // A retry finds what its first attempt added. The read that follows confirms it.
-                (Edit::Add, Reply::Refused(_, Refusal::Conflict)) if exchange.is_doubtful() => {
-                    return Ok(());
-                }
-                (_, reply) => reply.accepted_write()?,
-            };
-            may_be_applied = true;
             self.record_member(exchange, known, (attribute, edit, element));
             let waited = self.await_follow_up(exchange, step, &accepted, known);
             waited.await.map_err(WaitFailure::failure)

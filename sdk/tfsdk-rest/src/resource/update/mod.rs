@@ -5,7 +5,7 @@
 //! has accepted it or may have applied it. `verify`, and `failed` after an error, learn what was sent from that ledger.
 //!
 //! `read_first` gives the object `before` the writes. With it, a `repair` distinguishes a reset from someone else's change,
-//! and `unplanned` names what has changed without a plan.
+//! and `unplanned` names the arguments that have changed without a plan. `losses` does that for the values of others.
 
 mod aliases;
 mod before;
@@ -13,6 +13,7 @@ mod decide;
 mod echo;
 mod failed;
 pub(super) mod keeping;
+mod losses;
 pub(super) mod members;
 mod moved;
 mod parents;
@@ -31,6 +32,7 @@ mod unsent;
 mod verify;
 
 pub(super) use rejection::Fallbacks;
+pub(super) use repair::Round;
 
 use super::settle::Written;
 use super::{RestResource, versions};
@@ -40,6 +42,14 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::wire::request::Content;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
+
+/// Why an object is updated.
+pub(super) enum Occasion {
+    /// A plan has shown the update, without the changes of these arguments.
+    Planned(Ignored),
+    /// A plan has shown a create, which has found the object.
+    Adoption,
+}
 
 impl RestResource {
     /// Takes the resource's lock, updates the object, and sets the new state in `response`.
@@ -51,7 +61,8 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let objects = [request.prior, request.plan];
         let _locks = self.lock(request.context, &objects).await?;
-        self.update_locked(request, ignored, response).await?;
+        self.update_locked(request, Occasion::Planned(ignored), response)
+            .await?;
         self.note_found(self.client()?, &response.state);
         Ok(())
     }
@@ -61,7 +72,7 @@ impl RestResource {
     pub(super) async fn update_locked(
         &self,
         request: UpdateRequest<'_>,
-        ignored: Ignored,
+        occasion: Occasion,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
         let (config, plan, prior) = (request.config, request.plan, request.prior);
@@ -72,6 +83,13 @@ impl RestResource {
         let _turn = self.take_turn_for_update(exchange, prior).await?;
         exchange.set_patience(self.lag_left(exchange));
         exchange.concurrent_changes().check_against(prior.clone());
+        let ignored = match occasion {
+            Occasion::Planned(ignored) => ignored,
+            Occasion::Adoption => {
+                exchange.concurrent_changes().mark_adoption();
+                Ignored::new()
+            }
+        };
         let unchanged = versions::unchanged(self.declaration, plan, prior);
         let content = Content {
             unchanged: &unchanged,
@@ -109,9 +127,10 @@ impl RestResource {
         if ledger.has_doubtful() {
             Box::pin(self.follow_doubtful_rename(exchange, &request, &mut response.state)).await;
         }
-        if !ledger.entries().is_empty() {
+        if ledger.has_written() {
             let (known, diagnostics) = (&response.state, &mut response.diagnostics);
             Box::pin(self.warn_of_rounded(exchange, known, diagnostics)).await;
+            self.warn_of_reset_before_failure(exchange, content, diagnostics);
             Box::pin(self.warn_of_erased(exchange, known, decision, diagnostics)).await;
         }
         members.keep_in(&mut response.state);

@@ -20,6 +20,11 @@ impl RestResource {
         self.read_before_write(write).await?;
         if !self.is_guarded(write) {
             self.read_baseline(write).await;
+            let was_tried = write.exchange.pre_read().was_tried();
+            let has_failed = was_tried && write.exchange.pre_read().baseline().is_none();
+            if has_failed && replaces_collection(write) {
+                write.exchange.concurrent_changes().mark_unread();
+            }
         }
         Ok(())
     }
@@ -67,7 +72,7 @@ impl RestResource {
             return;
         };
         // After a write, the server itself may have changed them.
-        if !exchange.ledger().entries().is_empty() {
+        if exchange.ledger().has_written() {
             return;
         }
         exchange.mask_secrets_of(current);
@@ -119,6 +124,14 @@ impl RestResource {
         }
         record_contested(exchange, attributes, prior, self.refreshed(prior, current));
     }
+}
+
+/// Whether `write` would remove the elements that someone has added to a collection since the plan.
+fn replaces_collection(write: Write<'_>) -> bool {
+    let replaced = write.decision.replaced_by(write.operation);
+    replaced
+        .iter()
+        .any(|attribute| attribute.kind.element().is_some())
 }
 
 /// `current` is the state that a refresh would give now.

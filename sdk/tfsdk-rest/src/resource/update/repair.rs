@@ -5,7 +5,7 @@ mod causes;
 mod plan;
 
 use super::decide::Way;
-use super::send::LastResort;
+use super::send::Target;
 use crate::client::observe::Adaptation;
 use crate::convergence::removal::null_members;
 use crate::declaration::{Attribute, Operation, Presence, Step};
@@ -18,6 +18,14 @@ use crate::wire::request::{Decision, Phase, View, explicit_null, with_nulls};
 use crate::wire::response::Decoded;
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
+
+/// A write has at most two repairs by each operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::resource) enum Round {
+    First,
+    /// It only sends null for the removed keys that have survived the first.
+    Second,
+}
 
 /// A further request that sends only the values that the write has not achieved.
 pub(in crate::resource) struct Repair {
@@ -73,7 +81,7 @@ impl RestResource {
             // The object exists by now, so a failed read is no reason to leave it incomplete.
             let _ = Box::pin(self.read_before_write(write)).await;
         }
-        let reply = self.send_attempts(write, &ways, LastResort::GiveUp).await?;
+        let reply = self.send_attempts(write, &ways, Target::Correction).await?;
         let found = self
             .read_rewritten(exchange, &reply.accepted_write()?, known)
             .await?;

@@ -4,7 +4,7 @@
 //! that the server has accepted or may have applied goes into the ledger.
 
 use super::decide::Way;
-use super::members::Applied;
+use super::members::{Applied, MemberWrite};
 use super::parents::Parents;
 use super::progress::Progress;
 use super::rejection::Fallbacks;
@@ -45,12 +45,13 @@ impl Attempt<'_> {
     }
 }
 
-/// What happens when the server has rejected every way to send a write.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum LastResort {
-    /// All ways are tried again with the plainest body, which may lose the values of others.
-    PlainestBody,
-    GiveUp,
+/// What a write is for. That decides how one attempt is sent, and what happens when the server has rejected every way.
+pub(super) enum Target<'t, 'm> {
+    /// A planned request. At last, all ways are tried again with the plainest body, which may lose the values of others.
+    Planned,
+    /// A repair or a reset, which is not worth such a loss.
+    Correction,
+    Member(&'t mut MemberWrite<'m>),
 }
 
 impl RestResource {
@@ -156,22 +157,29 @@ impl RestResource {
         write: Write<'_>,
     ) -> Result<Reply, Failure> {
         let ways = self.ways_to_send(write);
-        let reply = self
-            .send_attempts(write, &ways, LastResort::PlainestBody)
-            .await;
+        let reply = self.send_attempts(write, &ways, Target::Planned).await;
         if Outcome::of(write.exchange, &reply) == Some(Outcome::Doubtful) {
             Arc::make_mut(&mut self.private.get().memory).mark_missed_write();
         }
         reply
     }
 
-    /// Sends an update that has only one way.
-    pub(in crate::resource) async fn send_update(
-        &self,
-        write: Write<'_>,
-    ) -> Result<Reply, Failure> {
-        let ways = &[Way::new(write.decision.clone(), [])];
-        self.send_attempts(write, ways, LastResort::GiveUp).await
+    /// Sends the update by which a destroy resets values, with all others if the server would reset those too.
+    pub(in crate::resource) async fn send_reset(&self, write: Write<'_>) -> Result<Reply, Failure> {
+        let (content, mut way) = (
+            write.decision.content(),
+            Way::new(write.decision.clone(), []),
+        );
+        if self.memory().blanks_omitted() && kind(write.operation) == Body::Changed {
+            for name in self.attributes_to_resend(content, true) {
+                if write.decision.is_ignored(name) {
+                    way.decision.resend(name);
+                }
+            }
+            way.adaptations.push(Adaptation::RepeatUnchanged);
+        }
+        let ways = [way];
+        self.send_attempts(write, &ways, Target::Correction).await
     }
 
     /// Tries the `ways` to send `write` in turn. Returns the first response that is no rejection, or else the rejection
@@ -180,49 +188,26 @@ impl RestResource {
         &self,
         write: Write<'a>,
         ways: &'a [Way],
-        last_resort: LastResort,
+        mut target: Target<'_, '_>,
     ) -> Result<Reply, Failure> {
-        let mut attempt = Attempt {
-            fallbacks: Fallbacks::as_accepted(write),
-            parents: Box::pin(self.find_parents(write.with(&ways[0].decision))).await?,
-            ..Attempt::default()
-        };
+        let mut attempt = Attempt::default();
+        if !matches!(target, Target::Member(_)) {
+            attempt.fallbacks = Fallbacks::as_accepted(write);
+            attempt.parents = Box::pin(self.find_parents(write.with(&ways[0].decision))).await?;
+        }
         loop {
             for adaptation in &ways[attempt.way].adaptations {
                 write.exchange.adapt(*adaptation);
             }
             let way = write.with(&ways[attempt.way].decision);
-            let (batch, later) = self.next_batch(way, &attempt.sent);
-            let decision = self.decision_of(way, &attempt, &later);
-            let write = way.with(&decision);
-            let reply = self
-                .send_attempt(write, attempt.fallbacks, !later.is_empty())
-                .await?;
-            let rejection = way.exchange.last_rejection();
-            let rejected = (&reply, &*rejection);
-            if self
-                .awaits_reference(way.exchange, &decision, rejected, &mut attempt.pauses)
-                .await
-            {
+            let reply = match &mut target {
+                Target::Member(member) => Box::pin(self.attempt_member(way, member)).await?,
+                _ => self.attempt_object(way, &mut attempt).await?,
+            };
+            let Some(reply) = reply else {
                 continue;
-            }
-            if let Some(adaptation) = self
-                .follow_rejection(write, rejected, &mut attempt.fallbacks)
-                .await
-            {
-                write.exchange.adapt(adaptation);
-                continue;
-            }
+            };
             let last = match reply {
-                Reply::Accepted(accepted) if !later.is_empty() => {
-                    let (exchange, known) = (write.exchange, write.arguments);
-                    let waited = self.await_follow_up(exchange, Step::Update, &accepted, known);
-                    waited.await.map_err(|error| error.failure())?;
-                    attempt.sent.extend(batch);
-                    attempt.parents = Parents::default();
-                    attempt.pauses = None;
-                    continue;
-                }
                 _ if attempt.way + 1 == ways.len() && attempt.parents.assume_missing(&reply) => {
                     write.exchange.adapt(Adaptation::AddParent);
                     attempt.choose(0);
@@ -240,13 +225,59 @@ impl RestResource {
             };
             let first = write.with(&ways[0].decision);
             let rejection = write.exchange.last_rejection();
-            if last_resort == LastResort::GiveUp
-                || !self.simplify_body(first, (&last, &rejection), &mut attempt.fallbacks)
-            {
+            let is_simplified = match &mut target {
+                Target::Planned => {
+                    self.simplify_body(first, (&last, &rejection), &mut attempt.fallbacks)
+                }
+                Target::Correction => false,
+                Target::Member(member) => member.simplify_body(write.exchange, &last),
+            };
+            if !is_simplified {
                 return Ok(last);
             }
             attempt.first_rejection = None;
             attempt.choose(0);
+        }
+    }
+
+    /// Sends one request for the object itself. `None` if `way` needs another, which `attempt` then describes.
+    async fn attempt_object<'a>(
+        &self,
+        way: Write<'a>,
+        attempt: &mut Attempt<'a>,
+    ) -> Result<Option<Reply>, Failure> {
+        let (batch, later) = self.next_batch(way, &attempt.sent);
+        let decision = self.decision_of(way, attempt, &later);
+        let write = way.with(&decision);
+        let reply = self
+            .send_attempt(write, attempt.fallbacks, !later.is_empty())
+            .await?;
+        let rejection = way.exchange.last_rejection();
+        let rejected = (&reply, &*rejection);
+        if self
+            .awaits_reference(way.exchange, &decision, rejected, &mut attempt.pauses)
+            .await
+        {
+            return Ok(None);
+        }
+        if let Some(adaptation) = self
+            .follow_rejection(write, rejected, &mut attempt.fallbacks)
+            .await
+        {
+            write.exchange.adapt(adaptation);
+            return Ok(None);
+        }
+        match reply {
+            Reply::Accepted(accepted) if !later.is_empty() => {
+                let (exchange, known) = (write.exchange, write.arguments);
+                let waited = self.await_follow_up(exchange, Step::Update, &accepted, known);
+                waited.await.map_err(|error| error.failure())?;
+                attempt.sent.extend(batch);
+                attempt.parents = Parents::default();
+                attempt.pauses = None;
+                Ok(None)
+            }
+            reply => Ok(Some(reply)),
         }
     }
 

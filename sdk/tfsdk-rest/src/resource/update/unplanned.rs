@@ -1,14 +1,15 @@
 //! Warns of each argument that the writes have changed although the plan showed no change. It sends no write.
 
 use crate::client::observe::Adaptation;
-use crate::convergence::observations;
 use crate::convergence::unplanned::{self, Converted, Sides, Unplanned};
+use crate::convergence::{observations, unconfigured};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Entry;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
-use crate::value::{member, places};
+use crate::value::{member, places, projection};
 use crate::wire::request::{Content, Phase, View};
+use crate::wire::response;
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
@@ -47,6 +48,7 @@ impl RestResource {
             }
         }
         self.warn_of_unchecked(written, diagnostics);
+        self.warn_of_unread(written.exchange, diagnostics);
         written.exchange.concurrent_changes().mark_reported();
     }
 
@@ -125,7 +127,82 @@ impl RestResource {
             before: &before.stored,
             after,
         };
-        unplanned::find(self.declaration.attributes, &arguments, content, sides)
+        let attributes = self.declaration.attributes;
+        let is_adoption = written.exchange.concurrent_changes().is_adoption();
+        let mut changes = Unplanned::new();
+        if is_adoption || content.phase == Phase::Create && self.always_exists() {
+            changes = unconfigured::find(
+                attributes,
+                &arguments,
+                [content.plan, &before.stored, after],
+            );
+        }
+        // The prior state of an adoption lacks the members that it updates.
+        arguments.retain(|argument| !is_adoption || !self.has_members(argument));
+        changes.extend(unplanned::find(attributes, &arguments, content, sides));
+        changes
+    }
+
+    /// After a failed update, names the unconfigured values that the last response shows as changed. A refresh would take
+    /// them into the state without a diff.
+    pub(super) fn warn_of_reset_before_failure(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let is_reported = exchange.concurrent_changes().is_reported();
+        let (Some(json), false) = (exchange.last_json(), is_reported) else {
+            return;
+        };
+        let (attributes, before) = (self.declaration.attributes, self.before_writes(exchange));
+        let mut arguments = Vec::from_iter(self.readable_arguments());
+        arguments.retain(|argument| {
+            let is_shown =
+                !self.is_from_further_read(argument) && projection::read(argument, &json).is_some();
+            is_shown && member(content.plan, argument.name) == member(content.prior, argument.name)
+        });
+        let after = self.managed_part(content.prior, response::decode(attributes, &json, "").value);
+        for (address, values) in unconfigured::find(
+            attributes,
+            &arguments,
+            [content.config, &before.stored, &after],
+        ) {
+            warn(exchange, &address, values, diagnostics);
+        }
+    }
+
+    /// Reads the object that a destroy has given the values `wanted`, and names the other arguments that differ from `before`.
+    pub(in crate::resource) async fn warn_of_reset_on_destroy(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        [wanted, before]: [&Value; 2],
+        diagnostics: &mut Diagnostics,
+    ) {
+        let mut arguments = Vec::from_iter(self.readable_arguments());
+        arguments.retain(|argument| wanted.attribute(argument.name).is_none());
+        let has_written = exchange.ledger().has_written();
+        if arguments.is_empty() || !has_written {
+            return;
+        }
+        let Ok(Some(after)) = self.fetch(exchange, known).await else {
+            return;
+        };
+        let mut changes = self.hidden_by_conversions(exchange).unwrap_or_default();
+        changes.retain(|address, _| {
+            arguments
+                .iter()
+                .any(|argument| is_within(address, argument.name))
+        });
+        changes.extend(unconfigured::find(
+            self.declaration.attributes,
+            &arguments,
+            [wanted, before, &after.value],
+        ));
+        for (address, values) in changes {
+            warn(exchange, &address, values, diagnostics);
+        }
     }
 
     fn hidden_by_conversions(&self, exchange: &Exchange<'_>) -> Option<Unplanned> {
@@ -145,6 +222,16 @@ impl RestResource {
             changes.extend(compare(old, received.as_ref().unwrap_or(new)));
         }
         Some(changes)
+    }
+
+    fn warn_of_unread(&self, exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
+        if exchange.concurrent_changes().is_unread() {
+            diagnostics.warning(
+                format!("{} could not be read before it was written", self.declaration.type_name),
+                "The read before the write failed, so the request may have erased values that the plan did not show. \
+                 Check the object in the API.",
+            );
+        }
     }
 
     /// Names the unchanged arguments that an adaptation has added to a body, if the read before it has failed.
@@ -181,7 +268,7 @@ fn is_within(address: &str, outer: &str) -> bool {
 }
 
 /// The summary has the address, because Terraform folds warnings with equal summaries.
-fn warn(
+pub(super) fn warn(
     exchange: &Exchange<'_>,
     address: &str,
     values: Option<[Value; 2]>,

@@ -13,11 +13,20 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::ElementEdit;
 
-/// The ways to send an update of an element.
-pub(super) struct Update {
+/// The ways to send the request for an element.
+pub(super) struct Bodies {
     /// In the order in which they are tried. They differ in how they clear removed values.
     pub ways: Vec<Element>,
     pub unmanaged: PreRead,
+}
+
+impl Bodies {
+    pub(super) fn only(element: Element) -> Self {
+        Self {
+            ways: vec![element],
+            unmanaged: PreRead::default(),
+        }
+    }
 }
 
 impl ElementRequest {
@@ -64,7 +73,7 @@ impl List {
         [config, planned, state]: [&Value; 3],
         (stored, json): (&Value, &Json),
         theirs: Option<&Theirs>,
-    ) -> Update {
+    ) -> Bodies {
         let (members, style) = (self.members(), request.style());
         let mut decision = Decision::of(members, Content::update(config, planned, state));
         if let Some(theirs) = theirs {
@@ -91,7 +100,7 @@ impl List {
         let plans = [removal.first(content.plan)].into_iter();
         let plans = plans.chain(removal.after_rejection(content.plan));
         let ways = plans.map(|plan| request.element(decision.clearing(plan)));
-        Update {
+        Bodies {
             ways: ways.collect(),
             unmanaged,
         }

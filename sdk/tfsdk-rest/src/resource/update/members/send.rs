@@ -1,118 +1,70 @@
-//! Sends the request for one object of a list, repeats it while the parent is busy, and waits for it.
+//! Sends the request for one object of a list, and waits for it.
 
+use super::attempt::{AddedBy, Change, MemberWrite};
 use super::list::ElementRequest;
-use super::requests::Update;
+use super::requests::Bodies;
 use super::session::{Session, Stop};
-use super::snapshot::{Snapshot, Trace};
+use super::snapshot::Trace;
 use crate::client::observe::Adaptation;
 use crate::declaration::Step;
-use crate::exchange::ledger::Outcome;
 use crate::exchange::poll::WaitFailure;
-use crate::exchange::{Accepted, Refusal, Reply, Retries};
+use crate::exchange::{Accepted, Refusal, Reply};
 use crate::failure::Failure;
+use crate::resource::update::decide::Way;
+use crate::resource::update::send::Target;
 use crate::resource::write::Write;
 use crate::value::{at, is_empty, member};
 use crate::wire::request::{Element, Phase};
 use tfsdk::Value;
 
 impl Session<'_> {
-    /// Sends `request` for `element`. From when the server may have applied it, `trace` is that of `slot`.
-    /// `None` if it was not accepted, but the list already is as it would leave it.
+    /// Sends `request` with the first of `bodies` that the server takes. From when it may be applied, `trace` is that of
+    /// `slot`. `None` if it was not accepted, but the list already is as it would leave it.
     pub(super) async fn send(
         &mut self,
         slot: usize,
         request: &ElementRequest,
-        element: &Element,
+        bodies: &mut Bodies,
         trace: Trace,
     ) -> Result<Option<Accepted>, Stop> {
-        let (resource, exchange, list) = (self.resource, self.exchange, self.list);
-        let arguments = list.arguments(self.known, request, element);
-        let decision = self.decision.of_object(self.known, element.clone());
-        // An earlier request of this apply may keep the parent busy.
-        let has_written = !self.traces.is_empty() || !exchange.ledger().entries().is_empty();
-        let mut retries = Retries::new(exchange, has_written.then(|| resource.lag(exchange)));
-        loop {
-            let write = Write::new(exchange, request.operation, &arguments, &decision);
-            let reply = resource.send_onto(write, None).await;
-            let (outcome, is_retry) = (Outcome::of(exchange, &reply), exchange.is_doubtful());
-            let is_done = |current: &Value| trace.is_shown(list, &Snapshot::of(list, current));
-            let reply = match reply {
-                Ok(reply) => Ok(Box::pin(
-                    resource.refusal_unless(exchange, self.known, reply, is_done),
-                )
-                .await),
-                failure => failure,
-            };
-            if outcome == Some(Outcome::Doubtful) || matches!(reply, Ok(Reply::Accepted(_))) {
-                self.traces.insert(slot, trace.clone());
+        let (resource, exchange, ways) = (self.resource, self.exchange, self.ways(bodies));
+        let write = Write::new(exchange, request.operation, self.known, &ways[0].decision);
+        let mut target = MemberWrite::new(
+            resource,
+            exchange,
+            Change::Object(self.list, request, &trace),
+        );
+        target.unmanaged = std::mem::take(&mut bodies.unmanaged);
+        let reply =
+            Box::pin(resource.send_attempts(write, &ways, Target::Member(&mut target))).await;
+        bodies.unmanaged = std::mem::take(&mut target.unmanaged);
+        if target.outcome.is_some() {
+            self.traces.insert(slot, trace.clone());
+            self.snapshot = None;
+        }
+        match reply? {
+            _ if target.added_by == Some(AddedBy::EarlierAttempt) => Ok(None),
+            Reply::Gone(_) if trace.is_removal() => {
                 self.snapshot = None;
-                exchange.ledger().add_list(list.attribute);
+                Ok(None)
             }
-            let (failure, refusal) = match reply? {
-                Reply::Gone(_) if trace.is_removal() => {
-                    self.snapshot = None;
-                    return Ok(None);
-                }
-                Reply::Gone(failure) => (failure, Refusal::Other),
-                Reply::Refused(failure, refusal) if refusal != Refusal::Fault => (failure, refusal),
-                reply => return Ok(Some(reply.accepted_write()?)),
-            };
-            if trace.is_addition()
-                && (is_retry || refusal == Refusal::Conflict)
-                && trace.is_shown(list, &self.read().await?)
-            {
-                // A retry finds what its first attempt added. Otherwise someone else was faster.
-                return if is_retry {
-                    Ok(None)
-                } else {
-                    Err(failure.into())
-                };
-            }
-            let may_pass = failure.may_be_busy() && !failure.is_in_use();
-            if !(may_pass && exchange.client.may_retry() && retries.pause().await) {
-                let is_conflict = refusal == Refusal::Conflict;
-                return Err(Stop {
-                    failure,
-                    is_conflict,
-                });
-            }
+            Reply::Gone(failure) => Err(failure.into()),
+            Reply::Refused(failure, refusal) if refusal != Refusal::Fault => Err(Stop {
+                failure,
+                is_conflict: refusal == Refusal::Conflict && target.added_by.is_none(),
+            }),
+            reply => Ok(Some(reply.accepted_write()?)),
         }
     }
 
-    /// Tries the ways to send an update. A rejection first costs the unmanaged properties that it names, then the way
-    /// to clear a value, and at last all unmanaged properties. The first rejection is reported.
-    pub(super) async fn send_update(
-        &mut self,
-        slot: usize,
-        request: &ElementRequest,
-        update: &mut Update,
-        trace: Trace,
-    ) -> Result<Option<Accepted>, Stop> {
-        let (mut way, mut first) = (0, None);
-        loop {
-            update.ways[way].kept = update.unmanaged.kept().to_vec();
-            let element = &update.ways[way];
-            let refused = match self.send(slot, request, element, trace.clone()).await {
-                Err(stop) if stop.failure.is_invalid_request() => stop,
-                outcome => return outcome,
-            };
-            if update
-                .unmanaged
-                .withhold_mentioned(refused.failure.rejection())
-            {
-                self.exchange.adapt(Adaptation::DropNamedProperty);
-            } else if way + 1 < update.ways.len() {
-                self.exchange.adapt(Adaptation::ClearRejected);
-                first.get_or_insert(refused);
-                way += 1;
-                continue;
-            } else if update.unmanaged.withhold_all() {
-                self.exchange.adapt(Adaptation::DropUnmanaged);
-            } else {
-                return Err(first.unwrap_or(refused));
-            }
-            (way, first) = (0, None);
+    fn ways(&self, bodies: &Bodies) -> Vec<Way> {
+        let way =
+            |element: &Element| Way::new(self.decision.of_object(self.known, element.clone()), []);
+        let mut ways = Vec::from_iter(bodies.ways.iter().map(way));
+        for later in ways.iter_mut().skip(1) {
+            later.adaptations.push(Adaptation::ClearRejected);
         }
+        ways
     }
 
     /// Records the secrets that a partial update has omitted, if it has reset another value of the element `before`.

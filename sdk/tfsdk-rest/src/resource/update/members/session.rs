@@ -3,6 +3,7 @@
 use super::explain_edit;
 use super::list::List;
 use super::plan::forget_computed;
+use super::requests::Bodies;
 use super::slots::{Need, Situation, Slot};
 use super::snapshot::{Snapshot, Trace};
 use crate::client::observe::Adaptation;
@@ -125,7 +126,9 @@ impl<'a> Session<'a> {
             (self.resource).mark_contested(self.exchange, [list.attribute], content.prior, current);
         }
         self.slots = list.slots([decided, prior, &snapshot.elements], situation);
-        if was_sent {
+        if !situation.is_new {
+            self.mark_races();
+        } else if was_sent {
             self.keep_first_secrets();
         }
         self.count = snapshot.elements.len();
@@ -228,6 +231,7 @@ impl<'a> Session<'a> {
                     Box::pin(self.remove(slot)).await?;
                     Need::Add
                 }
+                Need::NewPlan => return Err(super::races::outdated_plan().into()),
                 Need::Conflict => {
                     let text = "The API already has an element with this key, and no request can give it the \
                                 planned values.";
@@ -254,9 +258,9 @@ impl<'a> Session<'a> {
         for one in update_only.filter(|one| !member(config, one.name).is_null()) {
             put(&mut state, one.name, Value::Null);
         }
-        let element = list.add.element(list.whole(config, planned));
+        let mut body = Bodies::only(list.add.element(list.whole(config, planned)));
         let accepted = self
-            .send(slot, &list.add, &element, Trace::added(&state))
+            .send(slot, &list.add, &mut body, Trace::added(&state))
             .await?;
         self.slots[slot].state = state;
         if let Some(accepted) = &accepted {
@@ -309,7 +313,8 @@ impl<'a> Session<'a> {
         let theirs = self.changes_of_others(slot);
         let mut update = list.update(request, objects, (&stored, &json), theirs.as_ref());
         let trace = Trace::updated(&stored, list.updated_members(decided, &state), decided);
-        let accepted = self.send_update(slot, request, &mut update, trace).await?;
+        let accepted = self.send(slot, request, &mut update, trace).await?;
+        self.note_takeover(slot);
         self.confirm(slot, accepted).await?;
         self.slots[slot].state = decided.clone();
         fill_unknown_inside(&mut self.slots[slot].state, &state);
@@ -350,8 +355,8 @@ impl<'a> Session<'a> {
     async fn remove(&mut self, slot: usize) -> Result<Need, Stop> {
         if let Some((stored, _)) = self.locate(slot).await? {
             let (list, trace) = (self.list, Trace::removed(&stored));
-            let element = list.removal(&self.slots[slot].state, &stored);
-            let sent = self.send(slot, &list.remove, &element, trace).await;
+            let mut body = Bodies::only(list.removal(&self.slots[slot].state, &stored));
+            let sent = self.send(slot, &list.remove, &mut body, trace).await;
             self.confirm(slot, sent.map_err(|stop| stop.failure)?)
                 .await?;
         }
@@ -383,6 +388,7 @@ impl<'a> Session<'a> {
 
     fn explained(&self, slot: usize, failure: Failure) -> Failure {
         let (element, verb) = match self.slots[slot].need {
+            Need::NewPlan => (&self.slots[slot].state, "changed in"),
             Need::Add | Need::Conflict => (self.planned_of(slot), "added to"),
             Need::Nothing | Need::Update => (self.planned_of(slot), "updated in"),
             Need::Replace | Need::Remove => (&self.slots[slot].state, "removed from"),

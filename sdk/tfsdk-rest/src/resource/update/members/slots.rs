@@ -16,6 +16,8 @@ pub(super) enum Need {
     Remove,
     /// The plan showed it as new, but the server has one with its key that only a replacement can make equal.
     Conflict,
+    /// Someone else has added an element with its key since the plan, and the request would overwrite or remove that.
+    NewPlan,
 }
 
 /// One element that Terraform manages.
@@ -152,6 +154,7 @@ impl List {
         let (early, late): (Vec<_>, Vec<_>) = with(Need::Remove).partition(is_readded);
         let others = [Need::Update, Need::Add, Need::Replace].into_iter();
         let all = with(Need::Conflict)
+            .chain(with(Need::NewPlan))
             .chain(early)
             .chain(others.flat_map(with));
         (all.collect(), late)

@@ -138,7 +138,7 @@ impl Session<'_> {
         let reader = exchange.capturing(Vec::new(), true);
         let found = Box::pin(self.resource.read_members(&reader, self.known)).await?;
         let captured = reader.into_captured();
-        exchange.pre_read().set_latest(&found.value, &captured);
+        exchange.note_read_of_members(&found.value, &captured);
         let json = captured.json;
         exchange.mask_secrets_of(&found.value);
         let all = projection::read(list.attribute, &json);

@@ -86,6 +86,8 @@ impl RestResource {
         let theirs = BTreeSet::from_iter(theirs.iter().flat_map(Theirs::names));
         let mut main = self.declaration.binding.update.iter();
         let stays_by_standard = main.any(|main| is_merge_patch(main) || is_json_patch(main));
+        // A request for one of the `members` shows nothing about what an update omits.
+        let has_updated = !written.exchange.ledger().entries().is_empty();
         let cause = |attribute: &'static Attribute| {
             let name = attribute.name;
             if sent.contains(name) {
@@ -100,7 +102,7 @@ impl RestResource {
             }
             let [old, new] = [&before.stored, &observed.stored].map(|object| member(object, name));
             let omission = Omission {
-                was_intact: before.intact.contains(name),
+                was_intact: has_updated && before.intact.contains(name),
                 is_untouched: before.read.contains(name) && !changed(attribute, new, old),
                 is_empty: goal.has_lost_filled(name)
                     || is_default(attribute, &memory, member(&goal.refreshed, name)),

@@ -1,8 +1,8 @@
 //! Builds a repair in four steps: find what the object should have, clear the removed values that it has kept, restore
 //! those that it has lost, and repeat what the repair itself could erase. Nothing here sends a request.
 
-use super::Repair;
 use super::causes::{Cause, Causes};
+use super::{Repair, Round};
 use crate::client::observe::Adaptation;
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::follow_server;
@@ -52,12 +52,23 @@ impl Goal {
 
 impl RestResource {
     /// Builds the repair by `update`; `None` if the object is as planned, or if the repair would only repeat a request.
-    /// A repair that `is_second` only clears removed keys.
+    ///
+    /// Say that `PATCH {"name": "b", "tags": {}}` has left a tag in place and emptied `note`. The steps then add:
+    ///
+    /// | Step | To the body |
+    /// | --- | --- |
+    /// | `clear_kept` | `"tags": {"old": null}` |
+    /// | `restore_lost` | `note`, because it was intact before the request that omitted it |
+    /// | `keep_servers_values` | A `region` that the server once chose |
+    /// | `repeat_unchanged` | The other configured arguments, which this request could reset in turn |
+    /// | `repeat_changed` | `name`, for the same reason |
+    /// | `restore_theirs` | An unconfigured `owner` that someone has set since the plan |
     pub(in crate::resource) fn plan_repair(
         &self,
         written: Written<'_>,
         observed: &Observed,
-        (update, is_second): (&'static Operation, bool),
+        update: &'static Operation,
+        round: Round,
     ) -> Option<Repair> {
         if !self.can_repair_by(update) {
             return None;
@@ -65,8 +76,8 @@ impl RestResource {
         let goal = self.missed_goal(written, observed)?;
         self.note_lost(written.exchange, &goal.differences);
         let causes = self.causes(written, observed, &goal, update);
-        let mut repair = self.clear_kept(written, observed, &goal, (update, is_second));
-        if !is_second {
+        let mut repair = self.clear_kept(written, observed, &goal, update, round);
+        if round == Round::First {
             self.restore_lost(written, &goal, &causes, &mut repair);
         }
         if repair.kept.is_empty() && repair.lost.is_empty() {
@@ -75,6 +86,7 @@ impl RestResource {
         self.keep_servers_values(written, observed, &goal, &mut repair);
         self.repeat_unchanged(written, &causes, &mut repair);
         self.repeat_changed(written, &mut repair);
+        self.restore_theirs(written, &mut repair);
         Some(repair)
     }
 
@@ -145,15 +157,16 @@ impl RestResource {
         written: Written<'_>,
         observed: &Observed,
         goal: &Goal,
-        (update, is_second): (&'static Operation, bool),
+        update: &'static Operation,
+        round: Round,
     ) -> Repair {
         let (content, memory) = (written.content, self.memory());
         let removal = self.removal(update, &memory, content.prior);
         let wanted = self.with_emptied_shared_maps(written, goal, update);
         let second = removal.second(&wanted, &goal.refreshed);
-        let tried = match is_second {
-            true => second.clone(),
-            false => removal.first(&wanted),
+        let tried = match round {
+            Round::First => removal.first(&wanted),
+            Round::Second => second.clone(),
         };
         let mut prior = content.prior.clone();
         own_part(
@@ -298,6 +311,28 @@ impl RestResource {
             let is_changed = member(content.plan, name) != member(content.prior, name);
             if is_changed && !repair.kept.contains(&name) {
                 repair.decision.resend(name);
+            }
+        }
+    }
+
+    /// Sends the unconfigured values that someone else has set since the plan, if the server resets what a body omits.
+    fn restore_theirs(&self, written: Written<'_>, repair: &mut Repair) {
+        let theirs = written
+            .exchange
+            .concurrent_changes()
+            .unconfigured()
+            .cloned();
+        let (Some(theirs), true) = (theirs, repair.proves_resets()) else {
+            return;
+        };
+        let (content, before) = (written.content, self.before_writes(written.exchange));
+        for name in theirs.names() {
+            let [config, plan, prior, found] =
+                [content.config, content.plan, content.prior, &before.state]
+                    .map(|object| member(object, name));
+            if config.is_null() && plan == prior && !found.is_null() {
+                repair.decision.undo_reset(name, found.clone());
+                repair.decision.doubt(name);
             }
         }
     }

@@ -1,0 +1,138 @@
+//! Names what a write has cost outside the resource's arguments: unmanaged properties, and the elements of others.
+
+use super::unplanned::warn;
+use crate::client::observe::Adaptation;
+use crate::convergence::losses::{Evidence, Losses};
+use crate::declaration::Kind;
+use crate::exchange::Exchange;
+use crate::resource::RestResource;
+use crate::resource::settle::{Written, plan_or_prior};
+use crate::value::{at, declared, elements, enum_members, is_zero, pointer, untyped};
+use crate::wire::request::{Decision, Phase};
+use std::collections::BTreeSet;
+use tfsdk::value::json::Json;
+use tfsdk::{Diagnostics, Value};
+
+impl RestResource {
+    /// Warns of these losses and of those that single requests have recorded, unless another warning has `named` them.
+    pub(super) async fn warn_of_losses(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        decision: &Decision,
+        named: &BTreeSet<String>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let is_new = |path: &String| {
+            let mut names = named.iter().filter_map(|other| other.rsplit('/').next());
+            !names.any(|name| path.split('/').any(|step| step == name))
+        };
+        let mut paths = exchange.ledger().take_side_effects();
+        let is_read = exchange.pre_read().is_read_since_write();
+        let last = exchange.last_json().unwrap_or_default();
+        let suspected = self.unmanaged_losses(exchange, decision, &last, is_read);
+        if is_read {
+            paths.extend(suspected);
+        } else if suspected.iter().any(is_new) {
+            // The response to a write may have empty values where a read has the real ones.
+            if let Ok(Some((_, read))) = self.read_whole(exchange, known).await {
+                paths.extend(self.unmanaged_losses(exchange, decision, &read, true));
+            }
+        }
+        for path in paths.into_iter().filter(is_new) {
+            warn(
+                exchange,
+                exchange.shown_text(&path).as_str(),
+                None,
+                diagnostics,
+            );
+        }
+    }
+
+    fn unmanaged_losses(
+        &self,
+        exchange: &Exchange<'_>,
+        decision: &Decision,
+        after: &Json,
+        is_read: bool,
+    ) -> BTreeSet<String> {
+        let baseline = exchange.pre_read().baseline();
+        let (Some(baseline), Some(evidence)) =
+            (baseline, self.evidence_of_resets(exchange, decision))
+        else {
+            return BTreeSet::new();
+        };
+        let (attributes, mut before) =
+            (self.declaration.attributes, baseline.captured.json.clone());
+        for place in self.read_only {
+            pointer::remove_each(&mut before, place);
+        }
+        let planned = plan_or_prior(attributes, decision.content().plan, &baseline.value);
+        let [old, new] =
+            [&baseline.value, &planned].map(|object| untyped::json(object).unwrap_or_default());
+        let mut losses = Losses::beside(&old, &new);
+        losses.may_be_partial = !is_read;
+        losses.unmanaged("", attributes, [&before, after], evidence);
+        losses.paths
+    }
+
+    /// `None` if no change of an unmanaged property shows a loss.
+    fn evidence_of_resets(&self, exchange: &Exchange<'_>, decision: &Decision) -> Option<Evidence> {
+        let is_new = decision.phase == Phase::Create && !self.always_exists();
+        let ledger = exchange.ledger();
+        if is_new || ledger.has_adapted(Adaptation::RecentEdits) {
+            None
+        } else if ledger.has_adapted(Adaptation::RestoreReset) {
+            Some(Evidence::MayBeReset)
+        } else if may_clear_others(decision) {
+            None
+        } else {
+            Some(Evidence::None)
+        }
+    }
+
+    /// Records the collections under `own: listed` in which `after` has fewer elements of others than before the writes.
+    pub(in crate::resource) fn note_lost_foreign(&self, written: Written<'_>, after: &Value) {
+        let (exchange, content) = (written.exchange, written.content);
+        let addresses = self.declaration.binding.owns_listed;
+        if addresses.is_empty() || content.phase == Phase::Create && !self.always_exists() {
+            return;
+        }
+        let (before, _) = self.merged_reads(exchange, content.prior);
+        for &address in addresses {
+            let Some(attribute) = declared(self.declaration.attributes, address) else {
+                continue;
+            };
+            let own = [content.plan, content.prior].map(|object| at(object, address));
+            let [old, new] = [&before, after].map(|object| {
+                self.split((address, attribute), &own, at(object, address))
+                    .1
+            });
+            let has_lost = match attribute.kind {
+                // Servers add and remove single keys of their own.
+                Kind::Map(_) => !is_zero(&old) && is_zero(&new),
+                _ => elements(&new).len() < elements(&old).len(),
+            };
+            let is_holder_removed = address.rsplit_once('.').is_some_and(|(holder, _)| {
+                at(content.plan, holder).is_null() && !at(content.prior, holder).is_null()
+            });
+            if has_lost && !is_holder_removed {
+                exchange.ledger().add_side_effects([address.to_owned()]);
+            }
+        }
+    }
+}
+
+/// Whether the write clears a value or switches a mode. A server then empties what depends on it, as `enabled = true`
+/// empties a `disabled_reason`.
+fn may_clear_others(decision: &Decision) -> bool {
+    let mut may_clear = false;
+    decision.walk(&mut |attribute, _, step| {
+        let is_change = step.effect(attribute).is_change();
+        let is_mode =
+            matches!(attribute.kind, Kind::Boolean) || !enum_members(attribute).is_empty();
+        may_clear |= is_change && (is_mode || is_zero(step.wanted));
+        is_change
+    });
+    may_clear
+}

@@ -1,0 +1,305 @@
+//! Every kind of write names what it has cost beyond its plan, and says nothing of what an honest server changes.
+
+use super::WIDGET;
+use super::api::{Api, Response, Store, api, content, document, text_of};
+use super::mismatches::text;
+use super::unplanned::race;
+use super::writes::mapping;
+use serde_json::{Value as Json, json};
+
+const RULE: &str = "acme_rule.r";
+const ELEMENTS: &str = "resources: {widget: {attributes: {rules: {ignore: true}}}, rule: {\
+    element: {of: 'GET /widgets/{id}', write: 'PATCH /widgets/{id}', at: rules, key: name}}}";
+
+fn integer() -> Json {
+    json!({"type": "integer"})
+}
+
+fn rules() -> Json {
+    let properties =
+        json!({"id": {"type": "string", "readOnly": true}, "name": text(), "action": text()});
+    json!({"type": "array", "items": {"type": "object", "required": ["name"], "properties": properties}})
+}
+
+/// A server whose `PATCH` gives the omitted properties their `defaults`.
+fn resetting(defaults: Json) -> impl Fn(&mut Store, &str, &Json) -> Response + Send + 'static {
+    move |store: &mut Store, line: &str, body: &Json| {
+        store.editing(line, body, |widget| {
+            for (name, value) in defaults.as_object().unwrap() {
+                if line.starts_with("PATCH") && body.get(name).is_none() {
+                    widget[name] = value.clone();
+                }
+            }
+        })
+    }
+}
+
+/// A singleton at `/widgets/w1`, which has the values `stored`.
+async fn settings(
+    method: &str,
+    stored: Json,
+    respond: impl Fn(&mut Store, &str, &Json) -> Response + Send + 'static,
+) -> Api {
+    let properties = json!({"name": text(), "slug": text(), "saved": text(), "days": integer(),
+        "serial": integer(), "open": {"type": "boolean"}, "mail": {"type": "object", "properties": {"port": integer()}}});
+    let body = content(&json!({"type": "object", "properties": properties}));
+    let mut document = document("", json!({}));
+    document["paths"] = json!({"/widgets/w1": {
+        "get": {"responses": {"200": body}}, method: {"requestBody": body, "responses": {"200": body}},
+    }});
+    let mapping = mapping("{at: /widgets/w1, on_destroy: {reset: {name: plain}}}");
+    let api = api(&document, &mapping, respond).await;
+    api.store().respond("POST /widgets", &stored);
+    api
+}
+
+async fn destroy(api: &mut Api, address: &str) -> String {
+    format!("{:?}", api.core.destroy(address).await)
+}
+
+#[tokio::test]
+async fn the_first_write_and_the_reset_of_a_singleton_name_what_returns_to_a_default() {
+    let stored = json!({"name": "a", "days": 365, "open": false, "mail": {"port": 2525}});
+    let defaults = json!({"days": 30, "open": true, "mail": {"port": 25}});
+    let mut api = settings("patch", stored.clone(), resetting(defaults)).await;
+    let created = api.apply(&json!({"name": "b"})).await;
+    for name in ["days", "open", "mail"] {
+        api.set(name, stored[name].clone());
+    }
+    for warnings in [created, destroy(&mut api, WIDGET).await] {
+        for address in ["days", "open", "mail.port"] {
+            assert!(
+                warnings.contains(&format!("For `{address}`")),
+                "{address}: {warnings}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_counter_a_time_and_a_slug_of_a_singleton_are_no_loss() {
+    let stored = json!({"name": "Old Shop", "slug": "old-shop", "serial": 7, "saved": "2020-01-01T00:00:00Z", "state": "idle"});
+    let derived = json!({"slug": "new-shop", "serial": 8, "saved": "2021-01-01T00:00:00Z", "days": 30, "state": "busy"});
+    let mut api = settings("patch", stored, resetting(derived)).await;
+    api.converges(&json!({"name": "New Shop"})).await;
+}
+
+#[tokio::test]
+async fn a_full_body_for_a_singleton_that_was_not_read_warns() {
+    let mut api = settings(
+        "put",
+        json!({"name": "a", "days": 365}),
+        |store, line, body| {
+            let response = store.respond(line, body);
+            if response.1["name"] == "a" {
+                return (403, json!({"message": "try later"}));
+            }
+            response
+        },
+    )
+    .await;
+    let warning = api.apply(&json!({"name": "b"})).await;
+    assert!(
+        warning.contains("The read before the write failed"),
+        "{warning}"
+    );
+}
+
+#[tokio::test]
+async fn an_adoption_names_an_unconfigured_value_that_it_resets() {
+    let mapping = mapping(
+        "{on_conflict: adopt, find: {list: 'GET /widgets', where: {name: name}}, attributes: {days: {default: server}}}",
+    );
+    let document = document("patch", json!({"note": text(), "days": integer()}));
+    let mut api = api(&document, &mapping, resetting(json!({"days": 30}))).await;
+    api.store()
+        .respond("POST /widgets", &json!({"name": "a", "days": 365}));
+    let warning = api.apply(&json!({"name": "a", "note": "ours"})).await;
+    assert!(warning.contains("For `days`"), "{warning}");
+}
+
+#[tokio::test]
+async fn a_repair_restores_what_someone_has_set_since_the_plan() {
+    let properties = json!({"note": text(), "owner": text(), "locked": {"type": "boolean"}});
+    let server = resetting(json!({"note": "", "owner": "", "locked": false}));
+    let mut api = api(&document("patch", properties), "", server).await;
+    let config = |name| json!({"name": name, "note": "ours"});
+    api.converges(&config("a")).await;
+    // The second update knows that the server resets values.
+    for name in ["b", "c"] {
+        race(&mut api, &config(name), |api| {
+            api.set("locked", json!(true));
+            api.set("owner", json!("ann"));
+        })
+        .await;
+        let wanted =
+            json!({"id": "w1", "name": name, "note": "ours", "owner": "ann", "locked": true});
+        assert_eq!(api.first(), wanted);
+        api.set("locked", json!(false));
+        api.set("owner", json!(""));
+    }
+}
+
+#[tokio::test]
+async fn an_undocumented_property_is_named_if_it_is_emptied_or_reset_with_an_argument() {
+    for (defaults, is_named) in [
+        (json!({"theme": ""}), true),
+        (json!({"theme": "light", "note": ""}), true),
+        (json!({"theme": "light"}), false),
+        (json!({"link": ""}), false),
+    ] {
+        let mut api = api(
+            &document("patch", json!({"note": text()})),
+            "",
+            resetting(defaults),
+        )
+        .await;
+        api.converges(&json!({"name": "first", "note": "ours"}))
+            .await;
+        api.set("theme", json!("dark"));
+        api.set("link", json!("/view/first"));
+        let warning = api.apply(&json!({"name": "second", "note": "ours"})).await;
+        assert_eq!(warning.contains("For `theme`"), is_named, "{warning}");
+        assert_eq!(warning.is_empty(), !is_named, "{warning}");
+    }
+}
+
+#[tokio::test]
+async fn a_reset_of_the_elements_of_others_is_named() {
+    let document = document("patch", json!({"tags": {"type": "array", "items": text()}}));
+    let mapping = mapping("{attributes: {tags: {own: listed}}}");
+    let mut api = api(&document, &mapping, resetting(json!({"tags": []}))).await;
+    api.converges(&json!({"name": "a", "tags": ["ours"]})).await;
+    api.set("tags", json!(["ours", "theirs"]));
+    let warning = api.apply(&json!({"name": "b", "tags": ["ours"]})).await;
+    assert!(warning.contains("For `tags`"), "{warning}");
+}
+
+#[tokio::test]
+async fn an_element_or_key_that_others_have_added_or_edited_too_is_named() {
+    let labels = json!({"type": "object", "additionalProperties": text()});
+    let first = json!({"name": "first", "action": "log"});
+    let both = |action| json!([first, {"name": "second", "action": action}]);
+    for (schema, old, theirs, new) in [
+        (rules(), json!([first]), both("deny"), both("allow")),
+        (rules(), both("allow"), both("deny"), json!([first])),
+        (
+            labels,
+            json!({"a": "x"}),
+            json!({"a": "x", "b": "theirs"}),
+            json!({"a": "x", "b": "ours"}),
+        ),
+    ] {
+        let mut api = api(
+            &document("patch", json!({"it": schema})),
+            "",
+            Store::respond,
+        )
+        .await;
+        api.converges(&json!({"name": "a", "it": old})).await;
+        let warning = race(&mut api, &json!({"name": "a", "it": new}), |api| {
+            api.set("it", theirs)
+        })
+        .await;
+        assert!(warning.contains("For `it`"), "{new}: {warning}");
+    }
+}
+
+fn parent() -> Json {
+    json!({"name": "a", "note": "keep", "count": 1, "rules": [{"name": "theirs", "action": "deny"}]})
+}
+
+async fn elements(respond: impl Fn(&mut Store, &str, &Json) -> Response + Send + 'static) -> Api {
+    let document = document("patch", json!({"note": text(), "rules": rules()}));
+    let api = api(&document, ELEMENTS, respond).await;
+    api.store().respond("POST /widgets", &parent());
+    api
+}
+
+async fn apply_rule(api: &mut Api, action: &str) -> String {
+    let config = json!({"widget_id": "w1", "name": "ours", "action": action});
+    let plan = api.core.plan(RULE, config.clone()).await.unwrap();
+    text_of(&api.core.apply_plan(&plan, config).await.unwrap())
+}
+
+#[tokio::test]
+async fn the_patch_of_a_parent_lacks_only_the_rejected_properties() {
+    for (message, note) in [
+        ("count is read-only", "keep"),
+        ("too many properties", "none"),
+    ] {
+        let server = resetting(json!({"note": "none"}));
+        let mut api =
+            elements(
+                move |store, line, body| match (body.get("id"), body.get("count")) {
+                    (Some(_), _) => (400, json!({"message": "id is read-only"})),
+                    (_, Some(_)) => (400, json!({"message": message})),
+                    _ => server(store, line, body),
+                },
+            )
+            .await;
+        let warning = apply_rule(&mut api, "allow").await;
+        assert_eq!(api.first()["note"], note);
+        assert_eq!(warning.contains("For `note`"), note != "keep", "{warning}");
+    }
+}
+
+#[tokio::test]
+async fn each_write_of_an_element_names_what_its_parent_and_siblings_have_lost() {
+    for (place, value, path) in [
+        ("/note", json!(""), Some("note")),
+        ("/rules/0/action", json!("allow"), Some("rules/*/action")),
+        ("/rules/0/name", json!("another"), Some("rules/*")),
+        ("/count", json!(0), None),
+    ] {
+        let mut api = elements(move |store, line, body| {
+            let response = store.editing(line, body, |widget| {
+                *widget.pointer_mut(place).unwrap() = value.clone()
+            });
+            if body.is_null() {
+                response
+            } else {
+                (204, Json::Null)
+            }
+        })
+        .await;
+        for action in [Some("allow"), Some("log"), None] {
+            let mut widget = api.first();
+            *widget.pointer_mut(place).unwrap() = parent().pointer(place).unwrap().clone();
+            api.store().widgets.insert("w1".to_owned(), widget);
+            let warning = match action {
+                Some(action) => apply_rule(&mut api, action).await,
+                None => destroy(&mut api, RULE).await,
+            };
+            let named = warning
+                .split("For `")
+                .nth(1)
+                .and_then(|rest| rest.split('`').next());
+            assert_eq!(named, path, "{action:?}: {warning}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_destroy_spares_another_element_with_the_same_key() {
+    let mut api = elements(Store::respond).await;
+    apply_rule(&mut api, "allow").await;
+    api.set(
+        "rules",
+        json!([{"id": "r1", "name": "ours", "action": "allow"}]),
+    );
+    api.core.refresh(RULE).await.unwrap();
+    let plan = api.core.plan_destroy(RULE).await.unwrap();
+    api.set(
+        "rules",
+        json!([{"id": "r2", "name": "ours", "action": "deny"}]),
+    );
+    let error = api
+        .core
+        .apply_plan(&plan, Json::Null)
+        .await
+        .unwrap_err()
+        .to_string();
+    assert!(error.contains("has replaced the element"), "{error}");
+    assert_eq!(api.first()["rules"][0]["id"], "r2");
+}
