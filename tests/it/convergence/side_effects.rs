@@ -6,6 +6,7 @@ use super::mismatches::text;
 use super::unplanned::race;
 use super::writes::mapping;
 use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
 
 const RULE: &str = "acme_rule.r";
 const ELEMENTS: &str = "resources: {widget: {attributes: {rules: {ignore: true}}}, rule: {\
@@ -54,7 +55,8 @@ async fn settings(
 }
 
 async fn destroy(api: &mut Api, address: &str) -> String {
-    format!("{:?}", api.core.destroy(address).await)
+    api.core.destroy(address).await.unwrap();
+    text_of(api.core.delete_warnings())
 }
 
 #[tokio::test]
@@ -289,14 +291,16 @@ async fn a_destroy_spares_another_element_with_the_same_key() {
         json!([{"id": "r1", "name": "ours", "action": "allow"}]),
     );
     api.core.refresh(RULE).await.unwrap();
-    let plan = api.core.plan_destroy(RULE).await.unwrap();
+    let config = json!({"widget_id": "w1", "name": "ours", "action": "allow"});
+    let mut plan = api.core.plan(RULE, config.clone()).await.unwrap();
+    plan.action = Action::Delete;
     api.set(
         "rules",
         json!([{"id": "r2", "name": "ours", "action": "deny"}]),
     );
     let error = api
         .core
-        .apply_plan(&plan, Json::Null)
+        .apply_plan(&plan, config)
         .await
         .unwrap_err()
         .to_string();
