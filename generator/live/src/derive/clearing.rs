@@ -1,57 +1,33 @@
-//! Sorts out the proposed `clear` entries whose trial on the server would show nothing new.
+//! Reports what the experiment has shown about the removal of arguments, apart from the other derived entries.
 
-use super::values::{self, usual_removal, working_removals};
-use super::{Facts, Fix, Need};
+use super::values::{self, working_removals};
+use super::{Facts, Fix};
 use crate::plan::TestPlan;
-use crate::table::{Removal, Table};
+use crate::table::Table;
 use gen_lower::report::Analysis;
-use gen_model::model::{Kind, Presence};
+use gen_model::model::Kind;
 
-/// `clear: send_null` for the free-form objects that null clears. The provider's other ways may leave their keys.
-pub fn free_form_clearings(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
-    let facts = Facts::new(table, analysis, test_plan);
-    let fixes = values::arguments(&facts)
+/// The best `default`, `clear` or `optional` for each argument that the model has wrong.
+pub fn removal_lines(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
+    let needs = values::arguments(&Facts::new(table, analysis, test_plan));
+    needs
         .into_iter()
-        .flat_map(|need| need.0);
-    fixes
-        .filter(|fix| cleared(&facts, fix, &Kind::Json).is_some())
+        .filter_map(|need| need.0.into_iter().next())
         .collect()
 }
 
-/// The needs of [`values::arguments`], without those that the provider meets by its own second request. If that fails,
-/// the failed check proposes the entry.
-pub(super) fn arguments(facts: &Facts) -> Vec<Need> {
-    let is_retried = |fix: &Fix| is_retried(facts, fix) == Some(true);
-    let mut needs = values::arguments(facts);
-    needs.retain(|need| facts.table.is_of_format_1 || !need.0.iter().all(is_retried));
-    needs
-}
-
-/// Whether the first removal was accepted, and the provider has a second. It has none for a string that the server may fill in.
-fn is_retried(facts: &Facts, fix: &Fix) -> Option<bool> {
-    let kinds = [Kind::String, Kind::Integer, Kind::Number];
-    let path = kinds.iter().find_map(|kind| cleared(facts, fix, kind))?;
-    let attribute = facts.attribute(path)?;
-    let first = facts
-        .table
-        .arguments
-        .get(path)?
-        .removals
-        .get(&usual_removal(facts, path)?)?;
-    let has_second = attribute.kind != Kind::String || attribute.presence == Presence::Optional;
-    let ignores_empty = facts.table.arguments[path]
-        .removals
-        .contains_key(&Removal::Empty)
-        && !working_removals(facts, path)?.contains(&Removal::Empty);
-    Some(first.rejection().is_none() && has_second && !ignores_empty)
-}
-
-/// The top-level argument of this kind, if the fix only specifies what clears it.
-fn cleared<'f>(facts: &Facts, fix: &'f Fix, kind: &Kind) -> Option<&'f str> {
-    let path = fix.attribute_path()?;
-    let is_clear =
-        matches!(&fix.entries[..], [(_, how)] if how == "send_null" || how == "send_empty");
-    (is_clear && facts.resource.attributes.get(path)?.kind == *kind).then_some(path)
+/// `clear: send_null` for the free-form objects that null clears. The provider's other ways may leave their keys.
+pub fn free_form_clearings(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
+    let is_free_form = |path: &str| {
+        let attribute = test_plan.resource.attributes.get(path);
+        attribute.is_some_and(|attribute| attribute.kind == Kind::Json)
+    };
+    let mut fixes = removal_lines(table, analysis, test_plan);
+    fixes.retain(|fix| {
+        let clears = fix.states_removal() && fix.value_of("clear").is_some();
+        clears && fix.attribute_path().is_some_and(is_free_form)
+    });
+    fixes
 }
 
 /// Whether the experiment has tried to remove the argument, and no way has worked.

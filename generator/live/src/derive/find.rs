@@ -1,4 +1,7 @@
 //! Makes a proposed `find` compare every value that it can, because nothing shows that a single one is unique.
+//!
+//! A search proposes `find: {list: GET /records, where: {name: name}}`. Two records may have the same name and differ in
+//! their required `type`, so the line becomes `where: {name: name, type: type}`.
 
 use super::Fix;
 use crate::body;
@@ -10,56 +13,25 @@ use gen_search::tree;
 use serde_json::Value as Json;
 use tfsdk_conventions::Template;
 
-/// Adds to a `find` in the fix each scalar that all configurations have, and that the list returns exactly as sent.
+/// Completes the `find` in the fix, if it has one.
 pub fn with_full_find(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix {
-    let find = fix.entries.iter_mut().find(|(keys, _)| *keys == ["find"]);
-    let Some((_, find)) = find.filter(|(_, find)| find.is_object()) else {
-        return fix;
-    };
-    if !table.element.is_null() {
-        add_query_of_list(find, test_plan);
-    }
-    let parents = parents_beyond(find["list"].as_str().unwrap_or_default(), test_plan);
-    let Some(compared) = find.get_mut("where").and_then(Json::as_object_mut) else {
-        return fix;
-    };
-    for path in distinguishing_arguments(test_plan)
-        .into_iter()
-        .chain(parents)
-    {
-        let is_required = body::parents(&path).chain([path.as_str()]).all(|own| {
-            test_plan
-                .attribute(own)
-                .is_some_and(|attribute| attribute.presence == Presence::Required)
-        });
-        if is_required
-            && compared.values().all(|known| *known != path)
-            && let Some(keys) = listed_keys(table, test_plan, &path)
-        {
-            compared.entry(tree::spelled(&keys)).or_insert(path.into());
+    let was_listed = !table.element.is_null();
+    for (keys, find) in &mut fix.entries {
+        if *keys == ["find"] && find.is_object() {
+            if was_listed {
+                copy_query_of_list(find, test_plan);
+            }
+            compare_required_values(find, table, test_plan);
         }
     }
     fix
 }
 
-/// The parents in the create's path that a list with a shorter path spans.
-fn parents_beyond(list: &str, test_plan: &TestPlan) -> Vec<String> {
-    let create = &test_plan.resource.operations.create;
-    let parameters = Template::new(&create.path).parameters();
-    parameters
-        .skip(Template::new(list).parameters().count())
-        .filter_map(|parameter| create.path_parameters.get(parameter).cloned())
-        .collect()
-}
-
-/// The list may have shown some values only because of its query.
-fn add_query_of_list(find: &mut Json, test_plan: &TestPlan) {
+/// If the model lists with `GET /records?view=full`, the `find` needs that query to see the same values.
+fn copy_query_of_list(find: &mut Json, test_plan: &TestPlan) {
     let operations = &test_plan.resource.operations;
     let mut lists = operations.read.iter().chain(&operations.list);
-    // The entry may name the path's parameters differently.
-    let literals = |call: &str| String::from_iter(Template::new(call).literals());
-    let own = literals(find["list"].as_str().unwrap_or_default());
-    let Some(list) = lists.find(|list| literals(&list.call()) == own) else {
+    let Some(list) = lists.find(|list| is_same_operation(&list.call(), list_of(find))) else {
         return;
     };
     for (name, argument) in &list.query {
@@ -69,13 +41,59 @@ fn add_query_of_list(find: &mut Json, test_plan: &TestPlan) {
     }
 }
 
-/// Where the first object's list element has the value that it was sent.
-fn listed_keys(table: &Table, test_plan: &TestPlan, path: &str) -> Option<tree::Steps> {
+/// Adds to `where` each scalar that every configuration has, and that the list returns exactly as it was sent.
+fn compare_required_values(find: &mut Json, table: &Table, test_plan: &TestPlan) {
+    let mut paths = distinguishing_arguments(test_plan);
+    paths.extend(parents_outside_path(list_of(find), test_plan));
+    paths.retain(|path| is_always_configured(test_plan, path));
+    let Some(comparisons) = find.get_mut("where").and_then(Json::as_object_mut) else {
+        return;
+    };
+    for path in paths {
+        let is_compared = comparisons.values().any(|argument| *argument == path);
+        if !is_compared && let Some(property) = listed_property(table, test_plan, &path) {
+            comparisons.entry(property).or_insert(path.into());
+        }
+    }
+}
+
+fn list_of(find: &Json) -> &str {
+    find["list"].as_str().unwrap_or_default()
+}
+
+/// `GET /zones/{id}/records` is the same as `GET /zones/{zone_id}/records`.
+fn is_same_operation(call: &str, other: &str) -> bool {
+    let literals = |call: &str| String::from_iter(Template::new(call).literals());
+    literals(call) == literals(other)
+}
+
+/// A required `target.host` is not always configured if `target` is optional.
+fn is_always_configured(test_plan: &TestPlan, path: &str) -> bool {
+    body::parents(path).chain([path]).all(|level| {
+        let attribute = test_plan.attribute(level);
+        attribute.is_some_and(|attribute| attribute.presence == Presence::Required)
+    })
+}
+
+/// `zone_id`, if the create is `POST /zones/{zone_id}/records` and the list `GET /records` has the records of all zones.
+fn parents_outside_path(list: &str, test_plan: &TestPlan) -> Vec<String> {
+    let create = &test_plan.resource.operations.create;
+    let parents_in_list = Template::new(list).parameters().count();
+    Template::new(&create.path)
+        .parameters()
+        .skip(parents_in_list)
+        .filter_map(|parameter| create.path_parameters.get(parameter).cloned())
+        .collect()
+}
+
+/// The property in which the list showed the first object's value, such as `zone.id` for `zone_id`.
+fn listed_property(table: &Table, test_plan: &TestPlan, path: &str) -> Option<String> {
     let sent = body::get(table.first_config(), path);
     let tracer = Tracer::new(test_plan, path, sent, &table.token);
     let trace = tracer.in_object(&Json::Null, &table.element);
     let keys = trace.keys()?;
-    (tree::get(&table.element, keys) == sent).then(|| keys.to_vec())
+    let is_as_sent = tree::get(&table.element, keys) == sent;
+    is_as_sent.then(|| tree::spelled(keys))
 }
 
 /// The scalar arguments in which two elements of one list may differ.

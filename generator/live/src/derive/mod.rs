@@ -13,6 +13,7 @@ mod counters;
 mod find;
 mod location;
 mod optional;
+mod optional_argument;
 mod overlay;
 mod plain_word;
 mod refresh;
@@ -29,7 +30,7 @@ mod waits;
 
 pub use crate::plan::is_stated;
 pub use argument_status::{ArgumentStatus, statuses};
-pub use clearing::{free_form_clearings, is_unremovable};
+pub use clearing::{free_form_clearings, is_unremovable, removal_lines};
 pub use counters::counters;
 pub use find::{distinguishing_arguments, with_full_find};
 pub use location::relocations;
@@ -87,7 +88,8 @@ const STAGES: [&[Rule]; 5] = [
         spelling::types,
         spelling::spellings,
         update::replacements,
-        clearing::arguments,
+        update::requirements,
+        values::arguments,
         side_effects::volatile_attributes,
     ],
     &[similar::accepting_lines],
@@ -121,6 +123,40 @@ impl Fix {
 
     pub fn attribute(path: &str, key: &str, value: impl Into<Json>, evidence: &str) -> Self {
         Self::new(&["attributes", path, key], value, evidence)
+    }
+
+    pub fn observed_default(path: &str, value: &Json) -> Self {
+        Self::attribute(
+            path,
+            "default",
+            value.clone(),
+            &format!("a new object has {value}"),
+        )
+    }
+
+    /// The value that it gives a key such as `clear` or `body`.
+    pub fn value_of(&self, key: &str) -> Option<&Json> {
+        let mut entries = self.entries.iter();
+        let (_, value) = entries.find(|(keys, _)| keys.last().is_some_and(|last| last == key))?;
+        Some(value)
+    }
+
+    pub fn sets(&self, key: &str, value: &str) -> bool {
+        self.value_of(key).is_some_and(|own| own == value)
+    }
+
+    /// Whether a plan then no longer shows that somebody has changed the unconfigured argument.
+    pub fn hides_drift(&self) -> bool {
+        self.sets("clear", "reset") || self.sets("default", "server")
+    }
+
+    /// Whether it only names the value that a removal sends: null, an empty one or a constant default.
+    pub fn states_removal(&self) -> bool {
+        let is_constant = self
+            .value_of("default")
+            .is_some_and(|value| value != "server" && !value.is_object() && !value.is_null());
+        let is_cleared = self.sets("clear", "send_null") || self.sets("clear", "send_empty");
+        self.entries.len() == 1 && (is_constant || is_cleared)
     }
 
     pub fn and(mut self, keys: &[&str], value: impl Into<Json>) -> Self {

@@ -2,7 +2,8 @@
 //! update changes. The input is the responses that the live test recorded after sending a recognisable value, a
 //! *tracer*.
 
-use super::{Facts, Fix, Need};
+use super::values::CLEARING_KEYS;
+use super::{Facts, Fix, Need, is_stated};
 use crate::body;
 use crate::plan::TestPlan;
 use crate::table::blame::named_arguments;
@@ -242,7 +243,7 @@ fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
         })
 }
 
-/// Proposes `replace` for arguments that a create stores and an update refuses, and `required` for those that a create needs.
+/// Proposes `replace` for arguments that a create stores and an update refuses.
 pub fn replacements(facts: &Facts) -> Vec<Need> {
     let operations = &facts.resource.operations;
     // An update that is the same operation as the create is known to work.
@@ -274,26 +275,29 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
         };
         Some(Fix::attribute(path, "replace", true, &evidence).into())
     };
-    let demanded = facts.table.demanded.iter().filter(|path| {
-        facts
-            .attribute(path)
-            .is_some_and(|one| one.presence != Presence::Required && !one.is_mapped())
-    });
-    let demanded = demanded.map(|path| {
-        Fix::attribute(
-            path,
-            "required",
-            true,
-            "the server rejects a create without it",
-        )
-        .into()
-    });
     facts
         .table
         .arguments
         .iter()
         .filter_map(replacement)
-        .chain(demanded)
+        .collect()
+}
+
+/// Proposes `required` for the optional arguments that a create needs.
+pub fn requirements(facts: &Facts) -> Vec<Need> {
+    let is_left_optional = |attribute: &Attribute| {
+        let is_decided = if facts.table.is_of_format_1 {
+            attribute.is_mapped()
+        } else {
+            is_stated(attribute, &CLEARING_KEYS)
+        };
+        attribute.presence != Presence::Required && !is_decided
+    };
+    let evidence = "the server rejects a create without it";
+    let demanded = facts.table.demanded.iter();
+    demanded
+        .filter(|path| facts.attribute(path).is_some_and(is_left_optional))
+        .map(|path| Fix::attribute(path, "required", true, evidence).into())
         .collect()
 }
 

@@ -7,7 +7,7 @@ use super::requests::Variant;
 use super::{Experiment, Subject};
 use crate::body;
 use crate::fixture::status::Pauses;
-use crate::fixture::{self, Adjustment, Fixture, Instance};
+use crate::fixture::{self, Fixture, Instance};
 use crate::plan::candidates;
 use crate::server::{Exchange, Lookup, Parameters, Stage};
 use crate::table::blame::named_arguments;
@@ -31,9 +31,9 @@ impl Experiment<'_> {
         let Some(exchange) = self.create_valid(&mut instance).await else {
             self.context.adjust(&self.test_plan.type_name, initial);
             (self.table.create_wrap, self.table.refused_id) = (None, None);
-            self.table.demanded.clear();
             return None;
         };
+        self.table.demanded = self.demanded_arguments();
         let started = Instant::now();
         let subject = self.identify(&instance, &exchange).await;
         let headers = exchange.headers.iter();
@@ -111,10 +111,6 @@ impl Experiment<'_> {
             }
         }
         match self.fixture.adjust(self.test_plan, instance, rejected) {
-            Some(Adjustment::Missing(paths)) if fixture::is_demanded(&rejected.body) => self
-                .table
-                .demanded
-                .extend(paths.into_iter().filter(|path| !path.contains('.'))),
             Some(_) => {}
             None if self.table.refused_id.is_some() => return false,
             None => {

@@ -68,6 +68,8 @@ impl Experiment<'_> {
             let trace = self.tracer(path, value).in_update(&write);
             let is_vague = matches!(trace, Some(Trace::Altered(_))) && self.has_updated();
             if self.has_worked(&config, path, value, &write) && !is_vague {
+                let is_whole = matches!(variant.dialect.style, Some(Style::Full | Style::Echo));
+                self.table.needs_whole_body |= is_whole && !self.has_updated();
                 self.table.dialect = variant.dialect;
                 return Some((write, variant.operation));
             }

@@ -9,6 +9,7 @@ mod companions;
 mod control;
 mod create;
 mod delete;
+mod dependence;
 mod dialect;
 mod early_list;
 mod list;
@@ -139,6 +140,10 @@ impl Experiment<'_> {
         self.rename().await;
         if can_delete.is_none() {
             self.delete(self.subject.clone()).await;
+        }
+        if can_delete == Some(true) && !self.context.effort.is_quick {
+            self.check_demands_of_variants().await;
+            self.check_defaults().await;
         }
         if can_delete != Some(false) && !pending.is_empty() {
             // A tracer that no read has shown may still have made the subject undeletable.

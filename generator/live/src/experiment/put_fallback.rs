@@ -17,7 +17,8 @@ impl Experiment<'_> {
     fn put(&self) -> Option<Variant> {
         let update = self.test_plan.resource.operations.update.as_ref()?;
         let is_undecided = self.table.needs_put.is_none() && !self.table.is_borrowed;
-        let applies = is_undecided && put_beside(self.fixture.analysis, update).is_some();
+        let applies = is_undecided
+            && put_beside(self.fixture.analysis, update.method, &update.path).is_some();
         applies.then(|| Variant {
             operation: Some(Operation {
                 method: Method::Put,

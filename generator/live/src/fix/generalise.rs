@@ -1,95 +1,138 @@
 //! After a live test, replaces equal mapping entries of several resources by one under `defaults` or `rules`.
 
 use super::Fixer;
+use super::rules::SharedSettings;
 use crate::draft::Addition;
-use serde_json::json;
+use gen_model::model::Provider;
+use serde_json::{Value as Json, json};
 
 /// Fewer equal entries are no pattern.
 const FEWEST: usize = 3;
 const DEFAULTS: [&str; 2] = ["unwrap", "gone"];
-const SETTINGS: [&str; 8] = [
-    "clear", "default", "equal", "order", "read", "replace", "type", "volatile",
-];
 
 impl Fixer<'_> {
-    /// Merges equal additions and saves the result, unless that would add or remove a resource.
+    /// Merges equal additions, and saves the result.
     pub fn generalise(&mut self) {
-        let mut additions = self.additions.clone();
-        for addition in self
-            .additions
+        self.merge_into_defaults();
+        let mut shared = SharedSettings::among(&self.additions);
+        self.suggested_rules = shared
             .iter()
-            .filter(|one| one.keys[0] == "resources")
-        {
-            additions = generalised(&additions, addition, &self.measured).unwrap_or(additions);
+            .filter_map(|settings| self.rule_for_untested(settings))
+            .collect();
+        shared.retain(|settings| settings.owners.len() >= FEWEST);
+        self.merge_into_rules(&shared);
+    }
+
+    fn merge_into_defaults(&mut self) {
+        let mut additions = self.additions.clone();
+        for pattern in &self.additions {
+            additions = with_default(&additions, pattern, &self.measured).unwrap_or(additions);
         }
+        self.rewrite(additions, |old, new| {
+            old.resources.keys().eq(new.resources.keys())
+        });
+    }
+
+    /// A rule skips the attributes that it does not fit, so it is written only if it gives the provider that was tested.
+    /// Building a model is slow, so all rules are tried at once, and then in halves.
+    fn merge_into_rules(&mut self, shared: &[SharedSettings]) {
+        let mut additions = self.additions.clone();
+        for settings in shared {
+            additions.retain(|addition| !settings.includes(addition));
+            additions.push(settings.rule(&settings.owners));
+        }
+        if !self.rewrite(additions, |old, new| decisions(old) == decisions(new)) && shared.len() > 1
+        {
+            let (first, second) = shared.split_at(shared.len() / 2);
+            self.merge_into_rules(first);
+            self.merge_into_rules(second);
+        }
+    }
+
+    /// Saves `additions` in place of the earlier ones if their model `is_alike`. Returns whether it has.
+    fn rewrite(
+        &mut self,
+        additions: Vec<Addition>,
+        is_alike: fn(&Provider, &Provider) -> bool,
+    ) -> bool {
         if additions != self.additions
             && self.can_write(&additions)
             && let Some(analysis) = self.draft("", &additions, None)
-            && analysis
-                .model
-                .resources
-                .keys()
-                .eq(self.analysis.model.resources.keys())
+            && is_alike(&self.analysis.model, &analysis.model)
         {
             (self.additions, self.analysis) = (additions, analysis.into());
             self.save();
+            return true;
         }
+        false
     }
 }
 
-/// Merges the additions that equal `pattern`. A default applies to all resources, so each `measured` one must need it.
-fn generalised(all: &[Addition], pattern: &Addition, measured: &[String]) -> Option<Vec<Addition>> {
-    let is_equal = |one: &&Addition| {
-        one.keys[0] == "resources"
-            && one.keys[2..] == pattern.keys[2..]
-            && one.value == pattern.value
-    };
-    let owners: Vec<_> = all
+/// The resources and data sources, without the record of which line has decided what.
+fn decisions(model: &Provider) -> Json {
+    fn drop_reasons(value: &mut Json) {
+        match value {
+            Json::Object(members) => {
+                members.retain(|name, member| name != "reasons" || !member.is_array());
+                members.values_mut().for_each(drop_reasons);
+            }
+            Json::Array(elements) => elements.iter_mut().for_each(drop_reasons),
+            _ => {}
+        }
+    }
+    let resources = model
+        .resources
         .iter()
-        .filter(is_equal)
-        .map(|one| one.keys[1].as_str())
-        .collect();
-    if owners.len() < FEWEST {
+        .map(|(name, resource)| json!([name, *resource.attributes, resource.operations]));
+    let sources = model
+        .data_sources
+        .iter()
+        .map(|(name, source)| json!([name, *source.attributes]));
+    let mut decisions = Json::from_iter(resources.chain(sources));
+    drop_reasons(&mut decisions);
+    decisions
+}
+
+/// Merges the additions that equal `pattern`. A default applies to all resources, so each `measured` one must need it.
+fn with_default(
+    additions: &[Addition],
+    pattern: &Addition,
+    measured: &[String],
+) -> Option<Vec<Addition>> {
+    let (first_owner, key) = resource_key(pattern).filter(|(_, key)| DEFAULTS.contains(key))?;
+    let is_equal = |addition: &Addition| {
+        resource_key(addition).is_some_and(|(_, own)| own == key) && addition.value == pattern.value
+    };
+    let (equal, mut rest): (Vec<_>, Vec<_>) = additions.iter().cloned().partition(is_equal);
+    let is_owner = |name: &str| equal.iter().any(|addition| addition.keys[1] == name);
+    if equal.len() < FEWEST || !measured.iter().all(|name| is_owner(name)) {
         return None;
     }
-    let evidence = format!(
-        "{} resources; in `{}`, {}",
-        owners.len(),
-        pattern.keys[1],
-        pattern.evidence
-    );
-    let mut rest: Vec<_> = all.iter().filter(|one| !is_equal(one)).cloned().collect();
-    let default = |key: &str, value, evidence| Addition {
+    let default = |key: &str, value: Json| Addition {
         keys: vec!["defaults".to_owned(), key.to_owned()],
         value,
-        evidence,
+        evidence: format!(
+            "{} resources; in `{first_owner}`, {}",
+            equal.len(),
+            pattern.evidence
+        ),
     };
-    match &pattern.keys[2..] {
-        [key]
-            if DEFAULTS.contains(&key.as_str())
-                && measured.iter().all(|one| owners.contains(&one.as_str())) =>
-        {
-            let count = rest.len();
-            rest.retain(|one| {
-                key != "unwrap"
-                    || one.keys.get(2..) != Some(&["undocumented".to_owned()])
-                    || !owners.contains(&one.keys[1].as_str())
-            });
-            let is_undocumented = rest.len() < count;
-            rest.push(default(key, pattern.value.clone(), evidence.clone()));
-            rest.extend(is_undocumented.then(|| default("undocumented", true.into(), evidence)));
-        }
-        [section, attribute, key]
-            if section == "attributes" && SETTINGS.contains(&key.as_str()) =>
-        {
-            let rule = json!({"match": format!("{{{}}}:{attribute}", owners.join(",")), key: pattern.value});
-            rest.push(Addition {
-                keys: vec!["rules".to_owned(), "-".to_owned()],
-                value: rule,
-                evidence,
-            });
-        }
-        _ => return None,
+    rest.push(default(key, pattern.value.clone()));
+    // An envelope that the document lacks takes this key along.
+    let is_undocumented = |addition: &Addition| {
+        resource_key(addition).is_some_and(|(name, key)| key == "undocumented" && is_owner(name))
+    };
+    if key == "unwrap" && rest.iter().any(is_undocumented) {
+        rest.retain(|addition| !is_undocumented(addition));
+        rest.push(default("undocumented", true.into()));
     }
     Some(rest)
+}
+
+/// `van` and `gone` for an addition at `resources.van.gone`.
+fn resource_key(addition: &Addition) -> Option<(&str, &str)> {
+    match &addition.keys[..] {
+        [section, name, key] if section == "resources" => Some((name, key)),
+        _ => None,
+    }
 }

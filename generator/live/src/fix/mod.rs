@@ -1,6 +1,7 @@
 //! Rebuilds the model with the mapping entries that the live test proposes, and under `--fix` writes the accepted ones.
 
 mod generalise;
+mod rules;
 mod structure;
 
 use crate::context::Context;
@@ -25,6 +26,8 @@ pub struct Fixer<'a> {
     saved_actions: usize,
     /// The mapping's names of the resources whose object was read.
     measured: Vec<String>,
+    /// Notes with a rule for resources that were not tested, each with the type under which it is reported.
+    pub suggested_rules: Vec<(String, String)>,
 }
 
 impl<'a> Fixer<'a> {
@@ -37,6 +40,7 @@ impl<'a> Fixer<'a> {
             assumed: context.options.searches.assumed.clone(),
             saved_actions: 0,
             measured: Vec::new(),
+            suggested_rules: Vec::new(),
         }
     }
 
@@ -135,6 +139,14 @@ impl<'a> Fixer<'a> {
     pub fn can_add(&self, type_name: &str, fix: &Fix) -> bool {
         self.is_printable(fix)
             && self.can_write(&self.additions_with(type_name, std::slice::from_ref(fix)))
+    }
+
+    /// Whether this run has written the same entries for some resource.
+    pub fn has_accepted(&self, fix: &Fix) -> bool {
+        fix.entries.iter().all(|(keys, value)| {
+            let mut additions = self.additions.iter();
+            additions.any(|addition| addition.keys.ends_with(keys) && addition.value == *value)
+        })
     }
 
     /// Writes the files now, so that a run that is killed later keeps the entries. A write error stops the run.

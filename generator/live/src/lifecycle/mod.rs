@@ -36,6 +36,7 @@ use gen_lower::report::Analysis;
 use raw_reads::Seen;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_rest::observe::Adaptation;
 use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
 
@@ -313,6 +314,10 @@ impl Lifecycle<'_> {
             if type_name == self.test_plan.type_name {
                 let known = self.outcome.adaptations.entry(adaptation).or_default();
                 known.extend(paths.iter().cloned());
+                if adaptation == Adaptation::DropNamedProperty {
+                    let refused = self.context.server.refused_properties();
+                    self.outcome.refused_properties.extend(refused);
+                }
             }
         }
     }

@@ -51,11 +51,7 @@ impl Outcome {
             }
             // A removal or import that only leaves the server's value is no loss if another check of the argument is
             // repaired.
-            (Cell::Proven, Some(new)) if is_limit(key.0, new) => {
-                let is_repaired =
-                    |step: &Step| other.has_failed(*step, &key.1) && self.is_proven(*step, &key.1);
-                !Step::CHECKS.iter().any(is_repaired)
-            }
+            (Cell::Proven, Some(new)) if is_limit(key.0, new) => !self.repairs(other, &key.1),
             // A data source can lack a value of its resource only once the resource reads that value.
             (Cell::Proven, Some(Cell::Failed(failure)))
                 if matches!(key.0, Step::DataSource | Step::List)
@@ -71,6 +67,14 @@ impl Outcome {
         let all = other.cells.iter();
         all.filter(move |(key, old)| self.includes(key) && other.includes(key) && is_loss(key, old))
             .map(|(key, _)| key)
+    }
+
+    /// Whether it proves a check that has failed in `other`, of this argument or because the server derives it.
+    fn repairs(&self, other: &Self, path: &str) -> bool {
+        other.failures().any(|((step, subject), failure)| {
+            let is_own = subject == path || *step == Step::Update && failure.attribute == path;
+            is_own && Step::CHECKS.contains(step) && self.is_proven(*step, subject)
+        })
     }
 
     fn plans_change(&self) -> bool {

@@ -142,6 +142,8 @@ pub struct Outcome {
     /// How the runtime departed from its planned requests in applies that succeeded, each with the arguments that those
     /// applies changed.
     pub adaptations: BTreeMap<Adaptation, BTreeSet<String>>,
+    /// The unmanaged properties that the provider has sent back, and has left out after a rejection.
+    pub refused_properties: BTreeSet<String>,
     /// Whether all steps were reached.
     pub is_finished: bool,
 }

@@ -28,7 +28,9 @@ pub use rules::{Companions, Rule, Rules, suggestion};
 pub use scopes::{is_optional_scope, is_parameter};
 pub use suspects::Changes;
 pub use validators::{choices, conflicting_attributes, fits, has_form};
-pub use values::{Adjustments, Demand, Format, Sampler, is_setting, may_address, placeholders};
+pub use values::{
+    Adjustments, Demand, Format, Sampler, is_setting, may_address, number_may_refer, placeholders,
+};
 
 use crate::body::{self, as_pointer, is_opaque};
 use gen_model::model::{

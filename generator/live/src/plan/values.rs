@@ -7,7 +7,9 @@ mod overrides;
 mod samples;
 
 pub use formats::Format;
-pub use meaning::{is_command, is_id, is_numeric_key, is_object_number, is_setting, may_address};
+pub use meaning::{
+    is_command, is_id, is_numeric_key, is_object_number, is_setting, may_address, number_may_refer,
+};
 pub(super) use overrides::{encode_json, for_resource};
 
 use super::references::Embedding;
@@ -56,6 +58,8 @@ pub struct Adjustments {
 pub struct Demand {
     /// Whether it had null for the argument, so that a create without it may still work.
     pub sent_null: bool,
+    /// Whether the error requires the argument without a condition or an alternative.
+    pub is_outright: bool,
     /// The request and its response, for the report.
     pub evidence: String,
 }
@@ -67,15 +71,6 @@ impl Adjustments {
             Some(demand) if demand.sent_null => format!("a create with null for {subject}"),
             _ => format!("a create without {subject}"),
         }
-    }
-
-    /// Takes back the arguments that were added since `earlier` only because a create had null for them.
-    pub fn forget_nulls_since(&mut self, earlier: &Self) {
-        self.demands.retain(|path, demand| {
-            let is_forgotten = demand.sent_null && !earlier.added.contains(path);
-            self.added.retain(|added| !is_forgotten || added != path);
-            !is_forgotten
-        });
     }
 }
 

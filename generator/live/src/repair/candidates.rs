@@ -7,7 +7,8 @@ use super::proposals::Proposals;
 use super::{Attempt, Kind, Line, Repair};
 use crate::derive::{self, Fix};
 use crate::lifecycle::Scope;
-use crate::outcome::{Cause, Cell, Key, Step, attribute_of};
+use crate::outcome::{Cause, Cell, Key, Outcome, Step, attribute_of};
+use crate::plan::TestPlan;
 use crate::searches::uses;
 use crate::table::{Removal, trace::Tracer};
 
@@ -17,8 +18,8 @@ impl Repair<'_, '_> {
         let mut seen = Vec::new();
         let mut is_restructured = false;
         // The last attempt that a whole lifecycle has checked, to go back to. `None` while that is `self.best`.
-        let mut checked = None;
-        while let Some((key, line)) = self.next_candidate(&seen)
+        let mut checked = self.try_batch().await;
+        while let Some((key, line)) = self.candidates(&seen, 1).pop()
             && !self.is_stopped()
         {
             seen.push(line.fix.clone());
@@ -49,7 +50,7 @@ impl Repair<'_, '_> {
     }
 
     /// Whether the experiment has sent what a `clear` line would, without an effect. That saves a lifecycle.
-    fn has_failed_raw(&self, fix: &Fix) -> Option<bool> {
+    pub(super) fn has_failed_raw(&self, fix: &Fix) -> Option<bool> {
         let removal = match &fix.entries[..] {
             [(_, how)] if how == "send_null" => Removal::Null,
             [(_, how)] if how == "send_empty" => Removal::Empty,
@@ -104,9 +105,11 @@ impl Repair<'_, '_> {
         stays
     }
 
-    /// The next untried line, with the cell that it should repair. Failed cells come first.
-    fn next_candidate(&self, seen: &[Fix]) -> Option<(Key, Line)> {
-        let test_plan = self.test_plan()?;
+    /// The next untried line of at most `count` cells, each with the cell that it should repair.
+    pub(super) fn candidates(&self, seen: &[Fix], count: usize) -> Vec<(Key, Line)> {
+        let Some(test_plan) = self.test_plan() else {
+            return Vec::new();
+        };
         let proposals = Proposals {
             test_plan: &test_plan,
             analysis: &self.best.analysis,
@@ -115,93 +118,122 @@ impl Repair<'_, '_> {
             family: self.context.options.searches.family(self.type_name),
         };
         // A replacement ends any failed update, so a trial of these would show nothing.
-        let doubtful = derive::doubtful_replacements(&self.table, &self.best.analysis, &test_plan);
-        let mut cells = Vec::from_iter(&self.best.outcome.cells);
-        let accepted = self.accept_stated(&mut self.best.outcome.clone());
-        cells.retain(|(key, cell)| !(accepted.contains(key) && matches!(cell, Cell::Failed(_))));
-        if self.context.effort.is_quick {
-            cells.retain(|(_, cell)| matches!(cell, Cell::Failed(_)));
+        let mut known = derive::doubtful_replacements(&self.table, &self.best.analysis, &test_plan);
+        known.extend_from_slice(seen);
+        known.extend(self.tried.iter().map(|tried| tried.fix.clone()));
+        known.extend(super::fixes(&self.best.lines));
+        let is_new = |line: &Line| known.iter().all(|fix| fix.entries != line.fix.entries);
+
+        let mut candidates = Vec::new();
+        for (key, cell) in self.cells_to_repair() {
+            let mut lines = self.lines_for(&proposals, key, cell).into_iter();
+            let next = lines
+                .find(|line| is_new(line) && self.is_worth_trying(&line.fix, cell, &test_plan));
+            candidates.extend(next.map(|line| (key.clone(), line)));
+            if candidates.len() == count {
+                break;
+            }
         }
-        cells.sort_by_key(|(_, cell)| !matches!(cell, Cell::Failed(_)));
-        cells.into_iter().find_map(|(key, cell)| {
-            let is_failed = matches!(cell, Cell::Failed(_));
-            let spare = self.spare.iter().filter(|one| {
-                is_failed && is_about(&one.fix, key) && one.kind != Kind::Optimisation
-            });
-            let proposed =
-                proposals
-                    .of(key, cell)
-                    .into_iter()
-                    .map(|fix| match fix.forces_replacement() {
-                        // It ends any failed update, so only the experiment's controls can justify it.
-                        true => Line::new(fix, Kind::Advice),
-                        false => Line::new(fix, Kind::Remedy),
-                    });
-            // Only a failure justifies a line that overrides the user's own.
-            let line = spare.cloned().chain(proposed).find(|Line { fix, .. }| {
-                let is_same = |other: &Fix| other.entries == fix.entries;
-                !seen
-                    .iter().chain(&doubtful)
-                    .chain(self.tried.iter().map(|one| &one.fix))
-                    .any(is_same)
-                    && !self.best.lines.iter().any(|one| is_same(&one.fix))
-                    && !self.may_break_variants(fix)
- && !derive::pins_time(fix, &test_plan)
-// A line that is never written is not worth another stuck object.
-&& (!fix.forces_replacement() || self.context.may_create(self.type_name))
-                    && (is_failed || self.fixer.borrow().can_add(self.type_name, fix))
-            })?;
-            Some((key.clone(), line))
-        })
+        candidates
+    }
+
+    /// The failed cells that the overrides do not accept, and then, unless the run is quick, the others.
+    fn cells_to_repair(&self) -> Vec<(&Key, &Cell)> {
+        let accepted = self.accept_stated(&mut self.best.outcome.clone());
+        let (mut cells, others): (Vec<_>, Vec<_>) = self
+            .best
+            .outcome
+            .cells
+            .iter()
+            .partition(|(_, cell)| matches!(cell, Cell::Failed(_)));
+        cells.retain(|(key, _)| !accepted.contains(key));
+        if !self.context.effort.is_quick {
+            cells.extend(others);
+        }
+        cells
+    }
+
+    /// The experiment's unused lines and the proposals for one cell. One that has helped another resource comes first.
+    fn lines_for(&self, proposals: &Proposals, key: &Key, cell: &Cell) -> Vec<Line> {
+        let mut lines = Vec::<Line>::new();
+        if matches!(cell, Cell::Failed(_)) {
+            lines.clone_from(&self.spare);
+            lines.retain(|line| is_about(&line.fix, key) && line.kind != Kind::Optimisation);
+        }
+        for fix in proposals.of(key, cell) {
+            // It ends any failed update, so only the experiment's controls can justify it.
+            let kind = if fix.forces_replacement() {
+                Kind::Advice
+            } else {
+                Kind::Remedy
+            };
+            lines.push(Line::new(fix, kind));
+        }
+        let fixer = self.fixer.borrow();
+        lines.sort_by_key(|line| is_last_resort(&line.fix) || !fixer.has_accepted(&line.fix));
+        lines
+    }
+
+    fn is_worth_trying(&self, fix: &Fix, cell: &Cell, test_plan: &TestPlan) -> bool {
+        let may_do_harm = self.may_break_variants(fix) || derive::pins_time(fix, test_plan);
+        // A line that is never written is not worth another stuck object.
+        let wastes_object = fix.forces_replacement() && !self.context.may_create(self.type_name);
+        // Only a failure justifies a line that overrides the user's own.
+        let is_justified =
+            matches!(cell, Cell::Failed(_)) || self.fixer.borrow().can_add(self.type_name, fix);
+        is_justified && !may_do_harm && !wastes_object
     }
 
     /// Repeats the cell with the line, and returns whether that has helped. `None` if the line gives no other provider.
     async fn try_candidate(&mut self, key: &Key, line: &Line) -> Option<bool> {
         let mut lines = self.best.lines.clone();
-        lines.retain(|one| makes_optional(one) || !one.fix.overlaps(&line.fix));
-        // The line may make others needless.
-        for other in lines
-            .iter_mut()
-            .filter(|one| one.fix.attribute_path() == line.fix.attribute_path())
-        {
-            if line.fix.attribute_path().is_some() && other.kind != Kind::Observed {
-                other.proof = None;
-            }
-        }
-        lines.push(line.clone());
-        // It takes two arguments for one update to erase the other.
-        let needs_all = matches!(&self.best.outcome.cells[key], Cell::Failed(one) if one.cause == Cause::Overwritten);
-        let own = attribute_of(key)
-            .into_iter()
-            .chain(line.fix.attribute_path());
-        let scope = if needs_all || self.context.effort.is_quick {
+        add_line(&mut lines, line.clone());
+        let scope = if self.needs_whole_lifecycle(key) {
             Scope::Whole
         } else {
-            Scope::of(own)
+            Scope::of(
+                attribute_of(key)
+                    .into_iter()
+                    .chain(line.fix.attribute_path()),
+            )
         };
         let purpose = format!("with `{}`", self.line_text(&line.fix));
         let mut attempt = self.attempt(lines, scope, &purpose).await?;
         self.note_update(&line.fix, &attempt.outcome);
-        let gains = attempt.outcome.gains(&self.best.outcome);
-        match (
-            attempt.loss(&self.best),
-            gains.iter().find(|one| **one == key).or(gains.first()),
-        ) {
-            (None, Some(gain)) => {
-                attempt.lines.last_mut()?.proof = Some(describe(&self.best.outcome, gain));
-                attempt.outcome = self.best.outcome.updated_by(attempt.outcome);
-                self.best = attempt;
-                Some(true)
-            }
-            (lost, _) => {
-                let result = describe(&attempt.outcome, lost.unwrap_or(key));
-                self.discard(
-                    line,
-                    describe_loss(result, &attempt.outcome, &self.best.outcome),
-                );
-                Some(false)
-            }
+        let lost = attempt.loss(&self.best);
+        if lost.is_none()
+            && let Some(repaired) = self.repaired_cell(key, &line.fix, &attempt.outcome)
+        {
+            attempt.lines.last_mut()?.proof = Some(describe(&self.best.outcome, &repaired));
+            attempt.outcome = self.best.outcome.updated_by(attempt.outcome);
+            self.best = attempt;
+            return Some(true);
         }
+        let result = describe(&attempt.outcome, lost.unwrap_or(key));
+        self.discard(
+            line,
+            describe_loss(result, &attempt.outcome, &self.best.outcome),
+        );
+        Some(false)
+    }
+
+    pub(super) fn needs_whole_lifecycle(&self, key: &Key) -> bool {
+        // It takes two arguments for one update to erase the other.
+        let has_erased = matches!(&self.best.outcome.cells[key], Cell::Failed(failure) if failure.cause == Cause::Overwritten);
+        has_erased || self.context.effort.is_quick
+    }
+
+    /// `key` if it is better in `trial`, or else another cell. A `default` or `clear` that leaves its own cell as it was must
+    /// end some fault: it is not enough that a further check could be tried.
+    fn repaired_cell(&self, key: &Key, fix: &Fix, trial: &Outcome) -> Option<Key> {
+        let mut gains = trial.gains(&self.best.outcome);
+        if gains.contains(&key) {
+            return Some(key.clone());
+        }
+        if fix.value_of("default").or(fix.value_of("clear")).is_some() {
+            gains.retain(|gain| !matches!(self.best.outcome.cells[*gain], Cell::NotTried(_)));
+        }
+        gains.first().copied().cloned()
     }
 
     /// Whether a search may find what the resource lacks.
@@ -224,4 +256,25 @@ impl Repair<'_, '_> {
             && (outcome.failures().any(is_structural)
                 || has_unused && (!test_plan.can_delete() || outcome.cells.keys().any(is_replaced)))
     }
+}
+
+/// Adds the line in place of those for the same keys. It may make the others of its argument needless, so they lose
+/// their proofs.
+pub(super) fn add_line(lines: &mut Vec<Line>, line: Line) {
+    lines.retain(|other| makes_optional(other) || !other.fix.overlaps(&line.fix));
+    let path = line.fix.attribute_path();
+    for other in lines.iter_mut() {
+        if path.is_some() && other.fix.attribute_path() == path && other.kind != Kind::Observed {
+            other.proof = None;
+        }
+    }
+    lines.push(line);
+}
+
+/// Whether the line ends a failure by giving something up, so that it passes even where a better one exists.
+fn is_last_resort(fix: &Fix) -> bool {
+    fix.hides_drift()
+        || fix.forces_replacement()
+        || fix.sets("read", "never")
+        || fix.value_of("required").is_some()
 }

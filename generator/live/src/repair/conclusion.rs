@@ -45,7 +45,7 @@ impl Tried {
 }
 
 impl Line {
-    /// The fix, with the failure that occurred without it added to the evidence.
+    /// The fix as a suggestion, with the failure that occurred without it added to the evidence.
     fn proven(&self) -> Fix {
         let mut fix = self.fix.clone();
         if let Some(proof) = self.proof.as_ref().filter(|one| !one.is_empty()) {
@@ -110,7 +110,7 @@ impl Repair<'_, '_> {
         let lines = self.best.lines.iter().filter(|one| {
             !self.is_stopped() || one.proof.as_ref().is_some_and(|proof| !proof.is_empty())
         });
-        let fixes = Vec::from_iter(lines.map(Line::proven));
+        let fixes = Vec::from_iter(lines.map(|line| line.fix.clone()));
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
         self.fixer.borrow_mut().accept(self.type_name, &fixes);

@@ -74,6 +74,7 @@ impl Repair<'_, '_> {
             self.drop_harmful(known).await;
             self.drop_if_useless(known).await;
         }
+        self.keep_evident_lines();
         self.prune(false).await;
         if let Some(known) = known {
             self.keep_unless_worse(known);

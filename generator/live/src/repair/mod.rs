@@ -6,19 +6,24 @@
 //! with and without each, and run its lifecycle. A line stays if some *cell* (one check of one argument) is better with
 //! it and no proven cell is lost; `outcome/comparison.rs` decides that. So a new kind of remedy is only a new proposal.
 //!
-//! The exception is a line from a search before the first lifecycle. Without it the provider would lose objects, so it
-//! must only pass the create and the destroy.
+//! `evident` spares the run without a line where its result is known, and `adaptations` also keeps a line that saves the
+//! runtime a repair. A further exception is a line from a search before the first lifecycle. Without it the provider would
+//! lose objects, so it must only pass the create and the destroy.
 
+mod adaptations;
+mod batch;
 mod beside;
 mod budget;
 mod candidates;
 mod concern;
 mod conclusion;
 mod derived;
+mod evident;
 mod observed;
 mod proposals;
 mod prune;
 mod rounds;
+mod smallest_create;
 mod unused;
 mod unwritten;
 
@@ -250,9 +255,12 @@ impl Repair<'_, '_> {
 
     /// Whether the line only makes an argument required, which untested variants of the resource may not need.
     fn may_break_variants(&self, fix: &Fix) -> bool {
-        let mut keys = fix.entries.iter().filter_map(|(keys, _)| keys.last());
-
-        keys.all(|key| key == "required") && self.test_plan().is_some_and(|one| one.has_variants())
+        let only_requires = fix.entries.len() == 1 && fix.value_of("required").is_some();
+        let mut demanded = self.table.demanded_by_variants.iter();
+        let is_always_demanded = demanded.any(|path| fix.attribute_path() == Some(path.as_str()));
+        only_requires
+            && !is_always_demanded
+            && self.test_plan().is_some_and(|plan| plan.has_variants())
     }
 
     /// Goes back to `known` if one of its proven cells is lost. Returns whether further lines stay.
@@ -295,7 +303,9 @@ impl Repair<'_, '_> {
             scope,
         );
         let requests = self.context.server.own_requests();
-        let outcome = Box::pin(run).await?;
+        let adjustments = self.context.adjustments(self.type_name);
+        let mut outcome = Box::pin(run).await?;
+        self.check_smallest_create(analysis, &adjustments, &mut outcome);
         if is_whole {
             self.note_whole_lifecycle(requests);
         }
@@ -316,7 +326,6 @@ impl Repair<'_, '_> {
             .draft(&lines)
             .filter(|_| !self.is_stopped() && self.may_try())?;
         self.context.set_purpose(purpose);
-        let adjustments = self.context.adjustments(self.type_name);
         let mut outcome = self.run_lifecycle(&analysis, scope.clone()).await;
         // A lost connection is no evidence against a line.
         if outcome.as_ref().is_ok_and(Outcome::has_lost_response)
@@ -325,9 +334,6 @@ impl Repair<'_, '_> {
         {
             outcome = self.run_lifecycle(&analysis, scope).await;
         }
-        // A line on trial may have sent the null.
-        self.context
-            .readjust(self.type_name, |now| now.forget_nulls_since(&adjustments));
         self.context.set_purpose("");
         let outcome = outcome.ok().filter(|_| !self.is_stopped())?;
         Some(Attempt {

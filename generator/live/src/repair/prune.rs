@@ -67,7 +67,11 @@ impl Repair<'_, '_> {
     pub(super) async fn drop_if_useless(&mut self, known: &Attempt) {
         let mut new = self.lines_added_since(known);
         new.retain(|fix| !self.is_optimisation(fix));
+        let ends_adaptation = new
+            .iter()
+            .any(|fix| self.ends_adaptation(fix, &self.best.outcome, &known.outcome));
         if !new.is_empty()
+            && !ends_adaptation
             && self.best.outcome.is_finished
             && self.best.outcome.gains(&known.outcome).is_empty()
             && let Some(without) = self.without(&new, Scope::Whole).await
@@ -213,6 +217,9 @@ impl Repair<'_, '_> {
             None if (gains.iter()).any(|key| is_own(key) || attribute_of(key).is_none()) => {
                 Effect::Unclear
             }
+            None if self.ends_adaptation(fix, &self.best.outcome, without) => {
+                Effect::Repairs(String::new())
+            }
             None => Effect::None,
         }
     }
@@ -338,7 +345,7 @@ impl Repair<'_, '_> {
         proof.is_none()
     }
 
-    fn set_proof(&mut self, fix: &Fix, proof: String) {
+    pub(super) fn set_proof(&mut self, fix: &Fix, proof: String) {
         if let Some(line) = self.best.lines.iter_mut().find(|one| one.fix == *fix) {
             line.proof = Some(proof);
         }

@@ -38,6 +38,7 @@ impl Repair<'_, '_> {
             }
             self.run_experiment().await?;
         }
+        self.try_ending_adaptations().await;
         Ok(())
     }
 

@@ -279,6 +279,11 @@ impl Report {
         }
         report.set_unresolved(context, fixer);
         report.note_hooks(&planner, fixer);
+        for (name, note) in &fixer.suggested_rules {
+            if let Some(resource) = report.resources.get_mut(name) {
+                resource.notes.push(one_line(note));
+            }
+        }
         [report.passed, report.failed, report.skipped] =
             [Status::Passed, Status::Failed, Status::Skipped].map(|one| report.count(one));
         report.log = context.log();

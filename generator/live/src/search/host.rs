@@ -1,6 +1,7 @@
 //! Implements `gen_search::Server` for the live test: takes the sample values of a search from the fixture, and sends
 //! its requests to the real server through the ownership check.
 
+use super::modelled_update::ModelledUpdate;
 use crate::fixture::{self, Fixture, Instance};
 use crate::plan::{Adjustments, is_harmless};
 use crate::server::{Exchange, Object, Parameters, Route, Scope, Takes, decoded};
@@ -21,6 +22,7 @@ pub struct Host<'a> {
     instances: Vec<Instance>,
     /// The journal index of the latest object, and a copy of it with the model's routes.
     modelled: Option<(usize, Object)>,
+    modelled_update: ModelledUpdate<'a>,
     /// The indexes of the deletes that the server has accepted.
     tried_deletes: Vec<usize>,
     /// The adjustments of the sample values before the search.
@@ -48,6 +50,7 @@ impl<'a> Host<'a> {
             headers: Vec::new(),
             instances: Vec::new(),
             modelled: None,
+            modelled_update: ModelledUpdate::new(fixture.analysis, &test_plan.resource),
             tried_deletes: Vec::new(),
             initial,
             obstacle: None,
@@ -255,6 +258,7 @@ impl gen_search::Server for Host<'_> {
     }
 
     async fn create(&mut self, call: &Call) -> Creation {
+        self.modelled_update.note_create(call);
         let (server, instance) = (
             &self.fixture.context.server,
             self.instances.last().cloned().unwrap_or_default(),
@@ -298,12 +302,21 @@ impl gen_search::Server for Host<'_> {
 
     async fn read(&mut self, call: &Call) -> Response {
         self.fixture.context.server.allow_read(self.route(call).0);
-        self.send(self.request(call)).await
+        let response = self.send(self.request(call)).await;
+        self.modelled_update.note_read(&response);
+        response
     }
 
     async fn update(&mut self, call: &Call, proof: &Proof) -> Response {
+        if !self.is_assumed && self.modelled_update.makes_needless(call) {
+            return self
+                .send(Err("the update works without it".to_owned()))
+                .await;
+        }
         self.note_changes(call);
-        self.write(call, proof, false).await
+        let response = self.write(call, proof, false).await;
+        self.modelled_update.note_update(call, &response);
+        response
     }
 
     async fn delete(&mut self, call: &Call, proof: &Proof) -> Response {

@@ -5,6 +5,7 @@
 
 mod host;
 mod lines;
+mod modelled_update;
 mod siblings;
 
 use crate::context::Context;
@@ -59,7 +60,8 @@ pub fn replay(
     let family = context.options.searches.family(type_name);
     let family = family
         .ok_or_else(|| format!("the log has a search for `{type_name}`, which needs none"))?;
-    let log = Log::of(&family, entries)
+    let logged = context.options.searches.logged_family(type_name);
+    let log = Log::of(logged.unwrap_or(&family), entries)
         .map_err(|call| format!("the log has `{call}`, which is no operation of `{type_name}`"))?;
     let structure = gen_search::conclude(&family, &log).map_err(|miss| describe(&miss));
     Ok(conclude(context, fixer, type_name, &family, structure).unwrap_or_default())

@@ -70,6 +70,23 @@ pub fn decoded(text: &str) -> String {
 }
 
 impl super::Server {
+    /// The properties that a rejection in the recent traffic names, and that the next write has left out.
+    pub fn refused_properties(&self) -> Vec<String> {
+        let mut writes = self.traffic();
+        writes.retain(Exchange::is_write);
+        let mut refused = Vec::new();
+        for (write, next) in writes.iter().zip(writes.iter().skip(1)) {
+            for (name, _) in write.sent.as_object().into_iter().flatten() {
+                let is_named =
+                    !write.is_success() && write.body.to_string().contains(name.as_str());
+                if is_named && next.sent.get(name).is_none() {
+                    refused.push(name.clone());
+                }
+            }
+        }
+        refused
+    }
+
     /// `POST /pets {"name":"rex"} returned 400 {"error":"…"}`, without secrets. The body of a success is left out.
     pub fn show_exchange(&self, exchange: &Exchange) -> String {
         let body = |body: &Json| {

@@ -50,6 +50,15 @@ pub struct Table {
     pub erases_omitted: bool,
     /// Optional arguments without which the server rejected the create, whatever else it had.
     pub demanded: Vec<String>,
+    /// Those of `demanded` that the server also asked for with other values of the required enumerations.
+    #[serde(skip)]
+    pub demanded_by_variants: Vec<String>,
+    /// Optional arguments whose value in a new object stayed the same when the other arguments differed.
+    #[serde(skip)]
+    pub independent: BTreeSet<String>,
+    /// Whether the model's body has failed before any update had worked, and a larger one has not.
+    #[serde(skip)]
+    pub needs_whole_body: bool,
     /// An id argument that had to be left out for the create to succeed.
     pub refused_id: Option<String>,
     /// The property around the object, if the create succeeded only with one.

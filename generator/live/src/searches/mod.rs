@@ -1,6 +1,10 @@
 //! Decides for which create operations the live test runs `gen-search`, and to which resource each belongs. A *family*
 //! is a create with the nearby operations that may read, update or delete its objects.
 
+mod actions;
+
+pub(crate) use actions::Names;
+
 use crate::draft::{Addition, Rebuild};
 use gen_input::mapping::Extent;
 use gen_input::openapi;
@@ -29,6 +33,8 @@ const SETTINGS: [&str; 8] = [
 pub struct Searches {
     /// The operations near each create, by type name.
     families: BTreeMap<String, Family>,
+    /// The indexes of each family's candidate updates that are never sent.
+    actions: BTreeMap<String, BTreeSet<usize>>,
     /// The types that may be searched when their lifecycle has failed.
     searchable: BTreeSet<String>,
     /// The types that are searched before their first lifecycle, until that search has ended.
@@ -50,7 +56,9 @@ impl Searches {
     /// Plans as the runs that wrote logs of format 1 did, which took the last complete family of a create.
     pub(crate) fn plan_for_format_1(analysis: Analysis, rebuild: &Rebuild) -> (Self, Analysis) {
         let families = families(&analysis, Family::is_complete);
-        Self::plan_families(families, analysis, rebuild, false)
+        let (mut searches, analysis) = Self::plan_families(families, analysis, rebuild, false);
+        searches.actions.clear();
+        (searches, analysis)
     }
 
     fn plan_families(
@@ -146,6 +154,9 @@ impl Searches {
                         .collect(),
                 );
             }
+            let mut actions = actions::actions(analysis, &family);
+            actions.retain(|index| !uses(analysis, resource, *index));
+            self.actions.insert(name.clone(), actions);
             self.families.insert(name.clone(), family);
         }
     }
@@ -164,36 +175,50 @@ impl Searches {
 
     /// The operations that the run may try for the resource.
     pub fn family(&self, type_name: &str) -> Option<Family> {
-        self.families.get(type_name).cloned()
+        let mut family = self.families.get(type_name)?.clone();
+        if let Some(actions) = self.actions.get(type_name) {
+            family
+                .updates
+                .retain(|update| !actions.contains(&update.index));
+        }
+        Some(family)
+    }
+
+    /// The family with its actions, which the log of an earlier release may have.
+    pub(crate) fn logged_family(&self, type_name: &str) -> Option<&Family> {
+        self.families.get(type_name)
     }
 
     /// The operations that the test of a resource may send, its own included.
     pub fn calls(&self, analysis: &Analysis, type_name: &str) -> Vec<String> {
-        let (all, family) = (&analysis.api.operations, self.families.get(type_name));
         let Some(resource) = analysis.model.resources.get(type_name) else {
             return Vec::new();
         };
-        let own = &resource.operations;
-        let searched = family.into_iter().flat_map(Family::operations);
-        let used = (0..all.len()).filter(|index| uses(analysis, resource, *index));
-        let indexes = searched.map(|one| one.index).chain(used);
-        let reads = family.into_iter().flat_map(|family| &family.reads);
-        let reads = reads.map(|one| spelled(&all[one.index]).1);
-        let reads = reads.chain(own.read.iter().map(|one| one.path.clone()));
-        let reads = Vec::from_iter(reads.filter(|path| path.ends_with(['}', '/'])));
-        let nearby = reads.iter().flat_map(|path| writes_at(analysis, path));
-        let put = own
-            .update
-            .iter()
-            .filter_map(|update| put_beside(analysis, update));
-        let (operations, mut seen) = (
-            indexes.map(|index| &all[index]).chain(nearby).chain(put),
-            BTreeSet::new(),
-        );
+        let family = self.family(type_name);
+        let searched = family.iter().flat_map(Family::operations);
+        let mut calls = Vec::from_iter(searched.map(gen_search::Operation::call));
+        calls.extend(Self::modelled_calls(analysis, type_name));
+        calls.extend(other_updates(analysis, resource, family.as_ref()));
         // The provider suggests this one if the delete is refused.
-        let deactivation = analysis.model.deactivations().remove(type_name);
-        let calls = operations.map(openapi::Operation::call).chain(deactivation);
-        calls.filter(|call| seen.insert(call.clone())).collect()
+        calls.extend(analysis.model.deactivations().remove(type_name));
+        without_repeats(calls)
+    }
+
+    /// The operations that the resource has before the test, also those that the document lacks.
+    #[doc(hidden)]
+    pub fn modelled_calls(analysis: &Analysis, type_name: &str) -> Vec<String> {
+        let call = |operation: &Operation| match analysis.documented(operation) {
+            Some(documented) => documented.call(),
+            None => operation.call(),
+        };
+        let resource = analysis.model.resources.get(type_name);
+        without_repeats(
+            resource
+                .into_iter()
+                .flat_map(operations_of)
+                .map(call)
+                .collect(),
+        )
     }
 
     /// Marks the type's search as ended.
@@ -211,6 +236,46 @@ impl Searches {
     pub fn unresolved(&self) -> BTreeMap<String, String> {
         self.unresolved.borrow().clone()
     }
+}
+
+fn without_repeats(mut calls: Vec<String>) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    calls.retain(|call| seen.insert(call.clone()));
+    calls
+}
+
+/// The writes that the experiment may try for a value that the update does not store or remove. They depend on the read
+/// and the update, which a search may replace by any of the `family`.
+fn other_updates(analysis: &Analysis, resource: &Resource, family: Option<&Family>) -> Vec<String> {
+    let modelled = &resource.operations;
+    let mut urls = Vec::from_iter(modelled.read.iter().map(|read| read.path.clone()));
+    let mut updates = Vec::from_iter(
+        modelled
+            .update
+            .iter()
+            .map(|update| (update.method, update.path.clone())),
+    );
+    if let Some(family) = family {
+        let documented = &analysis.api.operations;
+        urls.extend(
+            family
+                .reads
+                .iter()
+                .map(|read| spelled(&documented[read.index]).1),
+        );
+        updates.extend(
+            family
+                .updates
+                .iter()
+                .map(|update| spelled(&documented[update.index])),
+        );
+    }
+    urls.retain(|url| url.ends_with(['}', '/']));
+    let nearby = urls.iter().flat_map(|url| writes_at(analysis, url));
+    let puts = updates
+        .iter()
+        .filter_map(|(method, path)| put_beside(analysis, *method, path));
+    nearby.chain(puts).map(openapi::Operation::call).collect()
 }
 
 fn assumed_entries(name: &str, family: &Family) -> Option<Vec<Addition>> {
@@ -249,9 +314,6 @@ fn lacks_resource(analysis: &Analysis, family: &Family) -> bool {
                 .any(|one| is_family_create(&one.call));
         is_stated || is_family_create(&operations.create)
     };
-    let is_stated_action = |(name, action): (&String, &gen_model::model::Action)| {
-        mapping.actions.contains_key(analysis.short(name)) && is_family_create(&action.call)
-    };
     mapping.generate.resources == Extent::Auto
         && !model
             .skipped
@@ -262,7 +324,7 @@ fn lacks_resource(analysis: &Analysis, family: &Family) -> bool {
             .ephemeral
             .values()
             .any(|one| is_family_create(&one.open))
-        && !model.actions.iter().any(is_stated_action)
+        && !actions::is_stated_action(analysis, &analysis.api.operations[family.create.index])
 }
 
 /// The name of the resource that has the family's operations with a wrong create, or else the shortest free one.
@@ -329,20 +391,16 @@ fn likelihood(family: &Family) -> (bool, bool) {
 
 /// Whether the resource sends the operation with this index.
 pub(crate) fn uses(analysis: &Analysis, resource: &Resource, index: usize) -> bool {
-    let all = &resource.operations;
-    let steps = [
-        &all.read,
-        &all.update,
-        &all.delete,
-        &all.list,
-        &resource.find,
-    ];
-    let mut own = steps
-        .into_iter()
-        .flatten()
-        .chain([&all.create])
-        .chain(all.then.iter().map(|one| &one.call));
-    own.any(|one| analysis.index_of(one) == Some(index))
+    operations_of(resource).any(|operation| analysis.index_of(operation) == Some(index))
+}
+
+fn operations_of(resource: &Resource) -> impl Iterator<Item = &Operation> {
+    let operations = &resource.operations;
+    let steps = operations.steps().into_iter().flatten();
+    steps
+        .chain(&operations.list)
+        .chain(&resource.find)
+        .chain(operations.then.iter().map(|then| &then.call))
 }
 
 /// The writes with a body at an object's URL, or one segment below it, that may change the object.
@@ -361,16 +419,24 @@ pub(crate) fn writes_at<'a>(
             Method::Post => last.is_empty() || SETTINGS.contains(&last),
             Method::Get | Method::Delete => false,
         });
-        is_update && one.body().is_some() && !analysis.is_ignored(one)
+        is_update && one.body().is_some() && may_try(analysis, one)
     })
 }
 
 /// The `PUT` at the URL of a `PATCH`.
 pub(crate) fn put_beside<'a>(
     analysis: &'a Analysis,
-    update: &Operation,
+    method: Method,
+    path: &str,
 ) -> Option<&'a openapi::Operation> {
-    let mut all = analysis.api.operations.iter();
-    let put = all.find(|one| spelled(one) == (Method::Put, update.path.clone()));
-    put.filter(|one| update.method == Method::Patch && !analysis.is_ignored(one))
+    if method != Method::Patch {
+        return None;
+    }
+    let put = (Method::Put, path.to_owned());
+    let mut operations = analysis.api.operations.iter();
+    operations.find(|operation| spelled(operation) == put && may_try(analysis, operation))
+}
+
+fn may_try(analysis: &Analysis, operation: &openapi::Operation) -> bool {
+    !analysis.is_ignored(operation) && !actions::is_stated_action(analysis, operation)
 }

@@ -1,20 +1,18 @@
 //! Proposes mapping lines for a check of the live test (a *cell*) that is not proven, from the values in its requests
 //! and responses. Each line is tried on the server before it is kept.
 
+mod rejections;
+mod unconfigured;
+
 use crate::body;
 use crate::derive::{self, Fix};
-use crate::fixture::unknown_properties;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
 use crate::plan::{TestPlan, arguments};
 use crate::searches::uses;
 use crate::table::Table;
-use crate::table::blame::named_arguments;
 use gen_lower::report::Analysis;
-use gen_model::model::{Kind, Presence, Sent};
 use gen_search::{Family, Operation, tree};
 use serde_json::{Value as Json, json};
-
-const MOST_SUSPECTS: usize = 6;
 
 pub struct Proposals<'a> {
     pub test_plan: &'a TestPlan,
@@ -68,13 +66,20 @@ impl Proposals<'_> {
         let is_unconfigured = body::get(&failure.config, path).is_null();
         match step {
             Step::Plan | Step::Import | Step::Remove if is_unconfigured => {
-                all.extend(self.removals(*step, path))
+                all.extend(self.removals(*step, path, failure))
             }
             Step::Update if failure.cause == Cause::Overwritten => all.extend(update_body_fixes()),
             Step::Destroy | Step::Disappears => all.extend(self.signs_of_absence(failure)),
             _ => {}
         }
-        let advice = failure.advice.iter().map(fix_from_advice);
+        if matches!(step, Step::Create | Step::Update) {
+            all.extend(self.derived_by_server(path, failure));
+        }
+        let evidence = observation(*step, failure);
+        let advice = failure
+            .advice
+            .iter()
+            .map(|entry| fix_from_advice(entry, &evidence));
         all.extend(advice.map(|fix| derive::with_full_find(fix, self.table, self.test_plan)));
         if (failure.cause, *step) == (Cause::Rejected, Step::Update) {
             all.extend(self.without_offender(path, failure));
@@ -180,173 +185,9 @@ impl Proposals<'_> {
             .collect()
     }
 
-    /// For each property that the first create's error names: a null default if it is optional, or a new argument.
-    fn demanded_by_create(&self, failure: &Failure) -> Vec<Fix> {
-        let Some(rejection) = failure.rejection() else {
-            return Vec::new();
-        };
-        let evidence = format!("a create without it returns {}", rejection.status);
-        let mut optional = named_arguments(self.test_plan, &rejection.body);
-        optional.retain(|(name, one)| {
-            one.presence != Presence::Required && !self.test_plan.is_overridden(name)
-        });
-        let null = |(name, _): (&String, _)| Fix::attribute(name, "default", Json::Null, &evidence);
-        let add = |name: String| {
-            Fix::attribute(&name, "undocumented", true, &evidence)
-                .and(&["attributes", &name, "required"], true)
-        };
-        let unknown = unknown_properties(self.test_plan, &rejection.body);
-        let unknown = unknown.into_iter().map(add);
-        optional.into_iter().map(null).chain(unknown).collect()
-    }
-
-    /// Proposes to send the arguments that the error of an update names, and that its request lacked.
-    fn named_by_error(&self, path: &str, failure: &Failure) -> Vec<Fix> {
-        let (mut all, mut last) = (Vec::new(), Vec::new());
-        let Some(rejection) = failure.rejection() else {
-            return all;
-        };
-        for (name, attribute) in named_arguments(self.test_plan, &rejection.body) {
-            let evidence = format!("an update without it returns {}", rejection.status);
-            let fix = |key, value: Json| Fix::attribute(name, key, value, &evidence);
-            match body::get(&failure.config, name) {
-                Json::Null if attribute.presence != Presence::Required => {
-                    let default = self.initial(name).or(empty(&attribute.kind));
-                    all.extend(
-                        default
-                            .into_iter()
-                            .chain([Json::Null])
-                            .map(|value| fix("default", value)),
-                    );
-                    last.extend((name != path).then(|| fix("required", true.into())));
-                }
-                _ if attribute.sent == Sent::OnCreate => all.push(fix("replace", false.into())),
-                _ => {}
-            }
-        }
-        all.extend(update_body_fixes().filter(|_| !last.is_empty()));
-        [all, last].concat()
-    }
-
-    /// If no update works, proposes bodies that each lack one unchanged argument: those that the error names, or any.
-    fn without_offender(&self, path: &str, failure: &Failure) -> Vec<Fix> {
-        let has_updated = self
-            .outcome
-            .cells
-            .keys()
-            .any(|(_, other)| self.outcome.is_proven(Step::Update, other));
-        let Some(rejection) = failure.rejection().filter(|_| !has_updated) else {
-            return Vec::new();
-        };
-        let mut updated = arguments(&self.test_plan.resource.attributes, 0);
-        updated.retain(|(_, one)| matches!(one.sent, Sent::Always | Sent::OnUpdate));
-        let (sent, named) = (
-            body::members(&rejection.sent),
-            named_arguments(self.test_plan, &rejection.body),
-        );
-        let suspects = updated.iter().filter(|(name, one)| {
-            name != body::root(path)
-                && sent
-                    .iter()
-                    .any(|member| member.key() == body::normalised(&one.request_property()))
-                && (named.is_empty() || named.iter().any(|(other, _)| *other == name))
-        });
-        let fix = |(name, _): &(String, _)| {
-            let others = updated
-                .iter()
-                .map(|(other, _)| other.as_str())
-                .filter(|other| other != name);
-            let evidence = format!(
-                "an update that repeats `{name}` returns {}",
-                rejection.status
-            );
-            Fix::new(&["update", "body"], Json::from_iter(others), &evidence)
-        };
-        suspects.take(MOST_SUSPECTS).map(fix).collect()
-    }
-
     /// The value that every new object has, unless that may be a reference or a time.
     fn initial(&self, path: &str) -> Option<Json> {
         derive::setting(self.table, self.analysis, self.test_plan, path)
-    }
-
-    /// Whether two new objects got different values.
-    fn is_generated(&self, path: &str) -> bool {
-        let pointer = self.test_plan.envelope() + &tree::pointer(&self.test_plan.wire_keys(path));
-        let reads = self.table.twin_reads();
-        reads.is_some_and(|(first, twin)| first.pointer(&pointer) != twin.pointer(&pointer))
-    }
-
-    /// Proposes `default` and `clear`, to give an unconfigured argument the value that it has in a new object.
-    fn removals(&self, step: Step, path: &str) -> Vec<Fix> {
-        let is_optional = |path: &str| {
-            let presence = self.test_plan.attribute(path).map(|one| one.presence);
-            matches!(
-                presence,
-                Some(Presence::Optional | Presence::OptionalComputed)
-            )
-        };
-        let is_decided = (self.test_plan.attribute(path))
-            .is_some_and(|one| derive::is_stated(one, &["default", "computed"]));
-        let is_limited = matches!(self.outcome.cell(step, path), Some(Cell::Limited(_)));
-        if !is_optional(path) || is_decided && is_limited {
-            return Vec::new();
-        }
-        let default = |value: Json| {
-            Fix::attribute(
-                path,
-                "default",
-                value.clone(),
-                &format!("a new object has {value}"),
-            )
-        };
-        let mut all = Vec::from_iter(self.initial(path).map(default));
-        let clear = |how: &str, what| {
-            Fix::attribute(
-                path,
-                "clear",
-                how,
-                &format!("{what} clears it on the server"),
-            )
-        };
-        if step == Step::Remove {
-            all.extend([
-                clear("send_null", "null"),
-                clear("send_empty", "an empty value"),
-            ]);
-            let outer = path
-                .rsplit_once('.')
-                .map(|(outer, _)| outer)
-                .filter(|outer| is_optional(outer));
-            all.extend(outer.map(|outer| {
-                Fix::attribute(
-                    outer,
-                    "default",
-                    json!({}),
-                    "only the object clears its members",
-                )
-            }));
-        }
-        let is_rejected = matches!(self.outcome.cell(step, path), Some(Cell::Failed(one) | Cell::Limited(one)) if one.rejection().is_some());
-        let was_in_create = self
-            .table
-            .created
-            .iter()
-            .any(|one| !body::get(&one.config, path).is_null());
-        let is_computed = (self.test_plan.attribute(path))
-            .is_some_and(|one| one.presence == Presence::OptionalComputed);
-        if step == Step::Remove && is_rejected && was_in_create {
-            let evidence = "the server rejects its removal";
-            all.push(Fix::attribute(path, "required", true, evidence));
-        } else if step != Step::Remove
-            || (is_rejected || self.is_generated(path))
-                && is_computed
-                && self.initial(path).is_none()
-        {
-            let evidence = "the server fills in a value";
-            all.push(Fix::attribute(path, "default", "server", evidence));
-        }
-        all
     }
 
     /// Proposes `gone` for values that changed in the read of a deleted object, if the list no longer has the object.
@@ -416,18 +257,29 @@ fn update_body_fixes() -> impl Iterator<Item = Fix> {
     })
 }
 
-fn empty(kind: &Kind) -> Option<Json> {
-    match kind {
-        Kind::String => Some(json!("")),
-        Kind::List(_) | Kind::Set(_) => Some(json!([])),
-        Kind::Map(_) | Kind::Object(_) => Some(json!({})),
-        Kind::Boolean => Some(json!(false)),
-        _ => None,
+/// What the requests of a failed check have shown, as the evidence for a line that the provider suggests.
+fn observation(step: Step, failure: &Failure) -> String {
+    if let Some(rejection) = failure.rejection() {
+        return format!("a write of the {step} check returned {}", rejection.status);
+    }
+    match (failure.cause, failure.exchange()) {
+        (Cause::NotRemoved, _) => "a read still had the removed value".to_owned(),
+        (Cause::NotDestroyed, _) => "a read still had the deleted object".to_owned(),
+        (_, Some(exchange)) if !exchange.is_success() => {
+            format!("a request of the {step} check returned {}", exchange.status)
+        }
+        (cause, _) if cause.is_about_value() && !failure.attribute.is_empty() => {
+            format!(
+                "a read did not have `{}` as it was planned",
+                failure.attribute
+            )
+        }
+        (cause, _) => format!("the {step} check failed ({cause})"),
     }
 }
 
 /// Converts a diagnostic's suggested line to a fix, with one entry for each key of an attribute or an operation.
-fn fix_from_advice(entry: &Json) -> Fix {
+fn fix_from_advice(entry: &Json, evidence: &str) -> Fix {
     fn add(keys: Vec<String>, value: &Json, fix: &mut Fix) {
         let is_section = match &keys[..] {
             [] => true,
@@ -444,7 +296,7 @@ fn fix_from_advice(entry: &Json) -> Fix {
     }
     let mut fix = Fix {
         entries: Vec::new(),
-        evidence: "the provider's diagnostic suggests it".to_owned(),
+        evidence: evidence.to_owned(),
     };
     add(Vec::new(), entry, &mut fix);
     fix

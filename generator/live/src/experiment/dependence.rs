@@ -1,0 +1,135 @@
+//! Checks whether what the smallest create has shown also holds with other values of the other arguments. A `port` may
+//! be 80, or be required, only while the `protocol` is `http`.
+
+use super::Experiment;
+use crate::plan::{choices, conflicting_attributes};
+use crate::table::blame::named_arguments;
+use crate::{body, derive};
+use gen_model::model::Presence;
+use serde_json::Value as Json;
+
+/// Each default costs an object.
+const MOST_DEFAULTS: usize = 6;
+/// Each variant costs a rejected request.
+const MOST_VARIANTS: usize = 8;
+
+impl Experiment<'_> {
+    /// The optional arguments that the server has required in any create of this run, also that of a parent.
+    pub(super) fn demanded_arguments(&self) -> Vec<String> {
+        let mut demands = self.context.adjustments(&self.test_plan.type_name).demands;
+        demands
+            .retain(|path, demand| demand.is_outright && !demand.sent_null && !path.contains('.'));
+        demands.into_keys().collect()
+    }
+
+    /// Fills `self.table.demanded_by_variants`, by creates that lack the demanded arguments.
+    pub(super) async fn check_demands_of_variants(&mut self) -> Option<()> {
+        let mut demanded = self.table.demanded.clone();
+        demanded.first()?;
+        for variant in self.other_variants()? {
+            let mut values = Vec::from_iter(demanded.iter().map(|path| (path.clone(), Json::Null)));
+            values.push(variant);
+            let rejected = match self.create_another(&values).await {
+                Ok(object) => {
+                    self.discard(&object).await;
+                    return None;
+                }
+                Err(rejected) => rejected.filter(|response| response.status < 500)?,
+            };
+            let named = named_arguments(self.test_plan, &rejected.body);
+            demanded.retain(|path| named.iter().any(|(name, _)| *name == path));
+            demanded.first()?;
+        }
+        self.table.demanded_by_variants = demanded;
+        Some(())
+    }
+
+    /// Other values of each required enumeration. `None` if the resource has variants that the test cannot create.
+    fn other_variants(&self) -> Option<Vec<(String, Json)>> {
+        let attributes = &self.test_plan.resource.attributes;
+        let mut variants = Vec::new();
+        for (name, attribute) in attributes {
+            if !conflicting_attributes(attributes, name).is_empty() {
+                return None;
+            }
+            let members = choices(attribute).unwrap_or_default();
+            if attribute.presence != Presence::Required || members.len() < 2 {
+                continue;
+            }
+            let probe = self
+                .fixture
+                .test_values(&self.subject.instance.marker, name)?;
+            let first = &self.table.first_config()[name];
+            let mut values = if probe.is_given || !first.is_string() {
+                probe.values
+            } else {
+                Vec::from_iter(members.iter().map(|member| Json::from(member.as_str())))
+            };
+            values.retain(|value| value != first && !self.test_plan.marks_deletion(name, value));
+            values.first()?;
+            values.truncate(MOST_VARIANTS);
+            variants.extend(values.into_iter().map(|value| (name.clone(), value)));
+        }
+        Some(variants)
+    }
+
+    /// Fills `self.table.independent`, for the arguments that would otherwise be left to the server.
+    pub(super) async fn check_defaults(&mut self) {
+        for (path, initial) in self.possible_defaults().into_iter().take(MOST_DEFAULTS) {
+            if self.keeps_initial_value(&path, &initial).await {
+                self.table.independent.insert(path);
+            }
+        }
+    }
+
+    fn possible_defaults(&self) -> Vec<(String, Json)> {
+        let analysis = self.fixture.analysis;
+        let mut defaults = Vec::new();
+        for fix in derive::removal_lines(&self.table, analysis, self.test_plan) {
+            if fix.hides_drift()
+                && let Some(path) = fix.attribute_path()
+                && !self.test_plan.replaces(path)
+                && let Some(initial) = derive::setting(&self.table, analysis, self.test_plan, path)
+            {
+                defaults.push((path.to_owned(), initial));
+            }
+        }
+        defaults
+    }
+
+    async fn keeps_initial_value(&mut self, path: &str, initial: &Json) -> bool {
+        let others = self.other_settings(path);
+        if others.is_empty() {
+            return true;
+        }
+        let Ok(object) = self.create_another(&others).await else {
+            return false;
+        };
+        let state = self
+            .requests
+            .decoded(&Json::Null, &object.read, &self.table.token);
+        self.discard(&object).await;
+        body::get(&state, path) == initial
+    }
+
+    /// The accepted samples of the other arguments. Made-up strings are left out, since each object has its own.
+    fn other_settings(&self, path: &str) -> Vec<(String, Json)> {
+        let mut settings = Vec::new();
+        for (other, argument) in &self.table.arguments {
+            let is_accepted = argument
+                .update
+                .iter()
+                .all(|write| write.rejection().is_none());
+            let is_made_up = body::mentions(&argument.value, &self.table.token);
+            if is_accepted
+                && !is_made_up
+                && argument.companions.is_empty()
+                && !body::is_related(other, path)
+                && !self.fixture.is_withheld(other)
+            {
+                settings.push((other.clone(), argument.value.clone()));
+            }
+        }
+        settings
+    }
+}

@@ -1,0 +1,148 @@
+//! Keeps the mapping lines that make an adaptation of the runtime needless, although no check fails without them.
+//!
+//! If the server rejects null for a string, the provider sends `""` in a second request. With `clear: send_empty`, its
+//! first request works.
+
+use super::conclusion::describe;
+use super::{Kind, Line, Repair};
+use crate::derive::{self, Fix};
+use crate::lifecycle::Scope;
+use crate::outcome::{Outcome, Step};
+use crate::plan::TestPlan;
+use gen_model::naming;
+use serde_json::json;
+use tfsdk_rest::observe::Adaptation;
+
+const OF_REMOVAL: &[Adaptation] = &[
+    Adaptation::ClearRejected,
+    Adaptation::ClearKept,
+    Adaptation::ObservedDefault,
+];
+const OF_PARTIAL_BODY: &[Adaptation] = &[
+    Adaptation::AllArguments,
+    Adaptation::AddDemanded,
+    Adaptation::ResendIgnored,
+    Adaptation::RestoreReset,
+    Adaptation::RestoreEmpty,
+    Adaptation::RepeatUnchanged,
+];
+
+impl Repair<'_, '_> {
+    /// Whether the lifecycle `without` the line needed an adaptation that it states, and the one `with` it did not.
+    pub(super) fn ends_adaptation(&self, fix: &Fix, with: &Outcome, without: &Outcome) -> bool {
+        self.fixer.borrow().may_write()
+            && self.is_adapted(fix, without)
+            && !self.is_adapted(fix, with)
+    }
+
+    fn is_adapted(&self, fix: &Fix, outcome: &Outcome) -> bool {
+        let stated = self.stated_by(fix).iter();
+        let mut occurrences = stated.filter_map(|adaptation| outcome.adaptations.get(adaptation));
+        match fix.attribute_path() {
+            Some(path) if fix.states_removal() => occurrences.any(|paths| paths.contains(path)),
+            _ => occurrences.next().is_some(),
+        }
+    }
+
+    /// The adaptations whose behaviour the line states in advance.
+    fn stated_by(&self, fix: &Fix) -> &'static [Adaptation] {
+        // A full body overwrites more, so one argument that needs another does not justify it.
+        let needs_whole_body = self.table.needs_whole_body || self.table.erases_omitted;
+        let follow_up = fix.value_of("-");
+        if fix.states_removal() {
+            OF_REMOVAL
+        } else if needs_whole_body && (fix.sets("body", "full") || fix.sets("body", "echo")) {
+            OF_PARTIAL_BODY
+        } else if follow_up.is_some_and(|then| then["when"] == "create") {
+            &[Adaptation::CompleteCreate]
+        } else if fix.value_of("computed").is_some() {
+            &[Adaptation::DropNamedProperty]
+        } else {
+            &[]
+        }
+    }
+
+    /// Tries the lines for the remaining adaptations together. If only some end theirs, it tries those again.
+    pub(super) async fn try_ending_adaptations(&mut self) {
+        let mut fixes = self.lines_for_adaptations();
+        while !fixes.is_empty() && self.can_afford_lifecycle() {
+            let new = Vec::from_iter(fixes.iter().map(|fix| Line::new(fix.clone(), Kind::Remedy)));
+            let lines = [self.best.lines.clone(), new.clone()].concat();
+            let Some(attempt) = self
+                .attempt(lines, Scope::Whole, "with lines for its adaptations")
+                .await
+            else {
+                return;
+            };
+            if let Some(key) = attempt.loss(&self.best).cloned() {
+                for line in &new {
+                    self.discard(line, describe(&attempt.outcome, &key));
+                }
+                return;
+            }
+            fixes.retain(|fix| self.ends_adaptation(fix, &attempt.outcome, &self.best.outcome));
+            if fixes.len() == new.len() {
+                self.best = attempt;
+                for fix in &fixes {
+                    self.set_proof(fix, String::new());
+                }
+                return;
+            }
+        }
+    }
+
+    fn lines_for_adaptations(&self) -> Vec<Fix> {
+        let (fixer, outcome) = (self.fixer.borrow(), &self.best.outcome);
+        if outcome.adaptations.is_empty() || !fixer.may_write() || self.context.effort.is_quick {
+            return Vec::new();
+        }
+        let Some(test_plan) = self.test_plan() else {
+            return Vec::new();
+        };
+        let mut fixes = derive::removal_lines(&self.table, &self.best.analysis, &test_plan);
+        fixes.extend(follow_up_of_create(&test_plan, outcome));
+        fixes.extend(
+            outcome
+                .refused_properties
+                .iter()
+                .filter_map(|name| computed_attribute(name)),
+        );
+        let dropped = self.spare.iter().map(|line| &line.fix);
+        let known = Vec::from_iter(self.tried.iter().map(|tried| &tried.fix).chain(dropped));
+        fixes.retain(|fix| {
+            !known.contains(&fix)
+                && self.is_adapted(fix, outcome)
+                && fixer.can_add(self.type_name, fix)
+        });
+        fixes
+    }
+}
+
+/// Sends the update after each create, if that has stored all that a create ignored.
+fn follow_up_of_create(test_plan: &TestPlan, outcome: &Outcome) -> Option<Fix> {
+    if outcome
+        .failures()
+        .any(|((step, _), _)| step.check() == Step::Create)
+    {
+        return None;
+    }
+    let update = test_plan.resource.operations.update.as_ref()?;
+    let then = json!({"when": "create", "call": update.call()});
+    Some(Fix::new(
+        &["then", "-"],
+        then,
+        "a create ignores a value that an update stores",
+    ))
+}
+
+/// Declares an undocumented property of responses, so that updates no longer send it back.
+fn computed_attribute(property: &str) -> Option<Fix> {
+    let name = naming::attribute(property).ok()?;
+    let evidence = "the server rejects an update that sends it back";
+    let mut fix = Fix::attribute(&name, "undocumented", true, evidence)
+        .and(&["attributes", &name, "computed"], true);
+    if name != property {
+        fix = fix.and(&["attributes", &name, "from"], property);
+    }
+    Some(fix)
+}

@@ -1,0 +1,138 @@
+//! Proposes mapping lines for a create or an update that the server has rejected, from the arguments that its error names.
+
+use super::{Proposals, update_body_fixes};
+use crate::body;
+use crate::derive::Fix;
+use crate::fixture::unknown_properties;
+use crate::outcome::{Failure, Step};
+use crate::plan::arguments;
+use crate::server::Exchange;
+use crate::table::blame::named_arguments;
+use gen_model::model::{Attribute, Kind, Presence, Sent};
+use serde_json::{Value as Json, json};
+
+const MOST_SUSPECTS: usize = 6;
+
+impl Proposals<'_> {
+    /// For each property that the first create lacked and its error names: a null default, or a new argument.
+    pub(super) fn demanded_by_create(&self, failure: &Failure) -> Vec<Fix> {
+        let Some(rejection) = failure.rejection() else {
+            return Vec::new();
+        };
+        let evidence = format!("a create without it returns {}", rejection.status);
+        let mut fixes = Vec::new();
+        for (name, attribute) in named_arguments(self.test_plan, &rejection.body) {
+            let is_optional =
+                attribute.presence != Presence::Required && !self.test_plan.is_overridden(name);
+            let has_refused_null = sent_value(rejection, attribute).is_some_and(Json::is_null);
+            if is_optional && !has_refused_null {
+                fixes.push(Fix::attribute(name, "default", Json::Null, &evidence));
+            }
+        }
+        for name in unknown_properties(self.test_plan, &rejection.body) {
+            let fix = Fix::attribute(&name, "undocumented", true, &evidence);
+            fixes.push(fix.and(&["attributes", &name, "required"], true));
+        }
+        fixes
+    }
+
+    /// Proposes to send the arguments that the error of an update names: by a default, by a larger body, and last by
+    /// making them required.
+    pub(super) fn named_by_error(&self, path: &str, failure: &Failure) -> Vec<Fix> {
+        let Some(rejection) = failure.rejection() else {
+            return Vec::new();
+        };
+        let (mut fixes, mut requirements) = (Vec::new(), Vec::new());
+        for (name, attribute) in named_arguments(self.test_plan, &rejection.body) {
+            let sent = sent_value(rejection, attribute);
+            let evidence = rejected_update(sent, rejection.status);
+            let is_unconfigured = body::get(&failure.config, name).is_null();
+            if is_unconfigured && attribute.presence != Presence::Required {
+                let mut defaults = Vec::from_iter(self.initial(name).or(empty(&attribute.kind)));
+                defaults.push(Json::Null);
+                defaults.retain(|value| Some(value) != sent);
+                fixes.extend(
+                    defaults
+                        .into_iter()
+                        .map(|value| Fix::attribute(name, "default", value, &evidence)),
+                );
+                if name != path {
+                    requirements.push(Fix::attribute(name, "required", true, &evidence));
+                }
+            } else if attribute.sent == Sent::OnCreate {
+                fixes.push(Fix::attribute(name, "replace", false, &evidence));
+            }
+        }
+        if !requirements.is_empty() {
+            fixes.extend(update_body_fixes());
+        }
+        [fixes, requirements].concat()
+    }
+
+    /// If no update works, proposes bodies that each lack one unchanged argument: those that the error names, or any.
+    pub(super) fn without_offender(&self, path: &str, failure: &Failure) -> Vec<Fix> {
+        let has_updated = self
+            .outcome
+            .cells
+            .keys()
+            .any(|(_, other)| self.outcome.is_proven(Step::Update, other));
+        let Some(rejection) = failure.rejection().filter(|_| !has_updated) else {
+            return Vec::new();
+        };
+        let mut updated = arguments(&self.test_plan.resource.attributes, 0);
+        updated.retain(|(_, one)| matches!(one.sent, Sent::Always | Sent::OnUpdate));
+        let (sent, named) = (
+            body::members(&rejection.sent),
+            named_arguments(self.test_plan, &rejection.body),
+        );
+        let suspects = updated.iter().filter(|(name, one)| {
+            name != body::root(path)
+                && sent
+                    .iter()
+                    .any(|member| member.key() == body::normalised(&one.request_property()))
+                && (named.is_empty() || named.iter().any(|(other, _)| *other == name))
+        });
+        let fix = |(name, _): &(String, _)| {
+            let others = updated
+                .iter()
+                .map(|(other, _)| other.as_str())
+                .filter(|other| other != name);
+            let evidence = format!(
+                "an update that repeats `{name}` returns {}",
+                rejection.status
+            );
+            Fix::new(&["update", "body"], Json::from_iter(others), &evidence)
+        };
+        suspects.take(MOST_SUSPECTS).map(fix).collect()
+    }
+}
+
+/// The argument's value in the request; `None` if that omits it.
+fn sent_value<'e>(write: &'e Exchange, attribute: &Attribute) -> Option<&'e Json> {
+    let property = attribute.request_path().pop()?;
+    let members = body::members(&write.sent).into_iter();
+    let named = members.filter(|member| member.keys.last() == Some(&property.as_str()));
+    named
+        .min_by_key(|member| member.keys.len())
+        .map(|member| member.value)
+}
+
+fn rejected_update(sent: Option<&Json>, status: u16) -> String {
+    let content = match sent {
+        None => "without it",
+        Some(Json::Null) => "with null for it",
+        Some(value) if body::is_blank(value) => "with an empty value for it",
+        Some(_) => "that repeats it",
+    };
+    format!("an update {content} returns {status}")
+}
+
+fn empty(kind: &Kind) -> Option<Json> {
+    match kind {
+        Kind::String => Some(json!("")),
+        Kind::List(_) | Kind::Set(_) => Some(json!([])),
+        Kind::Map(_) | Kind::Object(_) => Some(json!({})),
+        Kind::Boolean => Some(json!(false)),
+        _ => None,
+    }
+}

@@ -1,0 +1,117 @@
+//! Proposes mapping lines for an argument that has an unexpected value while it is not configured.
+
+use super::Proposals;
+use crate::body;
+use crate::derive::{self, Fix};
+use crate::outcome::{Cause, Cell, Failure, Step};
+use gen_model::model::Presence;
+use gen_search::tree;
+use serde_json::json;
+
+impl Proposals<'_> {
+    /// Proposes `default` and `clear`, to give an unconfigured argument the value that it has in a new object.
+    pub(super) fn removals(&self, step: Step, path: &str, failure: &Failure) -> Vec<Fix> {
+        let attribute = self.test_plan.attribute(path);
+        let is_decided = attribute
+            .is_some_and(|attribute| derive::is_stated(attribute, &["default", "computed"]));
+        let is_limited = matches!(self.outcome.cell(step, path), Some(Cell::Limited(_)));
+        if !self.is_optional(path) || is_decided && is_limited {
+            return Vec::new();
+        }
+        let mut fixes = Vec::from_iter(
+            self.initial(path)
+                .map(|value| Fix::observed_default(path, &value)),
+        );
+        if step == Step::Remove {
+            fixes.extend(self.other_removals(path));
+            fixes.extend(self.without_removal(path, failure));
+        } else {
+            fixes.push(Fix::attribute(
+                path,
+                "default",
+                "server",
+                "the server fills in a value",
+            ));
+        }
+        fixes
+    }
+
+    fn other_removals(&self, path: &str) -> Vec<Fix> {
+        let mut fixes = vec![
+            Fix::attribute(path, "clear", "send_null", "null clears it on the server"),
+            Fix::attribute(
+                path,
+                "clear",
+                "send_empty",
+                "an empty value clears it on the server",
+            ),
+        ];
+        if let Some((outer, _)) = path.rsplit_once('.')
+            && self.is_optional(outer)
+        {
+            fixes.push(Fix::attribute(
+                outer,
+                "default",
+                json!({}),
+                "only the object clears its members",
+            ));
+        }
+        fixes
+    }
+
+    /// The line with which the provider no longer tries to remove the argument.
+    fn without_removal(&self, path: &str, failure: &Failure) -> Option<Fix> {
+        let is_rejected = failure.rejection().is_some();
+        let evidence = if is_rejected {
+            "the server rejects its removal"
+        } else if self.is_generated(path) {
+            "two new objects have different values"
+        } else {
+            return None;
+        };
+        let was_in_create = !body::get(self.table.first_config(), path).is_null();
+        if is_rejected && was_in_create {
+            return Some(Fix::attribute(path, "required", true, evidence));
+        }
+        let is_computed = self.test_plan.attribute(path)?.presence == Presence::OptionalComputed;
+        (is_computed && self.initial(path).is_none())
+            .then(|| Fix::attribute(path, "default", "server", evidence))
+    }
+
+    /// Leaves to the server an attribute that has changed when `written` did, as a `hash` does with a `password`.
+    pub(super) fn derived_by_server(&self, written: &str, failure: &Failure) -> Vec<Fix> {
+        let path = failure.attribute.as_str();
+        let is_unplanned = matches!(
+            failure.cause,
+            Cause::ProviderWarning | Cause::UnexpectedPlan
+        );
+        let is_other = !written.is_empty() && !body::is_related(path, written);
+        let is_unconfigured = self.is_optional(path) && body::get(&failure.config, path).is_null();
+        if !is_unplanned || !is_other || !is_unconfigured {
+            return Vec::new();
+        }
+        let evidence = format!("a write of `{written}` changes it");
+        let volatile = |key: &str, value: &str| {
+            Fix::attribute(path, key, value, &evidence).and(&["attributes", path, "volatile"], true)
+        };
+        vec![volatile("clear", "reset"), volatile("default", "server")]
+    }
+
+    fn is_optional(&self, path: &str) -> bool {
+        let presence = self
+            .test_plan
+            .attribute(path)
+            .map(|attribute| attribute.presence);
+        matches!(
+            presence,
+            Some(Presence::Optional | Presence::OptionalComputed)
+        )
+    }
+
+    /// Whether two new objects got different values.
+    fn is_generated(&self, path: &str) -> bool {
+        let pointer = self.test_plan.envelope() + &tree::pointer(&self.test_plan.wire_keys(path));
+        let reads = self.table.twin_reads();
+        reads.is_some_and(|(first, twin)| first.pointer(&pointer) != twin.pointer(&pointer))
+    }
+}

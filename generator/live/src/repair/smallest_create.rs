@@ -1,0 +1,48 @@
+//! Notices that mapping lines have broken the smallest create.
+//!
+//! After a rejected create, a lifecycle configures the arguments that the error names, and goes on. With a `default` that
+//! the server refuses, it would thus pass, although no user could leave that argument out.
+
+use super::Repair;
+use crate::outcome::{Cause, Cell, Failure, Outcome, Step};
+use crate::plan::{Adjustments, is_stated};
+use gen_lower::report::Analysis;
+
+impl Repair<'_, '_> {
+    /// Fails the create in `outcome` if it took arguments that `earlier` lacks, and takes those back.
+    pub(super) fn check_smallest_create(
+        &self,
+        analysis: &Analysis,
+        earlier: &Adjustments,
+        outcome: &mut Outcome,
+    ) {
+        let has_worked = self.best.outcome.is_proven(Step::Create, "");
+        let mut needed = self.context.adjustments(self.type_name).added;
+        needed.retain(|path| {
+            !earlier.added.contains(path) && (has_worked || self.has_new_default(analysis, path))
+        });
+        let Some(first) = needed.first() else {
+            return;
+        };
+        let message = format!("the server rejects a create unless `{first}` is configured");
+        outcome.record(
+            Step::Create,
+            "",
+            Cell::Failed(Failure::new(Cause::Rejected, message)),
+        );
+        self.context.readjust(self.type_name, |adjustments| {
+            adjustments.added.retain(|path| !needed.contains(path));
+            adjustments.demands.retain(|path, _| !needed.contains(path));
+        });
+    }
+
+    /// Whether `analysis` gives the argument a `default` that the user's mapping lacks.
+    fn has_new_default(&self, analysis: &Analysis, path: &str) -> bool {
+        let has_default = |analysis: &Analysis| {
+            let resource = analysis.model.resources.get(self.type_name);
+            let attribute = resource.and_then(|resource| resource.attributes.find(path));
+            attribute.is_some_and(|attribute| is_stated(attribute, &["default"]))
+        };
+        has_default(analysis) && !has_default(&self.fixer.borrow().analysis)
+    }
+}
