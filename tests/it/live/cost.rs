@@ -38,10 +38,13 @@ fn twelve_lines_take_no_more_objects_than_two_and_each_has_its_own_evidence() {
         shop.project.json("van --fix", 0);
         let mapping = shop.project.read("mapping.yaml").unwrap();
         for at in 0..count {
-            let line = format!("default: true  # live: a new object has true; without it, the remove check of `flag{at}` failed");
+            let line = format!("flag{at}:\n        default: true  # live: a new object has true\n");
             assert!(mapping.contains(&line), "{line} is not in {mapping}");
         }
-        shop.writes().iter().filter(|line| line.starts_with("POST")).count()
+        shop.writes()
+            .iter()
+            .filter(|line| line.starts_with("POST"))
+            .count()
     });
     assert!(creates[1] <= creates[0], "{creates:?}");
 }

@@ -17,12 +17,16 @@ fn in_steps(call: &mut Call) -> Response {
 }
 
 #[test]
-fn the_comment_says_what_happened_without_the_line() {
+fn the_comment_is_only_the_evidence() {
     let shop = Shop::start(in_steps);
     shop.project.write("mapping.yaml", "version: 4\n");
     shop.project.json("van --fix", 0);
     let mapping = shop.project.read("mapping.yaml").unwrap();
-    assert!(mapping.contains("from: steps.1.text  # live: responses have the value in `steps.1.text`; without it, the "), "{mapping}");
+    assert!(
+        mapping
+            .contains("from: steps.1.text  # live: responses have the value in `steps.1.text`\n"),
+        "{mapping}"
+    );
     assert!(!mapping.contains("never"), "{mapping}");
 }
 

@@ -1,5 +1,6 @@
 //! Checks the options of `gen test --live`, asks for confirmation, runs `gen-live`, and writes the reports.
 
+mod consent;
 mod drafts;
 mod files;
 mod progress;
@@ -70,6 +71,10 @@ pub struct LiveArguments {
     /// Create objects without asking
     #[arg(long, short, requires = "live")]
     yes: bool,
+
+    /// Print every operation that the run may send, and send nothing
+    #[arg(long, requires = "live", conflicts_with = "cleanup")]
+    dry_run: bool,
 
     /// Only delete what an earlier run has left in the journal
     #[arg(long, requires = "live", conflicts_with_all = ["fix", "resources", "record"])]
@@ -155,6 +160,14 @@ pub fn run(
     let with_crate = hooks::command(input, &analysis.model);
     let hand_written = untested_types(arguments, &analysis.model);
     let record = RecordFile::open(arguments)?;
+    if live_arguments.dry_run {
+        let (searches, analysis) = plan_searches(arguments, analysis, &environment);
+        let mut options = options(arguments, url, &analysis, searches)?;
+        let selection = select(arguments, &mut options, &analysis, &record)?;
+        consent::print_dry_run(arguments, &options, &analysis, &selection);
+        values::print_missing(arguments, &options, &analysis, &selection);
+        return Ok(DONE);
+    }
     let result = runtime.block_on(execute(
         arguments,
         url,
@@ -227,10 +240,7 @@ async fn execute(
             .await
             .map_err(unusable);
     }
-    let (searches, analysis) = match rebuild {
-        Some(rebuild) => Searches::plan(analysis, rebuild, !arguments.resources.is_empty()),
-        None => (Searches::after_failures(&analysis), analysis),
-    };
+    let (searches, analysis) = plan_searches(arguments, analysis, &environment);
     let mut options = options(arguments, url, &analysis, searches)?;
     let result = if live_arguments.cleanup {
         let types = analysis.model.resources.keys();
@@ -253,7 +263,7 @@ async fn execute(
     } else {
         let selection = select(arguments, &mut options, &analysis, record)?;
         values::announce(arguments, &options, &analysis, &selection);
-        confirm(arguments, &options, &analysis, &selection)?;
+        consent::confirm(arguments, &options, &analysis, &selection)?;
         let types = selection.tests.iter().flat_map(|(_, created)| created);
         hooks::compile_for_server(&arguments.input, &analysis.model, types)?;
         let announce = |line: &str| progress.announce(line);
@@ -270,6 +280,19 @@ async fn execute(
     };
     let help = "check the URL, and the provider's environment variables, which `gen model` lists";
     result.map_err(|why| problem(why, help))
+}
+
+fn plan_searches(
+    arguments: &Arguments,
+    analysis: Analysis,
+    environment: &Environment<'_>,
+) -> (Searches, Analysis) {
+    match &environment.rebuild {
+        Some(rebuild) if arguments.live.fix => {
+            Searches::plan(analysis, rebuild, !arguments.resources.is_empty())
+        }
+        _ => (Searches::after_failures(&analysis), analysis),
+    }
 }
 
 /// Checks the overrides, and chooses the resources to test.
@@ -352,43 +375,6 @@ fn options(
             .filter(|_| !arguments.resources.is_empty())
             .collect(),
     })
-}
-
-fn confirm(
-    arguments: &Arguments,
-    options: &Options,
-    analysis: &Analysis,
-    selection: &Selection,
-) -> Result<(), Problem> {
-    if selection.tests.is_empty() || arguments.live.yes && arguments.input.format == Format::Json {
-        return Ok(());
-    }
-    let mut text = format!(
-        "This creates, changes and deletes objects at {}, with `{}` in their names:\n",
-        options.url, selection.token
-    );
-    for (name, created) in &selection.tests {
-        text += &match &created[..created.len().saturating_sub(1)] {
-            [] => format!("  {name}\n"),
-            parents => format!("  {name}, with {}\n", parents.join(", ")),
-        };
-        let calls = options.searches.calls(analysis, name);
-        text += &format!("    tries {}\n", calls.join(", "));
-    }
-    report::err(&harmless(&text));
-    if arguments.live.yes {
-        return Ok(());
-    }
-    report::err("Continue? [y/N] ");
-    let mut answer = String::new();
-    let _ = std::io::stdin().read_line(&mut answer);
-    match answer.trim().to_lowercase().as_str() {
-        "y" | "yes" => Ok(()),
-        _ => Err(problem(
-            "the live test was not confirmed, and nothing was sent",
-            "answer `y`, or pass `--yes`",
-        )),
-    }
 }
 
 fn publish(
