@@ -20,7 +20,7 @@ pub fn mask_passwords(json: &mut Json) {
     }
 }
 
-fn masking(store: &mut Store, line: &str, body: &Json) -> Response {
+pub fn masking(store: &mut Store, line: &str, body: &Json) -> Response {
     let (status, mut shown) = store.respond(line, body.get("changes").unwrap_or(body));
     mask_passwords(&mut shown);
     (status, shown)
@@ -203,7 +203,7 @@ async fn a_new_element_names_what_a_sibling_has_lost() {
     api.converges(&json!({"name": "a"})).await;
     api.set(
         "rules",
-        json!([{"name": "x", "filler": "***", "password": "theirs"}]),
+        json!([{"name": "x", "filler": MASK, "password": "theirs"}]),
     );
     let config = json!({"widget_id": "w1", "name": "y"});
     let plan = api.core.plan("acme_rule.r", config.clone()).await.unwrap();

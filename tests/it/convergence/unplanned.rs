@@ -253,7 +253,12 @@ async fn a_raw_object_behind_a_converted_number_is_compared() {
         "{to: {jq: '.quota |= {bytes: (. * 1024)}'}, from: {jq: '.quota |= (.bytes / 1024 | floor)'}}",
     );
     let document = document("put", json!({"quota": {"type": "integer"}}));
-    let mut api = api(&document, &mapping, Store::respond).await;
+    let mut api = api(&document, &mapping, |store, line, body| {
+        store.editing(line, body, |widget| {
+            widget["quota"] = json!({"bytes": 1024})
+        })
+    })
+    .await;
     api.converges(&json!({"name": "a", "quota": 1})).await;
     api.set("quota", json!({"bytes": 2000}));
     let warning = api.apply(&json!({"name": "b", "quota": 1})).await;

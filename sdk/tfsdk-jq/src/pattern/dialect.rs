@@ -6,9 +6,10 @@
 //! | `[`, `&&`, `--` and `~~` in a class are characters | Operations on sets |
 //! | `$` also matches before a final newline | Only the end |
 //! | `\h`, `\<` and `a{,2}` are literal | A hex digit, a boundary and a repetition |
-//! | `\Q…\E`, `\cA` and `\012` | Errors |
+//! | `\Q…\E`, `\cA`, `\012` and `(?=a)?` | Errors |
 //!
-//! `\u0041`, `\v`, `[^]` and `[]` have their meaning of ECMA-262, on which released mappings may rely.
+//! `\u0041`, `\v`, a bare `\x`, `[^]`, `[]` and a reference to a missing or later group have their meaning of ECMA-262,
+//! on which released mappings may rely.
 
 #[derive(Clone, Copy)]
 pub(super) struct Options {
@@ -51,28 +52,56 @@ pub(super) struct Translation {
 }
 
 pub(super) fn translate(source: &str, options: Options) -> Result<Translation, String> {
-    let mut reader = Reader {
-        rest: source,
-        options,
-        names: Vec::new(),
+    let read = |all_names| {
+        let reader = Reader {
+            rest: source,
+            options,
+            names: Vec::new(),
+            all_names,
+        };
+        reader.pattern()
     };
-    let mut translated = String::new();
-    while let Some(first) = reader.next() {
-        translated += &reader.term(first)?;
-    }
-    Ok(Translation {
-        text: translated,
-        names: reader.names,
-    })
+    // What a reference means depends on the groups behind it.
+    read(read(Vec::new())?.names)
 }
 
 struct Reader<'a> {
     rest: &'a str,
     options: Options,
+    /// Of the groups so far, and of those in the whole pattern.
     names: Vec<Option<String>>,
+    all_names: Vec<Option<String>>,
 }
 
 impl<'a> Reader<'a> {
+    fn pattern(mut self) -> Result<Translation, String> {
+        let (mut text, mut open_groups) = (String::new(), Vec::new());
+        while let Some(first) = self.next() {
+            let term = self.term(first)?;
+            let mut start = text.len();
+            match first {
+                // A condition opens two groups, and a comment none.
+                '(' if term == "(?(" => open_groups.extend([start, start]),
+                '(' if !term.ends_with(')') => open_groups.push(start),
+                ')' => start = open_groups.pop().unwrap_or(start),
+                _ => {}
+            }
+            text += &term;
+            if first != '(' && self.is_at_quantifier() {
+                make_repeatable(&mut text, start);
+            }
+        }
+        Ok(Translation {
+            text,
+            names: self.names,
+        })
+    }
+
+    fn is_at_quantifier(&self) -> bool {
+        let limits = self.rest.strip_prefix('{').unwrap_or_default();
+        self.rest.starts_with(['?', '*', '+']) || limits.starts_with(char::is_numeric)
+    }
+
     fn next(&mut self) -> Option<char> {
         let first = self.rest.chars().next()?;
         self.take(first.len_utf8());
@@ -102,7 +131,7 @@ impl<'a> Reader<'a> {
         Ok(match first {
             '\\' => self.escape_outside_class()?,
             '[' => self.class()?,
-            '{' if self.is_at_count() => format!("{{{}}}", self.until("}")),
+            '{' if self.is_at_count() => count(self.until("}")),
             '{' | '}' | ']' => literal(first),
             '.' => self.atom("."),
             '$' if self.options.has_final_newline => r"(?:$|(?=\n\z))".to_owned(),
@@ -162,12 +191,16 @@ impl<'a> Reader<'a> {
     }
 
     fn escape_outside_class(&mut self) -> Result<String, String> {
-        let is_kept = |letter| "AzbBGKNOR123456789".contains(letter);
+        if let Some(meaning) = self.unmatched_reference() {
+            return Ok(meaning);
+        }
+        let is_kept = |letter| "AzbBGKNOR".contains(letter);
+        let has_groups = !self.all_names.is_empty();
         let is_reference = ["k<", "k'", "g<", "g'"]
             .iter()
-            .any(|start| self.rest.starts_with(start));
-        let is_octal = self.digits(8, 3) == 3;
-        if is_reference || self.rest.starts_with(is_kept) && !is_octal {
+            .any(|start| self.rest.starts_with(start))
+            && (has_groups || self.rest[2..].starts_with('0'));
+        if is_reference || self.is_at_group_number() || self.rest.starts_with(is_kept) {
             return Ok(format!(r"\{}", self.take(1)));
         }
         if self.eat("Z") {
@@ -182,6 +215,23 @@ impl<'a> Reader<'a> {
         })
     }
 
+    fn is_at_group_number(&self) -> bool {
+        let digits = &self.rest[..self.digits(10, usize::MAX)];
+        let exists = |number: usize| number <= self.all_names.len();
+        !digits.starts_with('0') && digits.parse().is_ok_and(exists)
+    }
+
+    /// A reference by name to a later group matches the empty string.
+    fn unmatched_reference(&mut self) -> Option<String> {
+        let (name, rest) = self.rest.strip_prefix("k<")?.split_once('>')?;
+        let name = Some(name.to_owned());
+        if self.names.contains(&name) || !self.all_names.contains(&name) {
+            return None;
+        }
+        self.rest = rest;
+        Some("(?:)".to_owned())
+    }
+
     fn escape(&mut self) -> Result<Item, String> {
         if self.digits(8, 1) == 1 {
             return self.code_point(8, 3);
@@ -192,7 +242,7 @@ impl<'a> Reader<'a> {
             'p' | 'P' => return self.property(letter == 'P'),
             'x' | 'u' if self.eat("{") => return character(self.until("}"), 16),
             'o' if self.eat("{") => return character(self.until("}"), 8),
-            'x' => return self.code_point(16, 2),
+            'x' if self.digits(16, 1) == 1 => return self.code_point(16, 2),
             'u' if self.digits(16, 4) == 4 => self.utf16(),
             'X' | 'y' | 'Y' => return Err(format!(r"`\{letter}` is not supported")),
             'c' if self.rest.starts_with(|next: char| next.is_ascii()) => {
@@ -288,6 +338,24 @@ impl<'a> Reader<'a> {
             '\\' => self.escape(),
             other => Ok(Item::Character(other)),
         }
+    }
+}
+
+/// The matcher refuses to repeat a look-around or an empty group, but takes a sequence that has one. The term that may be
+/// such begins at `start`.
+fn make_repeatable(text: &mut String, start: usize) {
+    let term = &text[start..];
+    let is_group = term.starts_with("(?") && !term.starts_with("(?>") && !term.starts_with("(?(");
+    if is_group || [r"\G", r"\K"].contains(&term) {
+        *text = format!("{}(?:{term}x{{0}})", &text[..start]);
+    }
+}
+
+/// The repetition with `limits` such as `2,5`. No text reaches an upper limit that the matcher cannot represent.
+fn count(limits: &str) -> String {
+    match limits.split_once(',') {
+        Some((least, most)) if most.parse::<u32>().is_err() => format!("{{{least},}}"),
+        _ => format!("{{{limits}}}"),
     }
 }
 

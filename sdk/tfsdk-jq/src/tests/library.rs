@@ -86,6 +86,8 @@ const RELEASED: &str = r#"
 "id:  7.a-b" ; [scan("(?<=id:\\s+)\\d"), scan("(?<=^|\\.)[\\w-.]+"), scan("(?<=\\b\\w+:) ")] => ["7","id","a-b"," "]
 "abc" ; [gsub("b*"; "-"), gsub(""; "-"), gsub("^"; ">"), sub("b"; null), sub("b"; "1", "2")] => ["-a--c-","-a-b-c-",">abc","ac","a1c","a2c"]
 "ab😀" ; [capture("(?<n>a)|(?<n>x)"), test("\\uD83D\\uDE00", "[\\uD800-\\uDFFF]", "(?<=^\\w{1,200})b")] => [{"n":"a"},true,false,true]
+"ab" ; [test("^(?=x)?a", "^(?!a)*a", "^(?=a){2}ab", "^(?=x)+a", "^(?:)*a", "^(?:(?=a))+a", "^(?:a|b)+$", "b(?:$)?")] => [true,true,true,false,true,true,true,true]
+"a\n8x" ; [test("(a)\\12\\8\\x", "\\k<n>(?<n>a)", "\\k<n>", "\\1", "^a{1,99999999999}")] => [true,true,false,false,true]
 "{a}" ; [test("^{a}$"), test("^.{1,65535}$"), (def test(f): f; test("("))] => [true,true,"("]
 "#;
 

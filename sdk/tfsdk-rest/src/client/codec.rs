@@ -198,7 +198,7 @@ impl Codec {
                 ..Others::default()
             },
             current: current.or(Some(&Json::Null)),
-            reads: &[],
+            evidence: None,
         };
         let request = draft
             .build(transforms)

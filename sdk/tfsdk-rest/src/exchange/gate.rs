@@ -4,12 +4,16 @@
 use super::Exchange;
 use crate::declaration::{Body, Operation};
 use crate::failure::Failure;
-use crate::hooks::{Draft, Probe, Read, Transforms};
+use crate::hooks::{Draft, Evidence, Probe, Read, Transforms};
+use crate::value::secrets::mask;
+use crate::value::{elements, embedded};
 use crate::wire::request::{
-    Content, Decision, MaskFilter, Masks, Others, Payload, Request, RewrittenSecrets, element_body,
+    Content, Decision, MaskFilter, Masks, Others, Payload, Request, RewrittenSecrets, View,
+    element_body,
 };
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
+use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 impl Exchange<'_> {
@@ -18,17 +22,17 @@ impl Exchange<'_> {
         let Some(decision) = draft.decision else {
             return self.build_masked(draft);
         };
-        let (reads, masks) = self.read_so_far(draft.operation, decision, draft.current)?;
+        let evidence = self.read_so_far(draft.operation, decision, draft.current)?;
         let draft = Draft {
-            reads: &reads,
+            evidence: Some(&evidence),
             others: Others {
-                masks: Some(&masks),
+                masks: Some(&evidence.masks),
                 ..draft.others
             },
             ..draft
         };
         let request = self.build_masked(draft)?;
-        self.watch_dropped(&masks, decision);
+        self.note_body(draft.operation, decision, &evidence, &Payload::of(&request));
         let mut rewritten = RewrittenSecrets::default();
         if let Some(transforms) = self.rewriting(draft.operation) {
             let probe = Probe {
@@ -63,19 +67,19 @@ impl Exchange<'_> {
         decision: &Decision,
         current: Option<&Json>,
     ) -> Result<Json, Failure> {
-        let (reads, masks) = self.read_so_far(operation, decision, current)?;
+        let evidence = self.read_so_far(operation, decision, current)?;
         let limited = self.beyond_basic_points();
         let writable = current.map(|json| limited.writable(json)).transpose()?;
         let build = |decision: &Decision, transforms: Option<Transforms<'_>>| {
             let mut json = element_body(decision, writable.as_ref())?;
             if let Some(transforms) = transforms {
-                json = transforms.element(decision, json, current, &reads)?;
+                json = transforms.element(decision, json, current, Some(&evidence))?;
             }
-            masks.apply(&mut json);
+            evidence.masks.apply(&mut json);
             Ok::<_, Failure>(json)
         };
         let json = build(decision, limited.transforms)?;
-        self.watch_dropped(&masks, decision);
+        self.note_body(operation, decision, &evidence, &Payload::of_json(&json));
         if let Some(transforms) = limited.transforms {
             let probe = Probe {
                 transforms,
@@ -134,7 +138,7 @@ impl Exchange<'_> {
         operation: &Operation,
         decision: &Decision,
         current: Option<&Json>,
-    ) -> Result<(Vec<Read>, MaskFilter), Failure> {
+    ) -> Result<Evidence, Failure> {
         let objects = self.pre_read().newest_first();
         let (mut reads, mut shown) = (Vec::new(), Vec::from_iter(current));
         for object in &objects {
@@ -159,7 +163,84 @@ impl Exchange<'_> {
         let states = |text: &str| {
             template.contains(text) || self.transforms.is_some_and(|all| all.has_literal(text))
         };
-        Ok((reads, MaskFilter::new(decision, &shown, states)))
+        let masks = MaskFilter::new(decision, &shown, states);
+        let is_change = |address: &str| address.ends_with(".added") || is_removed_member(address);
+        let pre_read = self.pre_read();
+        Ok(Evidence {
+            reads,
+            original: self.transforms.and_then(|_| pre_read.original()),
+            masks,
+            is_incremental: placeholder::in_template(template).any(is_change),
+            refused: pre_read.sent_back.refused.clone(),
+            ..Evidence::default()
+        })
+    }
+
+    /// Records what the next attempt and the checks afterwards must know of a finished body.
+    fn note_body(
+        &self,
+        operation: &Operation,
+        decision: &Decision,
+        evidence: &Evidence,
+        payload: &Payload,
+    ) {
+        self.watch_dropped(&evidence.masks, decision);
+        if self.pre_read().latest().is_none() {
+            return;
+        }
+        let body = payload.json();
+        self.note_starred(&body, decision.content().config);
+        if !evidence.restored.borrow().is_empty() {
+            self.mask_undeclared_secrets(&body);
+        }
+        let is_element =
+            (self.object.as_ref()).is_some_and(|(binding, _)| binding.element.is_some());
+        let is_full = is_element || self.is_main(operation) && View::of(operation) == View::Whole;
+        let sent_back = &mut self.pre_read().sent_back;
+        sent_back.restored = evidence.restored.take();
+        sent_back.has_full_body |= is_full;
+        sent_back.set_properties(operation, payload.names());
+    }
+
+    /// No attribute has the values that a `from` hides, so only their names show which of them an error must not quote.
+    fn mask_undeclared_secrets(&self, body: &Json) {
+        embedded::walk("", body, &mut |_, object| {
+            for (name, value) in object.as_object().into_iter().flatten() {
+                if let Some(text) = value.as_str()
+                    && mask::is_secret_name(mask::subject(object, name))
+                {
+                    self.foreign.add(text);
+                }
+            }
+        });
+    }
+
+    /// Records the plain attributes for which `body` has stars that are not among Terraform's `own` values.
+    pub(super) fn note_starred(&self, body: &Json, own: &Value) {
+        embedded::walk("", body, &mut |name, value| {
+            if let Some(text) = value.as_str()
+                && mask::is_plain_value(self.attributes, name, text)
+                && !has_string(own, text)
+            {
+                self.pre_read().sent_back.starred.insert(name.to_owned());
+            }
+        });
+    }
+
+    /// No read can show whether such stars were a value or a mask.
+    pub(crate) fn warn_of_starred(&self, diagnostics: &mut Diagnostics) {
+        let names = std::mem::take(&mut self.pre_read().sent_back.starred);
+        for name in names {
+            let failure = Failure::new(format!(
+                "The API returned stars for `{name}`, which is not known as a secret, so the request had them as its value. If \
+                 they were a mask, set the secret again."
+            ))
+            .for_maintainer("if the API masks this attribute, mark it `sensitive` in the mapping.");
+            diagnostics.warning(
+                format!("The stars in `{name}` were sent back"),
+                failure.to_string(),
+            );
+        }
     }
 
     /// Has the object checked afterwards for the secrets whose masks the body has lost.
@@ -171,6 +252,14 @@ impl Exchange<'_> {
             let masks = Masks::of(self.attributes, decision.content(), &read.value);
             (self.omitted_secrets()).set_masked(masks, read.captured.json.clone());
         }
+    }
+}
+
+fn has_string(value: &Value, text: &str) -> bool {
+    match value.undynamic() {
+        Value::String(own) => own == text,
+        Value::Object(all) | Value::Map(all) => all.values().any(|inner| has_string(inner, text)),
+        other => elements(other).iter().any(|inner| has_string(inner, text)),
     }
 }
 

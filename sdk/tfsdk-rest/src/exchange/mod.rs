@@ -281,7 +281,7 @@ impl<'a> Exchange<'a> {
             decision,
             others,
             current,
-            reads: &[],
+            evidence: None,
         })?;
         match operation.method {
             Method::Get => self.send_conditional(operation, request).await,
@@ -329,6 +329,7 @@ impl<'a> Exchange<'a> {
         let sent = self.without_unset_scopes(arguments);
         let mut draft = Draft::of(operation, self.source(&sent));
         draft.others.parent = Some(parent);
+        self.note_starred(parent, arguments);
         draft.build(self.transforms)
     }
 

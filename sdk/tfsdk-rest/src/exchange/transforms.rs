@@ -51,6 +51,16 @@ impl<'a> Exchange<'a> {
         (self.transforms).is_some_and(|transforms| transforms.needs_current(operation, decision))
     }
 
+    /// Whether the partial body of `operation` could overwrite what a `from` hides, and only a read shows.
+    pub(crate) fn may_lose_hidden_parts(&self, operation: &Operation, decision: &Decision) -> bool {
+        let Some(transforms) = self.transforms else {
+            return false;
+        };
+        let mut changes = decision.changes();
+        transforms.sees_unchanged(operation)
+            || changes.any(|attribute| transforms.may_hide_part_of(attribute))
+    }
+
     /// Replaces the body of a successful `response` by the result of its expression. After a failure it has no body, so
     /// that nothing is concluded from it.
     pub(super) fn transform_response(&self, request: &Request, response: &mut Response) {
@@ -110,7 +120,7 @@ impl<'a> Exchange<'a> {
     pub(crate) fn element_body(&self, decision: &Decision) -> Result<Json, Failure> {
         let json = element_body(decision, None)?;
         match self.transforms.map(Transforms::beyond_basic_points) {
-            Some(transforms) => transforms.element(decision, json, None, &[]),
+            Some(transforms) => transforms.element(decision, json, None, None),
             None => Ok(json),
         }
     }

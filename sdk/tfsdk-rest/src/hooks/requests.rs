@@ -1,12 +1,13 @@
 //! Builds a request with the hooks and expressions of its type. No IO.
 
 use super::apply::run;
-use super::expression::{CURRENT, Expression, Variables};
+use super::expression::{CURRENT, Expression, PLAN, PRIOR, Variables};
+use super::restore::BodyConversion;
 use super::transforms::{Direction, Role, Transforms};
-use super::{Json, Outgoing, Read};
+use super::{Evidence, Json, Outgoing};
 use crate::declaration::{Attribute, Body, Operation};
 use crate::failure::Failure;
-use crate::value::places;
+use crate::value::{places, pointer};
 use crate::wire::request::rewrite::{self, Rewrite, StoredValues};
 use crate::wire::request::{Decision, Others, Payload, Request, Source, carries_nested, kind};
 use tfsdk::Value;
@@ -20,8 +21,8 @@ pub(crate) struct Draft<'a> {
     pub others: Others<'a>,
     /// The value of `$current`; `None` if the object was not read.
     pub current: Option<&'a Json>,
-    /// The reads before a write, the newest first.
-    pub reads: &'a [Read],
+    /// `None` unless the request is about to be sent.
+    pub evidence: Option<&'a Evidence>,
 }
 
 impl<'a> Draft<'a> {
@@ -33,7 +34,7 @@ impl<'a> Draft<'a> {
             decision: None,
             others: Others::default(),
             current: Some(&Json::Null),
-            reads: &[],
+            evidence: None,
         }
     }
 
@@ -53,7 +54,7 @@ impl<'a> Draft<'a> {
             let transforms = limited.knowing(transforms.known);
             let rewriter = Rewriter {
                 decision: self.decision,
-                reads: self.reads,
+                evidence: self.evidence,
                 ..transforms.rewriter(role, self.source.arguments, self.current)
             };
             let others = Others {
@@ -83,7 +84,7 @@ impl<'a> Transforms<'a> {
             transforms: self,
             role,
             decision: None,
-            reads: &[],
+            evidence: None,
             variables: Variables {
                 arguments,
                 current,
@@ -137,11 +138,11 @@ impl<'a> Transforms<'a> {
         decision: &Decision,
         json: Json,
         current: Option<&Json>,
-        reads: &[Read],
+        evidence: Option<&Evidence>,
     ) -> Result<Json, Failure> {
         let rewriter = Rewriter {
             decision: Some(decision),
-            reads,
+            evidence,
             ..self.rewriter(Role::Update, &Value::Null, current.or(Some(&Json::Null)))
         };
         rewrite::element(&rewriter, decision, json)
@@ -189,7 +190,7 @@ struct Rewriter<'a> {
     transforms: Transforms<'a>,
     role: Role,
     decision: Option<&'a Decision>,
-    reads: &'a [Read],
+    evidence: Option<&'a Evidence>,
     variables: Variables<'a>,
 }
 
@@ -201,6 +202,20 @@ impl Rewriter<'_> {
 
     fn of_body(&self) -> Option<Expression> {
         self.transforms.of_operation(self.role, Direction::To)
+    }
+
+    fn trace_masks(&self, expression: Expression, input: &Json) {
+        if let Some(evidence) = self.evidence {
+            evidence.trace_masks(expression, input, self.variables);
+        }
+    }
+
+    fn apply(&self, expression: Option<Expression>, input: Json) -> Result<Json, Failure> {
+        let Some(expression) = expression else {
+            return Ok(input);
+        };
+        self.trace_masks(expression, &input);
+        expression.apply(&input, self.variables)
     }
 }
 
@@ -223,12 +238,18 @@ impl Rewrite for Rewriter<'_> {
         address: &'static str,
         value: Option<Json>,
     ) -> Result<Option<Json>, Failure> {
+        let expression = self.transforms.of_attribute(address, Direction::To);
+        if let Some((expression, value)) = expression.zip(value.as_ref()) {
+            self.trace_masks(expression, value);
+        }
         self.transforms.encoded(address, value, self.variables)
     }
 
     fn stored(&self, object: &Json) -> StoredValues {
+        let unread = Evidence::default();
+        let evidence = self.evidence.unwrap_or(&unread);
         match self.decision {
-            Some(decision) => self.transforms.stored_values(decision, self.reads, object),
+            Some(decision) => self.transforms.stored_values(decision, evidence, object),
             None => StoredValues::new(),
         }
     }
@@ -238,16 +259,35 @@ impl Rewrite for Rewriter<'_> {
     }
 
     fn object(&self, object: Json) -> Result<Json, Failure> {
-        match self.of_object() {
-            Some(expression) => expression.apply(&object, self.variables),
-            None => Ok(object),
-        }
+        self.apply(self.of_object(), object)
     }
 
     fn body(&self, body: Json) -> Result<Json, Failure> {
-        match self.of_body() {
-            Some(expression) => expression.apply(&body, self.variables),
-            None => Ok(body),
+        self.apply(self.of_body(), body)
+    }
+
+    fn restored(&self, body: &Json, envelope: Option<&str>) -> Option<Json> {
+        let of_body = envelope.and(self.of_body());
+        let expressions = Vec::from_iter(self.of_object().into_iter().chain(of_body));
+        if expressions.is_empty() {
+            return None;
         }
+        let apply = |expression: Option<Expression>, input: Json| match expression {
+            Some(expression) => expression.apply(&input, self.variables).ok(),
+            None => Some(input),
+        };
+        let convert = |object: &Json| {
+            let object = apply(self.of_object(), object.clone())?;
+            apply(of_body, pointer::wrap(envelope.unwrap_or_default(), object))
+        };
+        let may_send_difference = expressions
+            .iter()
+            .any(|to| to.names(PLAN) || to.names(PRIOR));
+        let to = BodyConversion {
+            expressions,
+            convert: &convert,
+            replaces: matches!(self.role, Role::Create | Role::Update) && !may_send_difference,
+        };
+        self.transforms.restored_body(self.evidence?, to, body)
     }
 }

@@ -4,8 +4,8 @@ use super::transforms::{Direction, Transforms};
 use super::{Json, Known};
 use crate::declaration::{Attribute, Operation};
 use crate::failure::Failure;
-use crate::value::places;
 use crate::value::secrets::may_be_secret;
+use crate::value::{embedded, places};
 use crate::wire::request::{
     Decision, Effect, Payload, RewrittenSecrets, SecretValues, address, carries_nested, encoded,
 };
@@ -71,7 +71,10 @@ impl Probe<'_> {
         if secrets.is_empty() {
             return forms;
         }
-        let texts = |payload: Result<Payload, Failure>| payload.unwrap_or_default().texts();
+        let texts = |payload: Result<Payload, Failure>| {
+            let payload = payload.unwrap_or_default();
+            &payload.texts() | &embedded::strings(&payload.json())
+        };
         let made = &texts(probe.payload()) - &texts((self.build)(self.decision, None));
         if made.is_empty() {
             return forms;

@@ -1,15 +1,16 @@
 //! Decides which values of a body skip their attribute's `to` expression, and go back as the server has them. A `to`
 //! need not have an exact inverse, so converting a value that came from a read could change it.
 
-use super::Json;
 use super::expression::Expression;
 use super::transforms::{Direction, Transforms};
+use super::{Evidence, Json};
 use crate::declaration::{Attribute, Equality, Kind, Presence, Wire};
 use crate::value::changes::value_changed;
 use crate::value::pairing::Pairing;
 use crate::value::secrets::may_be_secret;
 use crate::value::{
-    configured, decode_exactly, decode_quietly, elements, is_zero, member, places, pointer,
+    configured, decode_exactly, decode_quietly, elements, embedded, is_zero, member, places,
+    pointer,
 };
 use crate::wire::request::Decision;
 use crate::wire::request::kept::may_be_another;
@@ -152,13 +153,14 @@ impl Transforms<'_> {
     pub(super) fn stored_values(
         self,
         decision: &Decision,
-        reads: &[Read],
+        evidence: &Evidence,
         object: &Json,
     ) -> StoredValues {
         let [config, plan, prior] = self.known.values();
         let mut finder = Finder {
             transforms: self,
             decision,
+            evidence,
             addresses: self.addresses(Direction::To),
             found: StoredValues::new(),
         };
@@ -170,7 +172,7 @@ impl Transforms<'_> {
                 config: config.clone(),
                 plan,
                 prior,
-                reads: reads.to_vec(),
+                reads: evidence.reads.clone(),
             };
             finder.object(self.attributes(), &root);
         }
@@ -181,6 +183,7 @@ impl Transforms<'_> {
 struct Finder<'a> {
     transforms: Transforms<'a>,
     decision: &'a Decision,
+    evidence: &'a Evidence,
     addresses: Vec<&'static str>,
     found: StoredValues,
 }
@@ -192,18 +195,24 @@ impl Finder<'_> {
             let is_other_variant =
                 attribute.is_form() && value.plan.is_null() && !object.plan.is_null();
             // A new element must not get the values of a similar one.
-            let is_unset_in_new = value.sent.is_null()
-                && object.prior.is_null()
-                && !object.plan.is_null()
-                && !object.place.is_empty();
-            if is_other_variant || is_unset_in_new {
+            let is_in_new =
+                object.prior.is_null() && !object.plan.is_null() && !object.place.is_empty();
+            if is_other_variant || is_in_new && value.sent.is_null() {
                 continue;
             }
-            if let Some(stored) = self.stored_form(attribute, &value) {
+            let inside = format!("{}.", value.address);
+            let converts_members =
+                (self.addresses.iter()).any(|address| address.starts_with(&inside));
+            let mut stored = self.stored_form(attribute, &value);
+            if stored.is_none() && !is_in_new && !converts_members {
+                stored = self.with_hidden_parts(attribute, &value);
+            }
+            if let Some(stored) = stored
+                && !self.converts_mask(&value)
+            {
                 self.found.insert(value.place.clone(), stored);
             }
-            let inside = format!("{}.", value.address);
-            if (self.addresses.iter()).any(|address| address.starts_with(&inside)) {
+            if converts_members {
                 self.convert_outer(&mut value);
                 self.inside(attribute, &attribute.kind, &value);
             }
@@ -241,7 +250,7 @@ impl Finder<'_> {
     fn stored_form(&self, attribute: &Attribute, value: &Occurrence<'_>) -> Option<Json> {
         let (to, from) = self.expressions(attribute, &value.address)?;
         if !self.is_left_alone(attribute, value, from) {
-            return self.with_stored_entries(attribute, value, (to, from?));
+            return None;
         }
         let is_same =
             |read: &&Read| !read.raw.is_null() && is_same(attribute, value.sent, &read.converted);
@@ -254,40 +263,24 @@ impl Finder<'_> {
             .then(|| stored.clone())
     }
 
-    /// A changed map after its conversion, with the server's form of the unchanged entries. `None` unless `from` confirms
-    /// that this means the same.
-    fn with_stored_entries(
-        &self,
-        attribute: &Attribute,
-        value: &Occurrence<'_>,
-        (to, from): (Expression, Expression),
-    ) -> Option<Json> {
-        let is_plain_map = matches!(attribute.kind, Kind::Map(_))
-            && attribute.kind.members().is_empty()
-            && !may_be_secret(attribute);
-        if !is_plain_map || value.sent.is_null() || !from.is_pure_function() {
+    /// The converted value, with the parts of the stored one that its `from` hides.
+    fn with_hidden_parts(&self, attribute: &Attribute, value: &Occurrence<'_>) -> Option<Json> {
+        let (to, from) = self.expressions(attribute, &value.address)?;
+        let (from, stored) = (from?, &value.reads.first()?.raw);
+        if value.sent.is_null() || stored.is_null() || !from.is_pure_function() {
             return None;
         }
-        let (read, variables) = (value.reads.first()?, self.transforms.variables());
-        let mut map = to.apply(value.sent, variables).ok()?;
-        for (key, entry) in map.as_object_mut()? {
-            let is_unchanged = member(value.plan, key) == member(value.prior, key)
-                && value
-                    .sent
-                    .get(key)
-                    .is_some_and(|sent| read.converted.get(key) == Some(sent));
-            if is_unchanged
-                && let Some(stored) = read.raw.get(key)
-                && stored.noun() == entry.noun()
-            {
-                entry.clone_from(stored);
-            }
-        }
-        let undone = from
-            .apply(&to.apply(value.sent, variables).ok()?, variables)
-            .ok()?;
-        let means_the_same = undone == *value.sent && from.apply(&map, variables).ok()? == undone;
-        means_the_same.then_some(map)
+        self.transforms
+            .restored_value(self.evidence, [to, from], [stored, value.sent])
+    }
+
+    /// The stored form of such a value has the mask too, where the gate would not recognise it.
+    fn converts_mask(&self, value: &Occurrence<'_>) -> bool {
+        let to = self.transforms.of_attribute(&value.address, Direction::To);
+        to.is_some_and(|to| {
+            self.evidence
+                .trace_masks(to, value.sent, self.transforms.variables())
+        })
     }
 
     /// The attribute's `to` and `from`, if a response can show the result of the former. Hooks always get their values.
@@ -362,11 +355,12 @@ impl Finder<'_> {
             return from.is_none();
         };
         let has_same_type = converted.is_null() || converted.noun() == stored.noun();
+        let hidden = &embedded::names(stored) - &embedded::names(&converted);
         let is_undone = from.is_none_or(|from| {
             let undone = from.convert(Some(converted), variables);
             undone.is_ok_and(|undone| undone.as_ref() == Some(sent))
         });
-        has_same_type && is_undone
+        has_same_type && is_undone && self.evidence.admits(hidden)
     }
 }
 

@@ -16,6 +16,7 @@ use super::{BeforeCall, Convert, Known};
 use crate::declaration::{
     self, Attribute, DataSource, Extensions, HookPoints, Hooks, Operation, Resource,
 };
+use crate::value::places;
 use tfsdk::Value;
 
 /// The resource or data source that has the hooks.
@@ -184,6 +185,27 @@ impl<'a> Transforms<'a> {
             && self.hooks.before_list.is_none()
             && self.hooks.after_read.is_none()
             && !of_responses.any(|expression| expression.names(PRIOR) || expression.names(PLAN))
+    }
+
+    /// Whether it has expressions and no hook for responses, so that converting a made-up object has no effect.
+    pub(crate) fn reads_by_expressions_alone(self) -> bool {
+        !self.expressions.is_empty()
+            && self.hooks.after_read.is_none()
+            && self.hooks.decode.is_empty()
+    }
+
+    /// Whether a `from` may hide a part of the top-level attribute.
+    pub(crate) fn may_hide_part_of(self, attribute: &Attribute) -> bool {
+        let own = format!("attributes.{}.", attribute.name);
+        let place = places::in_response(attribute);
+        let property = place.rsplit('/').next().unwrap_or_default();
+        let mut of_responses = self
+            .all()
+            .filter(|expression| expression.key.ends_with("from"));
+        of_responses.any(|from| match from.key.starts_with("attributes.") {
+            true => from.key.starts_with(&own),
+            false => from.mentions(property),
+        })
     }
 
     /// Whether the object may be anywhere in a response until it is transformed.

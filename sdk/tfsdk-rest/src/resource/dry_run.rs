@@ -293,7 +293,7 @@ fn build(
         decision,
         others: Others::echoing(&echoed),
         current: Some(current),
-        reads: &[],
+        evidence: None,
     };
     let request = draft
         .build(transforms)

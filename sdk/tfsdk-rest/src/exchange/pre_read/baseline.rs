@@ -4,6 +4,7 @@ use super::PreRead;
 use crate::exchange::Exchange;
 use crate::exchange::capture::Captured;
 use crate::failure::Failure;
+use crate::hooks::Original;
 use crate::wire::request::{Phase, Request};
 use crate::wire::response::{self, Response};
 use std::sync::Arc;
@@ -49,6 +50,17 @@ impl PreRead {
         [self.baseline_received.clone(), self.received.clone()]
     }
 
+    /// The baseline before all hooks and expressions.
+    pub(crate) fn original(&self) -> Option<Original> {
+        let raw = self.baseline.as_ref()?.raw();
+        Some(original_in(&self.early_bodies, raw))
+    }
+
+    /// The same for `object`, the last one that was received.
+    pub(crate) fn original_of_last(&self, object: &Json) -> Original {
+        original_in(&self.bodies, object)
+    }
+
     /// The newest read before a write, which may follow earlier writes of this RPC.
     pub(crate) fn latest(&self) -> Option<Arc<Baseline>> {
         self.latest.clone()
@@ -65,6 +77,14 @@ impl PreRead {
         reads.dedup_by(|older, newer| Arc::ptr_eq(older, newer));
         reads
     }
+}
+
+fn original_in(bodies: &[Vec<u8>], object: &Json) -> Original {
+    let newest_first = bodies.iter().rev();
+    Original::of(
+        object,
+        newest_first.filter_map(|body| response::parse_quietly(body)),
+    )
 }
 
 impl Exchange<'_> {
@@ -126,6 +146,10 @@ impl Exchange<'_> {
         let Some(transforms) = self.transforms else {
             return;
         };
+        let mut reads = resource.binding.read.iter();
+        if reads.any(|read| transforms.takes_response(read)) {
+            self.pre_read().bodies.push(response.body.clone());
+        }
         let mut object = None;
         if transforms.takes_response(operation) && operation.among.is_empty() {
             let body = response::parse_quietly(&response.body).unwrap_or_default();
@@ -150,6 +174,7 @@ impl Exchange<'_> {
         if is_baseline {
             pre_read.baseline = Some(read.clone());
             pre_read.baseline_received = pre_read.received.clone();
+            pre_read.early_bodies = std::mem::take(&mut pre_read.bodies);
         }
         pre_read.latest = Some(read);
     }

@@ -2,11 +2,13 @@
 //! RPC add to it and build on it, so the exchange holds it.
 //!
 //! [`PreRead`] has the values that requests send back, `omitted_secrets` the secrets that they cannot send back, and
-//! `concurrent` the changes that someone else has made since the plan. `baseline` has the object itself.
+//! `concurrent` the changes that someone else has made since the plan. `baseline` has the object itself, and
+//! `sent_back` what the gate has made of it.
 
 mod baseline;
 mod concurrent;
 mod omitted_secrets;
+mod sent_back;
 
 pub(crate) use baseline::Baseline;
 pub(super) use concurrent::ConcurrentChanges;
@@ -29,6 +31,9 @@ pub(crate) struct PreRead {
     /// The last object that was received and that of the baseline, if the expression of an operation has changed them.
     received: Option<Json>,
     baseline_received: Option<Json>,
+    /// If an expression takes the response of the read, the bodies that may have the object: until the baseline, and since.
+    early_bodies: Vec<Vec<u8>>,
+    bodies: Vec<Vec<u8>>,
     latest: Option<Arc<Baseline>>,
     /// The unmanaged properties that a write sends back, so that they are not erased.
     kept: Vec<Kept>,
@@ -38,6 +43,7 @@ pub(crate) struct PreRead {
     rejected: BTreeSet<String>,
     /// The shared sets that a write sends back.
     orders: Vec<Order>,
+    pub sent_back: sent_back::SentBack,
     was_tried: bool,
     is_read_since_write: bool,
     is_current: bool,
@@ -158,13 +164,14 @@ impl PreRead {
         let pointers = mentioned.iter().map(|property| property.pointer.clone());
         self.rejected.extend(pointers);
         self.withheld.extend_from_slice(&mentioned);
-        !mentioned.is_empty()
+        self.sent_back.refuse_mentioned(rejection) || !mentioned.is_empty()
     }
 
     /// Withholds all kept properties, but sets of members only as a last resort, and lists of objects never. Returns
     /// whether there were any.
     pub(crate) fn withhold_all(&mut self) -> bool {
         self.withhold_if(|reason| !matches!(reason, Reason::Members | Reason::Elements))
+            || self.sent_back.refuse_all()
             || self.withhold_if(|reason| reason == Reason::Members)
     }
 

@@ -74,7 +74,9 @@ impl RestResource {
         };
         let mut replaced = decision.replaced_by(operation).into_iter();
         let repeats_converted = replaced.any(|attribute| {
-            is_converted_part(attribute) && decision.effect(attribute) == Effect::Keep
+            let has_items = attribute.kind.element().is_some() && !self.has_members(attribute);
+            is_converted_part(attribute)
+                && (has_items || decision.effect(attribute) == Effect::Keep)
         });
         // A full body needs the main read anyway, so one further read is all that its comparison costs.
         let has_one_part = further_reads::of(self.declaration).count() == 1;
@@ -204,7 +206,7 @@ impl RestResource {
         Ok(found)
     }
 
-    async fn read_captured(
+    pub(super) async fn read_captured(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
@@ -266,6 +268,7 @@ impl RestResource {
         diagnostics: &mut Diagnostics,
     ) {
         let content = decision.content();
+        exchange.warn_of_starred(diagnostics);
         let mut erased = exchange.pre_read().take_withheld();
         let mut secrets = exchange.omitted_secrets().take_paths();
         let mut masked = exchange.omitted_secrets().take_masked();
@@ -306,6 +309,15 @@ impl RestResource {
                     )
             });
         }
+        let mut hidden = Box::pin(self.hidden_losses(exchange, known, decision)).await;
+        hidden.retain(|path| {
+            let mut named = erased
+                .iter()
+                .map(|property| &property.pointer)
+                .chain(&secrets);
+            named.all(|other| other.rsplit('/').next() != path.rsplit('/').next())
+        });
+        secrets.extend(hidden);
         if !secrets.is_empty() {
             self.forget_removed(decision, &mut secrets);
         }
@@ -382,7 +394,7 @@ pub(in crate::resource) fn unread(failure: Failure) -> Failure {
 }
 
 /// Whether the write has reset a property. Counters, times, ETags and derived values change with every write.
-fn is_erased([before, after]: [&Json; 2], is_derived: bool) -> bool {
+pub(super) fn is_erased([before, after]: [&Json; 2], is_derived: bool) -> bool {
     let is_unset = |json| is_zero(&decode_quietly(&Kind::Dynamic, json));
     match (before, after) {
         (Json::Null, _) => false,

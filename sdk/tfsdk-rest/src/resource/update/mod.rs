@@ -12,6 +12,7 @@ mod before;
 mod decide;
 mod echo;
 mod failed;
+mod hidden_losses;
 pub(super) mod keeping;
 mod losses;
 pub(super) mod members;

@@ -18,7 +18,10 @@ impl RestResource {
             write.exchange.concurrent_changes().mark_guarded();
         }
         self.read_before_write(write).await?;
-        if !self.is_guarded(write) {
+        let is_converted = write
+            .exchange
+            .may_lose_hidden_parts(write.operation, write.decision);
+        if is_converted || !self.is_guarded(write) {
             self.read_baseline(write).await;
             let was_tried = write.exchange.pre_read().was_tried();
             let has_failed = was_tried && write.exchange.pre_read().baseline().is_none();

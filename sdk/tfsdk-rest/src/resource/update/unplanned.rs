@@ -205,7 +205,7 @@ impl RestResource {
         }
     }
 
-    fn hidden_by_conversions(&self, exchange: &Exchange<'_>) -> Option<Unplanned> {
+    pub(super) fn hidden_by_conversions(&self, exchange: &Exchange<'_>) -> Option<Unplanned> {
         let before = exchange.pre_read().baseline()?;
         let after = exchange.last_captured()?;
         let received = exchange.pre_read().as_received();

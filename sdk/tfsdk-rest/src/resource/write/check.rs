@@ -50,6 +50,7 @@ impl RestResource {
                 format!("The request replaces the object that has `{secret}`, and {fix}."),
             );
         }
+        self.warn_of_masked_entries(decision, &mut response.diagnostics);
         let due = self.update_requests(decision).follow_ups;
         let may_be_due = |then: &Operation| {
             let mut sent = self

@@ -2,6 +2,7 @@
 //! `check` reports the changes that none carries.
 
 mod check;
+mod masked_entries;
 
 pub(super) use check::warn_of_fixed;
 

@@ -1,5 +1,11 @@
 //! Recognises the masks that an API returns instead of a secret, such as `********` or `sk-****1234`.
 
+use super::may_be_secret;
+use crate::declaration::{Attribute, Kind};
+use crate::value::{enum_members, pointer};
+use tfsdk::value::json::Json;
+use tfsdk_conventions::{fold, is_listed, secret};
+
 /// Whether `response` can be a mask of `secret`.
 pub(crate) fn covers(response: &str, secret: &str) -> bool {
     if is_word(response) {
@@ -45,11 +51,112 @@ pub(crate) fn stands_in(name: &str, text: &str) -> bool {
     let is_enclosed = !text.starts_with(word)
         && !text.ends_with(word)
         && !word.contains(char::is_numeric)
-        && word.len() <= 24;
+        && word.len() <= 24
+        && !text.contains('{');
     covers(text, "")
         || has_stars(text) && !without_scheme(text).contains(char::is_whitespace)
-        || tfsdk_conventions::secret::is_likely(name)
-            && (is_stand_in(text) || is_enclosed || text.len() >= 3 && abbreviates(text, ""))
+        || is_redaction(without_scheme(text))
+        || has_masked_part(text)
+        || is_secret_name(name)
+            && (is_stand_in(text)
+                || is_enclosed
+                || text.len() >= 3 && abbreviates(without_scheme(text), ""))
+}
+
+/// Whether a property, a header or a variable of this name, in any spelling, is likely a secret.
+pub(crate) fn is_secret_name(name: &str) -> bool {
+    let (mut snake_case, mut previous) = (String::new(), ' ');
+    for sign in name.chars() {
+        if sign.is_uppercase() && previous.is_lowercase() {
+            snake_case.push('_');
+        }
+        snake_case.push(if sign.is_alphanumeric() {
+            sign.to_ascii_lowercase()
+        } else {
+            '_'
+        });
+        previous = sign;
+    }
+    secret::is_likely(&snake_case)
+}
+
+/// The name that describes the property `name` of `object`: for the value of a pair such as a header, its key.
+pub(crate) fn subject<'a>(object: &'a Json, name: &'a str) -> &'a str {
+    // A variable may well be set to the hash of a password.
+    let is_hashed = || object.get(name).and_then(Json::as_str).is_some_and(is_hash);
+    if !name.eq_ignore_ascii_case("value") || is_hashed() {
+        return name;
+    }
+    let properties = object.as_object().into_iter().flatten();
+    let mut keys = properties.filter(|(other, _)| matches!(fold(other).as_str(), "name" | "key"));
+    keys.find_map(|(_, key)| key.as_str()).unwrap_or(name)
+}
+
+/// Whether `text`, such as `***` or `****-####`, is taken as a value although it could be a mask: its runs of stars are
+/// short, and `name` is the property of a string among `attributes` that nothing ties to a secret.
+pub(crate) fn is_plain_value(attributes: &[Attribute], name: &str, text: &str) -> bool {
+    const MAY_HOLD_ANYTHING: &str = "code config content data key uri url value";
+    let is_ornament =
+        text.contains("***") && !text.contains("*****") && !text.contains(char::is_alphanumeric);
+    is_ornament
+        && declares_openly(attributes, name, &|attribute| {
+            let noun = attribute.name.rsplit('_').next().unwrap_or_default();
+            matches!(attribute.kind, Kind::String)
+                && !secret::is_conceivable(attribute.name)
+                && !is_listed(noun, MAY_HOLD_ANYTHING)
+        })
+}
+
+/// Whether the declaration shows that `text` is no mask in the property `name`, whatever it looks like.
+pub(crate) fn is_declared_value(attributes: &[Attribute], name: &str, text: &str) -> bool {
+    is_plain_value(attributes, name, text)
+        || is_redaction(text)
+            && declares_openly(attributes, name, &|attribute| {
+                !enum_members(attribute).is_empty()
+            })
+}
+
+/// Whether an attribute at any depth, outside all secrets, has the property `name` and `fits`.
+fn declares_openly(
+    attributes: &[Attribute],
+    name: &str,
+    fits: &dyn Fn(&Attribute) -> bool,
+) -> bool {
+    let mut open = attributes
+        .iter()
+        .filter(|attribute| attribute.returned && !may_be_secret(attribute));
+    open.any(|attribute| {
+        let place = pointer::of_attribute(attribute);
+        let is_named = attribute.name == name || place.rsplit('/').next() == Some(name);
+        is_named && fits(attribute) || declares_openly(attribute.kind.members(), name, fits)
+    })
+}
+
+/// `REDACTED`, `__redacted__` or `[FILTERED]`. Unlike `HIDDEN`, these are hardly ever values.
+fn is_redaction(text: &str) -> bool {
+    let word = text.trim_matches(|sign: char| "_*$#<>[]()".contains(sign));
+    let is_enclosed = !text.starts_with(word) && !text.ends_with(word);
+    text == "REDACTED"
+        || is_enclosed
+            && is_listed(
+                &word.to_ascii_lowercase(),
+                "encrypted filtered masked redacted",
+            )
+}
+
+/// Whether a URL or a connection string has a mask for its password, as in `db://app:xxxxx@host` or `user=a password=***`.
+fn has_masked_part(text: &str) -> bool {
+    let is_filler = |part: &str| {
+        covers(part, "")
+            || is_redaction(part)
+            || part.len() >= 3 && part.chars().all(|sign| sign == 'x')
+    };
+    let password = || text.split_once("://")?.1.split_once('@')?.0.split_once(':');
+    let mut settings = text
+        .split([' ', '\n', ';', ',', '&', '?'])
+        .filter_map(|part| part.split_once('='));
+    password().is_some_and(|(_, password)| is_filler(password))
+        || settings.any(|(name, value)| is_filler(value) && is_secret_name(name))
 }
 
 /// Whether a run of stars may hide a part of `text`. A word between two runs, as in `***SPAM***`, is only emphasised.
@@ -159,10 +266,17 @@ mod tests {
 
     #[test]
     fn stars_in_a_plain_property_may_be_a_mask_or_a_value() {
-        for mask in ["Bearer ********", "***REDACTED***", "sk-****1234"] {
+        for mask in [
+            "Bearer ********",
+            "***REDACTED***",
+            "sk-****1234",
+            "Basic REDACTED",
+            "db://a:xxxxx@host",
+            "user=a password=***",
+        ] {
             assert!(super::stands_in("value", mask), "{mask}");
         }
-        for value in ["***SPAM***", "Hotel ****"] {
+        for value in ["***SPAM***", "Hotel ****", "HIDDEN", "size=xxx"] {
             assert!(!super::stands_in("value", value), "{value}");
         }
     }

@@ -1,16 +1,14 @@
 //! Takes the masks that a read has shown out of a finished body, however they got there: from the state, from a value
 //! that is sent back, or from `$current`.
 
-use super::payload::scalars;
 use super::{Content, Decision, address, encoded};
-use crate::declaration::Attribute;
+use crate::declaration::{Attribute, Kind};
 use crate::value::secrets::{mask, may_be_secret};
-use crate::value::{configured, pointer};
-use std::cell::Cell;
+use crate::value::{configured, embedded, pointer};
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::secret;
 
 /// Texts, each after the name of its property.
 type Properties = BTreeSet<(String, String)>;
@@ -19,8 +17,10 @@ type Properties = BTreeSet<(String, String)>;
 pub(crate) struct MaskFilter {
     /// The masks that are dropped from any property.
     anywhere: BTreeSet<String>,
-    /// Those that are also the configured value of another property.
+    /// Those that are also the value of another property.
     in_place: Properties,
+    /// What expressions have made of masks.
+    converted: RefCell<BTreeSet<String>>,
     has_dropped: Cell<bool>,
 }
 
@@ -28,8 +28,17 @@ impl MaskFilter {
     /// Finds the masks in `reads`. One that is configured, or that the mapping itself `states`, is meant as a value.
     pub(crate) fn new(decision: &Decision, reads: &[&Json], states: impl Fn(&str) -> bool) -> Self {
         let mut filter = Self::default();
-        let mut shown = Properties::from_iter(reads.iter().flat_map(|read| scalars("", read)));
-        shown.retain(|(name, text)| is_mask(decision.attributes, name, text) && !states(text));
+        let properties = reads.iter().flat_map(|read| strings("", read));
+        let (mut shown, mut values) = (Properties::new(), BTreeSet::new());
+        for (name, text) in properties {
+            if mask::is_declared_value(decision.attributes, &name, &text) {
+                values.insert(text);
+            } else if is_mask(decision.attributes, &name, &text) {
+                shown.insert((name, text));
+            }
+        }
+        shown.extend(reads.iter().flat_map(|read| masks_in_pairs(read)));
+        shown.retain(|(_, text)| !states(text));
         if shown.is_empty() {
             return filter;
         }
@@ -39,9 +48,9 @@ impl MaskFilter {
             if mask::is_hash(&text) && (takes_hashes || name.to_lowercase().contains("hash")) {
                 continue;
             }
-            if configured.iter().all(|(_, own)| *own != text) {
+            if !values.contains(&text) && configured.iter().all(|(_, own)| *own != text) {
                 filter.anywhere.insert(text);
-            } else if mask::covers(&text, "") {
+            } else if mask::covers(&text, "") || values.contains(&text) {
                 filter.in_place.insert((name, text));
             }
         }
@@ -53,7 +62,31 @@ impl MaskFilter {
         self.has_dropped.get()
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.anywhere.is_empty() && self.in_place.is_empty()
+    }
+
+    /// `json` with longer masks, which shows what depends on them.
+    pub(crate) fn altered(&self, json: &Json) -> Json {
+        match json {
+            Json::Object(all) => all
+                .iter()
+                .map(|(name, value)| (name.clone(), self.altered(value)))
+                .collect(),
+            Json::Array(all) => all.iter().map(|element| self.altered(element)).collect(),
+            Json::String(text) if self.drops_anywhere(text) => Json::String(text.repeat(2)),
+            other => other.clone(),
+        }
+    }
+
+    pub(crate) fn add_converted(&self, texts: BTreeSet<String>) {
+        self.converted.borrow_mut().extend(texts);
+    }
+
     pub(crate) fn apply(&self, json: &mut Json) {
+        if self.is_empty() {
+            return;
+        }
         match json {
             Json::Object(properties) => {
                 properties.retain(|name, value| !self.drops(name, value));
@@ -63,7 +96,7 @@ impl MaskFilter {
                 elements.retain(|element| !self.drops_command(element));
                 elements.iter_mut().for_each(|element| self.apply(element));
             }
-            _ => {}
+            scalar => embedded::edit(scalar, &|document| self.apply(document)),
         }
     }
 
@@ -75,15 +108,49 @@ impl MaskFilter {
         }
     }
 
+    fn drops_anywhere(&self, text: &str) -> bool {
+        self.anywhere.contains(text) || self.converted.borrow().contains(text)
+    }
+
     fn drops(&self, name: &str, value: &Json) -> bool {
         let values = value.as_array().unwrap_or(std::slice::from_ref(value));
         let has_mask = values.iter().filter_map(Json::as_str).any(|text| {
             let mut in_place = self.in_place.iter();
-            self.anywhere.contains(text) || in_place.any(|(own, mask)| own == name && mask == text)
+            self.drops_anywhere(text) || in_place.any(|(own, mask)| own == name && mask == text)
         });
         self.has_dropped.set(self.has_dropped() || has_mask);
         has_mask
     }
+}
+
+/// The strings in `json`, the value of the property `name`, each after the name of its property.
+fn strings(name: &str, json: &Json) -> Properties {
+    let mut found = Properties::new();
+    embedded::walk(name, json, &mut |name, value| {
+        found.extend(
+            value
+                .as_str()
+                .map(|text| (name.to_owned(), text.to_owned())),
+        );
+    });
+    found
+}
+
+/// The masks in `read` that only the key of their pair gives away, as in `{"name": "TOKEN", "value": "xxxxxx"}`.
+fn masks_in_pairs(read: &Json) -> Properties {
+    let mut found = Properties::new();
+    embedded::walk("", read, &mut |_, object| {
+        for (name, value) in object.as_object().into_iter().flatten() {
+            let key = mask::subject(object, name);
+            if let Some(text) = value.as_str()
+                && key != name.as_str()
+                && is_mask(&[], key, text)
+            {
+                found.insert((name.clone(), text.to_owned()));
+            }
+        }
+    });
+    found
 }
 
 fn is_mask(attributes: &[Attribute], name: &str, text: &str) -> bool {
@@ -95,7 +162,7 @@ fn is_mask(attributes: &[Attribute], name: &str, text: &str) -> bool {
         && mask::stands_in("password", text)
         && !text.contains('{');
     let masks_a_secret = (mask::is_stand_in(text) || is_filler || is_marker)
-        && (secret::is_likely(name) || names_secret(attributes, name));
+        && (mask::is_secret_name(name) || names_secret(attributes, name));
     masks_a_secret || mask::stands_in("", text)
 }
 
@@ -115,7 +182,12 @@ fn configured_properties(decision: &Decision) -> Properties {
             let default = configured(attribute, &Value::Null);
             for value in [step.wanted, &*default] {
                 let json = encoded(&attribute.kind, value).unwrap_or_default();
-                found.extend(scalars(&property_name(attribute), &json));
+                found.extend(strings(&property_name(attribute), &json));
+                if matches!(attribute.kind, Kind::Map(_)) {
+                    // An expression may turn the map into pairs.
+                    let entries = embedded::strings(&json).into_iter();
+                    found.extend(entries.map(|text| ("value".to_owned(), text)));
+                }
             }
         }
         true

@@ -4,8 +4,8 @@
 use super::Content;
 use super::decision::Transition;
 use crate::declaration::Attribute;
-use crate::value::pointer;
 use crate::value::secrets::{mask, may_be_secret};
+use crate::value::{embedded, pointer};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -88,14 +88,20 @@ impl Masks {
         members: &'static [Attribute],
         owner: Option<&'static Attribute>,
     ) -> Json {
+        let object = json;
         let property = |(name, json): (&String, &Json)| {
             let (members, owner) = match find(members, name) {
                 Some(own) => (own.kind.members(), Some(own)),
                 None => (members, owner.filter(|one| one.kind.members().is_empty())),
             };
             let strings = json.as_array().unwrap_or(std::slice::from_ref(json)).iter();
-            let is_hidden = (strings.filter_map(Json::as_str))
-                .any(|text| !text.is_empty() && self.hides(owner, name, text));
+            // Only the masked members of a document are left out, unless it is a secret as a whole.
+            let is_whole = |json: &&Json| {
+                owner.is_some_and(may_be_secret) || embedded::document(json).is_none()
+            };
+            let is_hidden = (strings.filter(is_whole).filter_map(Json::as_str)).any(|text| {
+                !text.is_empty() && self.hides(owner, mask::subject(object, name), text)
+            });
             (!is_hidden).then(|| (name.clone(), self.strip_inside(json, members, owner)))
         };
         match json {
@@ -103,13 +109,20 @@ impl Masks {
             Json::Array(all) => {
                 (all.iter().map(|one| self.strip_inside(one, members, owner))).collect()
             }
-            scalar => scalar.clone(),
+            scalar => {
+                let mut stripped = scalar.clone();
+                embedded::edit(&mut stripped, &|document| {
+                    *document = self.strip_inside(document, &[], None)
+                });
+                stripped
+            }
         }
     }
 
     fn hides(&self, owner: Option<&'static Attribute>, name: &str, text: &str) -> bool {
         let Some(owner) = owner.filter(|one| may_be_secret(one) || !one.returned) else {
-            return mask::stands_in(name, text);
+            return mask::stands_in(name, text)
+                && !mask::is_declared_value(self.attributes, name, text);
         };
         let known = self
             .evidence
@@ -193,6 +206,11 @@ fn collect_erased(
     loss: Loss,
     names: &mut Vec<String>,
 ) {
+    if let [Some(before), Some(shown), Some(after), Some(left)] =
+        [before, shown, after, left].map(embedded::document)
+    {
+        return collect_erased([&before.0, &shown.0, &after.0, &left.0], path, loss, names);
+    }
     if let (Json::Array(all), Json::Array(later)) = (before, after) {
         let [shown, left] = [shown, left].map(|one| one.as_array().unwrap_or_default());
         for (one, shown) in all.iter().zip(shown).filter(|(one, shown)| one != shown) {

@@ -1,6 +1,7 @@
 //! The parts of a request that can hold the value of an attribute, for comparing two requests.
 
 use super::Request;
+use crate::value::{embedded, pointer};
 use bytes::Bytes;
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
@@ -37,11 +38,33 @@ impl Payload {
         }
     }
 
+    /// Null unless the body is JSON.
+    pub(crate) fn json(&self) -> Json {
+        Json::parse_bytes(&self.body).unwrap_or_default()
+    }
+
+    /// The names of the properties of a JSON body or a form, and the steps of the paths of a JSON Patch.
+    pub(crate) fn names(&self) -> BTreeSet<String> {
+        let Ok(json) = Json::parse_bytes(&self.body) else {
+            let body = String::from_utf8_lossy(&self.body);
+            let fields = body.split('&').filter_map(|field| field.split_once('='));
+            return fields.map(|(name, _)| name.to_owned()).collect();
+        };
+        let commands = json.as_array().unwrap_or_default().iter();
+        let paths = commands.filter_map(|command| command.get("path")?.as_str());
+        let mut names = embedded::names(&json);
+        names.extend(
+            paths
+                .flat_map(|path| path.split('/'))
+                .map(pointer::unescape),
+        );
+        names
+    }
+
     /// The strings and numbers of a JSON body, the lines of a multipart one, or the values of a form.
     pub(crate) fn texts(&self) -> BTreeSet<String> {
         if let Ok(json) = Json::parse_bytes(&self.body) {
-            let scalars = scalars("", &json).into_iter();
-            return scalars.map(|(_, text)| text).collect();
+            return BTreeSet::from_iter(scalars(&json));
         }
         let body = String::from_utf8_lossy(&self.body);
         if body.contains('\n') {
@@ -56,15 +79,13 @@ impl Payload {
     }
 }
 
-/// The strings and numbers in `json`, the value of the property `name`, each with the name of the property that has it.
-pub(super) fn scalars(name: &str, json: &Json) -> Vec<(String, String)> {
+/// The strings and numbers in `json`.
+fn scalars(json: &Json) -> Vec<String> {
     match json {
-        Json::Object(all) => {
-            Vec::from_iter(all.iter().flat_map(|(name, value)| scalars(name, value)))
-        }
-        Json::Array(all) => Vec::from_iter(all.iter().flat_map(|element| scalars(name, element))),
-        Json::String(text) => vec![(name.to_owned(), text.clone())],
-        Json::Number(number) => vec![(name.to_owned(), number.to_string())],
+        Json::Object(all) => all.values().flat_map(scalars).collect(),
+        Json::Array(all) => all.iter().flat_map(scalars).collect(),
+        Json::String(text) => vec![text.clone()],
+        Json::Number(number) => vec![number.to_string()],
         Json::Null | Json::Bool(_) => Vec::new(),
     }
 }

@@ -41,6 +41,12 @@ pub(crate) trait Rewrite: std::fmt::Debug {
 
     /// Takes and returns null for no body.
     fn body(&self, body: Json) -> Result<Json, Failure>;
+
+    /// The result of [`Self::object`] and [`Self::body`] with the stored values that they have lost; `None` if there are
+    /// none. An element has no `envelope`, because it is no body.
+    fn restored(&self, _body: &Json, _envelope: Option<&str>) -> Option<Json> {
+        None
+    }
 }
 
 /// The unchanged values that were added to a partial body, with their pointers in the object.
@@ -121,6 +127,9 @@ pub(super) fn body(
     if let Some(rewrite) = others.rewrite {
         body = rewrite.body(body)?;
         fillers.remove(&mut body, &pointer::of(operation.wraps));
+        body = rewrite
+            .restored(&body, Some(operation.wraps))
+            .unwrap_or(body);
     }
     if let Some(masks) = others.masks {
         masks.apply(&mut body);
@@ -136,7 +145,8 @@ pub(crate) fn element(
 ) -> Result<Json, Failure> {
     let is_sent = |chain: &[&Attribute]| chain.iter().all(|link| is_sendable(link, decision.phase));
     convert(rewrite, &mut json, "", &is_sent)?;
-    rewrite.object(json)
+    let json = rewrite.object(json)?;
+    Ok(rewrite.restored(&json, None).unwrap_or(json))
 }
 
 impl Others<'_> {
@@ -160,8 +170,18 @@ fn convert(
     within: &str,
     is_replaced: &dyn Fn(&[&Attribute]) -> bool,
 ) -> Result<(), Failure> {
+    let stored = rewrite.stored(object);
+    convert_except(rewrite, stored, object, within, is_replaced)
+}
+
+fn convert_except(
+    rewrite: &dyn Rewrite,
+    mut stored: StoredValues,
+    object: &mut Json,
+    within: &str,
+    is_replaced: &dyn Fn(&[&Attribute]) -> bool,
+) -> Result<(), Failure> {
     let (attributes, mut done) = (rewrite.attributes(), BTreeSet::new());
-    let mut stored = rewrite.stored(object);
     for address in rewrite.addresses() {
         for place in places::of(attributes, address, object, pointer::in_request) {
             let value = object.pointer(&place).cloned();
@@ -192,7 +212,7 @@ fn convert_merge_patch(
     let unchanged = step.between(step.prior, step.prior);
     let mut before = encode::object(attributes, unchanged, View::Whole, &[]).unwrap_or_default();
     // The prior value may be what an expression rejects.
-    if convert(rewrite, &mut before, "", &|_| false).is_err() {
+    if convert_except(rewrite, StoredValues::new(), &mut before, "", &|_| false).is_err() {
         before = Json::Null;
     }
     let changes = patch.clone();

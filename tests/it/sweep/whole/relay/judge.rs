@@ -3,7 +3,7 @@
 use super::paths::{MAIN, Values, argument, last_name};
 use super::run::Step;
 use super::server::Trouble;
-use super::shape::{Conversion, Level, MASK, Role, Secrets, Shape, is_duration, is_secret};
+use super::shape::{MASK, Role, Secrets, Shape, is_duration, is_secret};
 use crate::sweep::judge::{Fault, Kind, require};
 use crate::sweep::values::SECRET;
 use crate::sweep::whole::terraform::{Outcome, UNKNOWN};
@@ -124,10 +124,6 @@ impl Judge<'_> {
         let is_in_plan = planned.is_some_and(|text| text != UNKNOWN && text != MASK);
         let is_known = is_in_plan && shape.role != Role::Element;
         let is_unknown_secret = self.is_hidden(path) && !is_known;
-        // No provider can tell which part of such an expression's result is the attribute's.
-        let rounds_object =
-            shape.conversion == Conversion::Rounding && shape.level != Level::Attribute;
-        let is_rounded = rounds_object && is_duration(path);
         let is_stale = matches!(self.step.trouble, Some(Trouble::Stale(_)));
         let is_read_stale = is_stale && !self.configured.has(path);
         let is_old_secret = self.is_hidden(path)
@@ -136,7 +132,7 @@ impl Judge<'_> {
         // Some servers fail with 500 on a property that they do not take, so the last attempt has none.
         let is_crashing = matches!(self.step.trouble, Some(Trouble::Crash(_)));
         let is_dropped = is_crashing && !self.planned.has(path) && !self.after.has(path);
-        is_restored || is_unknown_secret || is_rounded || is_read_stale || is_dropped
+        is_restored || is_unknown_secret || is_read_stale || is_dropped
     }
 
     fn is_as_configured(&self, path: &str) -> bool {

@@ -78,7 +78,8 @@ impl<'a> MemberWrite<'a> {
     ) -> bool {
         let is_about_body =
             matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request());
-        let drops = is_about_body && self.unmanaged.withhold_all();
+        let drops = is_about_body
+            && (self.unmanaged.withhold_all() || exchange.pre_read().sent_back.refuse_all());
         if drops {
             exchange.adapt(Adaptation::DropUnmanaged);
         }

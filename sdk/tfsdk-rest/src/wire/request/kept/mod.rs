@@ -123,7 +123,9 @@ impl Kept {
         attributes: &'static [Attribute],
         content: Content<'_>,
     ) -> bool {
-        !self.is_doubtful && !self.is_masked() && !self.is_outdated(attributes, content)
+        let is_value = |text: &str| mask::is_declared_value(attributes, &self.name(), text);
+        let is_masked = self.is_masked() && !self.value.as_str().is_some_and(is_value);
+        !self.is_doubtful && !is_masked && !self.is_outdated(attributes, content)
     }
 
     /// Adds it to `json`, the part of a body at the pointer `base`. A partial body only replaces the objects that it has.
@@ -207,7 +209,9 @@ fn has_mask(name: &str, json: &Json) -> bool {
     match json {
         Json::String(text) => mask::has_stars(text) || mask::stands_in(name, text),
         Json::Array(all) => all.iter().any(|one| has_mask(name, one)),
-        Json::Object(all) => all.iter().any(|(name, one)| has_mask(name, one)),
+        Json::Object(all) => all
+            .iter()
+            .any(|(name, one)| has_mask(mask::subject(json, name), one)),
         _ => false,
     }
 }

@@ -1,0 +1,49 @@
+//! What the gate has put into the bodies of one RPC, for the attempt after a rejection and the checks after the writes.
+
+use crate::declaration::Operation;
+use crate::failure::Rejection;
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Debug, Default)]
+pub(crate) struct SentBack {
+    /// The properties that a `from` hides, and that the last body has got back.
+    pub restored: BTreeSet<String>,
+    /// Those that no further body gets.
+    pub refused: BTreeSet<String>,
+    /// The plain attributes that went back with stars, which could be masks.
+    pub starred: BTreeSet<String>,
+    /// Whether a body has replaced the whole object.
+    pub has_full_body: bool,
+    /// By method and path, the names of all properties in the last body.
+    properties: BTreeMap<String, BTreeSet<String>>,
+}
+
+impl SentBack {
+    pub(crate) fn set_properties(&mut self, operation: &Operation, names: BTreeSet<String>) {
+        let key = format!("{} {}", operation.method.http(), operation.path);
+        self.properties.insert(key, names);
+    }
+
+    pub(crate) fn take_properties(&mut self) -> BTreeSet<String> {
+        std::mem::take(&mut self.properties)
+            .into_values()
+            .flatten()
+            .collect()
+    }
+
+    /// Stops restoring the properties that `rejection` names. Returns whether there were any.
+    pub(crate) fn refuse_mentioned(&mut self, rejection: &Rejection) -> bool {
+        self.refuse(|name| !name.is_empty() && rejection.mentions(name))
+    }
+
+    pub(crate) fn refuse_all(&mut self) -> bool {
+        self.refuse(|_| true)
+    }
+
+    fn refuse(&mut self, applies: impl Fn(&str) -> bool) -> bool {
+        let count = self.refused.len();
+        self.refused
+            .extend(self.restored.iter().filter(|name| applies(name)).cloned());
+        self.refused.len() > count
+    }
+}

@@ -1,0 +1,71 @@
+//! What the reads before a write have shown, as the expressions of one request use it. No IO.
+
+use super::expression::{Expression, Variables};
+use super::{Json, Original, Read};
+use crate::value::embedded;
+use crate::wire::request::MaskFilter;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+#[derive(Debug, Default)]
+pub(crate) struct Evidence {
+    /// The newest comes first.
+    pub reads: Vec<Read>,
+    /// The object before the expressions of the resource and of its read.
+    pub original: Option<Original>,
+    pub masks: MaskFilter,
+    /// Whether the body adds or removes some elements of a collection, and so must not get any others.
+    pub is_incremental: bool,
+    /// The hidden properties that the server has refused to take back.
+    pub refused: BTreeSet<String>,
+    /// The hidden properties that the body has got back.
+    pub restored: RefCell<BTreeSet<String>>,
+}
+
+impl Evidence {
+    /// Whether the body may get the hidden properties `names` back. If so, it counts as having them.
+    pub(super) fn admits(&self, names: BTreeSet<String>) -> bool {
+        let is_admitted = self.refused.is_disjoint(&names);
+        if is_admitted {
+            self.restored.borrow_mut().extend(names);
+        }
+        is_admitted
+    }
+
+    /// Has the strings dropped that `expression` makes of masks, which are those that change with the masks. Returns
+    /// whether there are any.
+    pub(super) fn trace_masks(
+        &self,
+        expression: Expression,
+        input: &Json,
+        variables: Variables<'_>,
+    ) -> bool {
+        if self.masks.is_empty() {
+            return false;
+        }
+        let other_input = self.masks.altered(input);
+        let other_current = variables.current.map(|json| self.masks.altered(json));
+        if other_input == *input && other_current.as_ref() == variables.current {
+            return false;
+        }
+        let other_variables = Variables {
+            current: other_current.as_ref(),
+            ..variables
+        };
+        let results = (
+            expression.apply(input, variables),
+            expression.apply(&other_input, other_variables),
+        );
+        let (Ok(result), Ok(other_result)) = results else {
+            return false;
+        };
+        let mut made = &embedded::strings(&result) - &embedded::strings(&other_result);
+        for given in variables.current.into_iter().chain([input]) {
+            made = &made - &embedded::strings(given);
+        }
+        made.retain(|text| !expression.source.contains(&format!("\"{text}\"")));
+        let has_converted = !made.is_empty();
+        self.masks.add_converted(made);
+        has_converted
+    }
+}

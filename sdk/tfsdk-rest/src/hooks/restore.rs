@@ -1,0 +1,207 @@
+//! Puts back into the result of a `to` what the matching `from` hides and the plan therefore leaves alone: the digits that it
+//! rounds away, and the properties and elements that it omits. `from` must confirm that the result means the same. No IO.
+
+use super::evidence::Evidence;
+use super::expression::Expression;
+use super::original::{Original, object_places, replaced};
+use super::transforms::{Direction, Role, Transforms};
+use super::{Json, Known};
+use crate::declaration::Kind;
+use crate::value::hidden::{self, Change, Difference};
+use crate::value::secrets::mask;
+use crate::value::{decode_quietly, embedded};
+use std::collections::BTreeSet;
+use tfsdk::Value;
+use tfsdk_conventions::stamp;
+
+/// Decides which hidden differences a request undoes.
+struct Policy<'a> {
+    evidence: &'a Evidence,
+    /// A property that these name is left out on purpose.
+    expressions: &'a [Expression],
+    /// The values that `to` makes of the read itself. Any other one comes from the plan.
+    reconverted: BTreeSet<String>,
+    /// The least depth at which properties and elements are added; `None` if none are.
+    adds_from_depth: Option<usize>,
+}
+
+impl Policy<'_> {
+    fn undoes(&self, difference: &Difference<'_>) -> bool {
+        let Difference {
+            change,
+            place,
+            stored,
+            new,
+        } = *difference;
+        let is_reconverted = |json: &Json| self.reconverted.contains(&json.to_string());
+        let is_mask = stored
+            .as_str()
+            .is_some_and(|text| stands_for_secret(&place.property, text));
+        let may_replace = !place.steps.is_empty() && stored.noun() == new.noun() && !is_mask;
+        let may_add = !self.evidence.is_incremental
+            && self
+                .adds_from_depth
+                .is_some_and(|depth| place.steps.len() >= depth);
+        let is_admitted = || {
+            self.evidence
+                .admits(BTreeSet::from([place.property.clone()]))
+        };
+        match change {
+            Change::Rounded => may_replace && is_reconverted(new),
+            // Elsewhere it is a constant or a revision, which the mapping means to send.
+            Change::Overwritten => {
+                may_replace
+                    && may_add
+                    && place.unchanged_element.as_ref().is_some_and(is_reconverted)
+            }
+            Change::PropertyRemoved => {
+                may_add
+                    && !is_mask
+                    && !place.is_in_reference
+                    && !self.leaves_out(&place.property)
+                    && is_admitted()
+            }
+            Change::ElementRemoved => may_add && is_admitted(),
+        }
+    }
+
+    fn leaves_out(&self, property: &str) -> bool {
+        stamp::is_of_server(property)
+            || self
+                .expressions
+                .iter()
+                .any(|expression| expression.mentions(property))
+    }
+}
+
+/// The expressions that turn an object into a body.
+pub(super) struct BodyConversion<'a> {
+    pub expressions: Vec<Expression>,
+    pub convert: &'a dyn Fn(&Json) -> Option<Json>,
+    /// Whether the collections and objects in the body replace the stored ones.
+    pub replaces: bool,
+}
+
+impl Transforms<'_> {
+    /// The result of an attribute's `to` for `sent`, with the hidden parts of `stored`.
+    pub(super) fn restored_value(
+        self,
+        evidence: &Evidence,
+        [to, from]: [Expression; 2],
+        [stored, sent]: [&Json; 2],
+    ) -> Option<Json> {
+        let encode = |json: &Json| to.apply(json, self.variables()).ok();
+        let decode = |json: &Json| from.apply(json, self.variables()).ok();
+        let shown = decode(stored)?;
+        let reconverted = encode(&shown)?;
+        if reconverted == *stored || decode(&reconverted)? != shown {
+            return None;
+        }
+        let policy = Policy {
+            evidence,
+            expressions: &[to, from],
+            reconverted: all_values(&reconverted),
+            adds_from_depth: Some(1),
+        };
+        let new = encode(sent)?;
+        let merged = hidden::merge([stored, &new], &decode, &mut |found| policy.undoes(found));
+        (decode(&merged)? == decode(&new)?).then_some(merged)
+    }
+
+    /// `body`, the result of the `to` of the resource and the operation, with the hidden parts of the object.
+    pub(super) fn restored_body(
+        self,
+        evidence: &Evidence,
+        to: BodyConversion<'_>,
+        body: &Json,
+    ) -> Option<Json> {
+        let original = evidence.original.as_ref()?;
+        let of_responses = [
+            self.of_operation(Role::Read, Direction::From),
+            self.of_object(Direction::From),
+        ];
+        let from = Vec::from_iter(of_responses.into_iter().flatten());
+        let is_pure =
+            self.hooks.after_read.is_none() && from.iter().all(|from| from.is_pure_function());
+        if from.is_empty() || !is_pure {
+            return None;
+        }
+        let [in_read, in_body] = object_places([&original.json, body])?;
+        let [stored, new] = [original.json.pointer(&in_read)?, body.pointer(&in_body)?];
+        let decode = |object: &Json| {
+            let json = replaced(&original.json, &in_read, object.clone())?;
+            self.reshaped(self.after_read_operation(original, json)?)
+                .ok()
+        };
+        let shown = decode(stored)?;
+        let mut reconverted = all_values(&(to.convert)(&shown)?);
+        // A string that `to` passes on may have another form in requests than in responses.
+        for text in embedded::strings(&shown) {
+            reconverted.remove(&Json::String(text).to_string());
+        }
+        let expressions = [to.expressions, from].concat();
+        let policy = Policy {
+            evidence,
+            expressions: &expressions,
+            reconverted,
+            adds_from_depth: to.replaces.then_some(2),
+        };
+        let merged = hidden::merge([stored, new], &decode, &mut |found| policy.undoes(found));
+        if merged == *new || decode(&patched(stored, &merged))? != decode(&patched(stored, new))? {
+            return None;
+        }
+        replaced(body, &in_body, merged)
+    }
+
+    /// Reports each difference between two reads that Terraform's values do not show.
+    pub(crate) fn find_hidden(
+        self,
+        before: &Original,
+        after: &Json,
+        report: &mut dyn FnMut(&Difference<'_>),
+    ) {
+        let transforms = match self.reads_alike() {
+            true => self.knowing(Known::nothing()),
+            false => self,
+        };
+        let decode = |json: &Json| -> Option<Value> {
+            let object = transforms.after_read_operation(before, json.clone())?;
+            let object = transforms.object(object).ok()?;
+            Some(decode_quietly(&Kind::Object(self.attributes()), &object))
+        };
+        hidden::merge([&before.json, after], &decode, &mut |found| {
+            report(found);
+            false
+        });
+    }
+}
+
+/// Some APIs show an empty string in place of a secret.
+fn stands_for_secret(property: &str, text: &str) -> bool {
+    mask::stands_in(property, text) || text.is_empty() && mask::is_secret_name(property)
+}
+
+/// The JSON texts of `json` and of all values in it.
+fn all_values(json: &Json) -> BTreeSet<String> {
+    let mut texts = BTreeSet::new();
+    embedded::walk("", json, &mut |_, value| {
+        texts.insert(value.to_string());
+        if let Some((items, _)) = value.as_str().and_then(hidden::items) {
+            texts.extend(all_values(&items));
+        }
+    });
+    texts
+}
+
+/// `body` with the properties of `stored` that it lacks, which a `from` may need.
+fn patched(stored: &Json, body: &Json) -> Json {
+    let (Json::Object(stored), Json::Object(body)) = (stored, body) else {
+        return body.clone();
+    };
+    let mut properties = stored.clone();
+    for (name, value) in body {
+        let old = stored.get(name).unwrap_or(&Json::Null);
+        properties.insert(name.clone(), patched(old, value));
+    }
+    Json::Object(properties)
+}

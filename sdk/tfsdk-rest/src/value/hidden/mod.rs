@@ -1,0 +1,249 @@
+//! Finds the differences between two JSON values of the API that a conversion hides from Terraform, as whole minutes hide
+//! that 90 seconds have become 60. No plan can show them, so a request undoes them, and an apply names those that remain.
+//!
+//! The conversion is opaque. A difference is hidden if making it in the stored value leaves the converted value as it is.
+
+mod identity;
+#[cfg(test)]
+mod tests;
+
+use super::embedded;
+use identity::{is_another, is_other_variant, label, partners};
+use tfsdk::value::json::Json;
+
+/// A larger collection is converted with one item at a time, because the work would be quadratic.
+const MOST_ITEMS: usize = 128;
+
+/// Converts a value of the API; `None` if that fails.
+pub(crate) type Conversion<'a, T> = dyn Fn(&Json) -> Option<T> + 'a;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Change {
+    /// The conversion reads the value, and gives the same result for the new one.
+    Rounded,
+    /// The conversion does not read the value.
+    Overwritten,
+    PropertyRemoved,
+    ElementRemoved,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Difference<'a> {
+    pub change: Change,
+    pub place: &'a Place,
+    pub stored: &'a Json,
+    /// Null if it is removed.
+    pub new: &'a Json,
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct Place {
+    /// The names of properties, and the keys or indexes of elements.
+    pub steps: Vec<String>,
+    /// The last property among the steps.
+    pub property: String,
+    /// The new form of the nearest element around the place, if the converted element is unchanged.
+    pub unchanged_element: Option<Json>,
+    /// Whether the nearest object only refers to an object, or may describe another one than before.
+    pub is_in_reference: bool,
+    /// Whether a value around the place has the same conversion as before.
+    is_unchanged: bool,
+}
+
+impl Place {
+    fn below(&self, step: &str) -> Self {
+        let mut place = self.clone();
+        place.steps.push(step.to_owned());
+        place
+    }
+
+    fn of_property(&self, name: &str) -> Self {
+        Self {
+            property: name.to_owned(),
+            ..self.below(name)
+        }
+    }
+}
+
+/// `new` without the hidden differences from `stored` that the caller `undoes`.
+pub(crate) fn merge<T: PartialEq>(
+    [stored, new]: [&Json; 2],
+    convert: &Conversion<'_, T>,
+    undoes: &mut dyn FnMut(&Difference<'_>) -> bool,
+) -> Json {
+    let whole = |json: Option<&Json>| convert(json?);
+    Merge { undoes }.value([stored, new], &whole, Place::default())
+}
+
+/// The items of a string such as `90,300`, and their separator.
+pub(crate) fn items(text: &str) -> Option<(Json, &'static str)> {
+    let separator = [",", ";"].into_iter().find(|sign| text.contains(*sign))?;
+    (!text.contains(char::is_whitespace)).then(|| (text.split(separator).collect(), separator))
+}
+
+/// Converts the stored value with another value, or none, at one place.
+type Trial<'a, T> = dyn Fn(Option<&Json>) -> Option<T> + 'a;
+
+struct Merge<'a> {
+    undoes: &'a mut dyn FnMut(&Difference<'_>) -> bool,
+}
+
+impl Merge<'_> {
+    fn value<T: PartialEq>(
+        &mut self,
+        [stored, new]: [&Json; 2],
+        trial: &Trial<'_, T>,
+        mut place: Place,
+    ) -> Json {
+        if stored == new {
+            return new.clone();
+        }
+        place.is_unchanged = place.is_unchanged || is_hidden(trial, stored, Some(new));
+        match (stored, new) {
+            (Json::Object(_), Json::Object(_)) => return self.object([stored, new], trial, place),
+            (Json::Array(stored), Json::Array(new)) => {
+                return self.array(stored, new, trial, &place);
+            }
+            _ => {}
+        }
+        if let Some(merged) = self.inside_string([stored, new], trial, &place) {
+            return merged;
+        }
+        if !place.is_unchanged {
+            return new.clone();
+        }
+        let change = match is_hidden(trial, stored, None) {
+            true => Change::Overwritten,
+            false => Change::Rounded,
+        };
+        match self.is_undone(change, &place, [stored, new]) {
+            true => stored.clone(),
+            false => new.clone(),
+        }
+    }
+
+    fn object<T: PartialEq>(
+        &mut self,
+        [stored, new]: [&Json; 2],
+        trial: &Trial<'_, T>,
+        mut place: Place,
+    ) -> Json {
+        let changes_variant = !place.is_unchanged && is_other_variant([stored, new]);
+        let changes_key = !place.is_unchanged && is_another([stored, new]);
+        place.is_in_reference = changes_variant || changes_key || identity::is_bare_id(new);
+        let mut merged = new.as_object().cloned().unwrap_or_default();
+        for (name, old) in stored.as_object().into_iter().flatten() {
+            let trial = |value: Option<&Json>| trial(Some(&with_property(stored, name, value)));
+            let place = place.of_property(name);
+            if let Some(value) = new.get(name) {
+                merged.insert(name.clone(), self.value([old, value], &trial, place));
+            } else if !old.is_null()
+                && !changes_variant
+                && is_hidden(&trial, old, None)
+                && self.is_undone(Change::PropertyRemoved, &place, [old, &Json::Null])
+            {
+                merged.insert(name.clone(), old.clone());
+            }
+        }
+        Json::Object(merged)
+    }
+
+    fn array<T: PartialEq>(
+        &mut self,
+        stored: &[Json],
+        new: &[Json],
+        trial: &Trial<'_, T>,
+        place: &Place,
+    ) -> Json {
+        let (mut merged, mut restored) = (new.to_vec(), Vec::new());
+        for (index, partner) in partners(stored, new, trial).into_iter().enumerate() {
+            let old = &stored[index];
+            let trial = |value: Option<&Json>| trial(Some(&with_element(stored, index, value)));
+            let mut place = place.below(&label(old).unwrap_or_else(|| index.to_string()));
+            match partner {
+                Some(at) if new[at] == *old => {}
+                Some(at) => {
+                    place.is_unchanged = is_hidden(&trial, old, Some(&new[at]));
+                    place.unchanged_element = place.is_unchanged.then(|| new[at].clone());
+                    merged[at] = self.value([old, &new[at]], &trial, place);
+                }
+                // `unique` hides the removal of either duplicate, but not of both.
+                None if stored.iter().filter(|other| *other == old).count() > 1 => {}
+                None => {
+                    let values = [old, &Json::Null];
+                    if is_hidden(&trial, old, None)
+                        && self.is_undone(Change::ElementRemoved, &place, values)
+                    {
+                        restored.push((index, old.clone()));
+                    }
+                }
+            }
+        }
+        for (index, element) in restored {
+            merged.insert(index.min(merged.len()), element);
+        }
+        Json::Array(merged)
+    }
+
+    /// `None` unless the strings contain documents or lists.
+    fn inside_string<T: PartialEq>(
+        &mut self,
+        [stored, new]: [&Json; 2],
+        trial: &Trial<'_, T>,
+        place: &Place,
+    ) -> Option<Json> {
+        let texts = [stored.as_str()?, new.as_str()?];
+        let mut merge = |[old, wanted]: [Json; 2], embed: &dyn Fn(&Json) -> Json| {
+            let trial = |value: Option<&Json>| trial(value.map(embed).as_ref());
+            match self.value([&old, &wanted], &trial, place.clone()) {
+                merged if merged == wanted => new.clone(),
+                merged => embed(&merged),
+            }
+        };
+        if let Some(((old, _), (wanted, embedding))) =
+            embedded::document(stored).zip(embedded::document(new))
+        {
+            return Some(merge([old, wanted], &|document| embedding.embed(document)));
+        }
+        let (_, separator) = texts.into_iter().find_map(items)?;
+        let lists = texts.map(|text| text.split(separator).collect::<Json>());
+        Some(merge(lists, &|list| {
+            let items = list.as_array().unwrap_or_default().iter();
+            Json::String(Vec::from_iter(items.filter_map(Json::as_str)).join(separator))
+        }))
+    }
+
+    fn is_undone(&mut self, change: Change, place: &Place, [stored, new]: [&Json; 2]) -> bool {
+        (self.undoes)(&Difference {
+            change,
+            place,
+            stored,
+            new,
+        })
+    }
+}
+
+fn is_hidden<T: PartialEq>(trial: &Trial<'_, T>, stored: &Json, new: Option<&Json>) -> bool {
+    trial(new).is_some_and(|converted| trial(Some(stored)) == Some(converted))
+}
+
+fn with_property(object: &Json, name: &str, value: Option<&Json>) -> Json {
+    let others = object.as_object().filter(|all| all.len() <= MOST_ITEMS);
+    let mut properties = others.cloned().unwrap_or_default();
+    match value {
+        Some(value) => properties.insert(name.to_owned(), value.clone()),
+        None => properties.shift_remove(name),
+    };
+    Json::Object(properties)
+}
+
+fn with_element(array: &[Json], index: usize, value: Option<&Json>) -> Json {
+    if array.len() > MOST_ITEMS {
+        return Json::Array(Vec::from_iter(value.cloned()));
+    }
+    let elements = array[..index]
+        .iter()
+        .chain(value)
+        .chain(&array[index + 1..]);
+    Json::Array(elements.cloned().collect())
+}

@@ -1,0 +1,191 @@
+//! A write keeps the parts of a value that its `from` hides, or names those that it has lost.
+
+use super::api::{Api, Store, api, content, document};
+use super::unconverted::mapping;
+use serde_json::{Value as Json, json};
+
+const TO_PAIRS: &str = "to_entries | map({name: .key, value})";
+
+pub fn map_of(kind: &str) -> Json {
+    json!({"type": "object", "additionalProperties": {"type": kind}})
+}
+
+fn list_of(kind: &str) -> Json {
+    json!({"type": "array", "items": {"type": kind}})
+}
+
+/// The mappings that convert `it` as an attribute, in the resource and in the operations.
+pub fn at_each_level(to: &str, from: &str) -> [String; 3] {
+    let outer = |source| format!("{{jq: '.it |= ({source})'}}");
+    let both = format!("to: {}, from: {}", outer(to), outer(from));
+    [
+        mapping(&format!(
+            "attributes: {{it: {{to: {{jq: '{to}'}}, from: {{jq: '{from}'}}}}}}"
+        )),
+        mapping(&both),
+        mapping(&format!(
+            "create: {{{both}}}, update: {{{both}}}, read: {{from: {}}}",
+            outer(from)
+        )),
+    ]
+}
+
+/// Creates `it` as `values[0]`, lets the server store `values[1]`, and applies `values[2]`. Returns the warnings.
+async fn edit(api: &mut Api, values: &Json) -> String {
+    api.apply(&json!({"name": "a", "it": values[0]})).await;
+    api.set("it", values[1].clone());
+    api.apply(&json!({"name": "b", "it": values[2]})).await
+}
+
+/// After that edit, the server has `values[3]`.
+async fn check(schema: Json, [to, from]: [&str; 2], values: Json) {
+    for mapping in at_each_level(to, from) {
+        for method in ["put", "patch"] {
+            let mut api = api(
+                &document(method, json!({"it": schema})),
+                &mapping,
+                Store::respond,
+            )
+            .await;
+            assert_eq!(edit(&mut api, &values).await, "", "{method} {mapping}");
+            assert_eq!(api.first()["it"], values[3], "{method} {mapping}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_unchanged_number_is_not_rounded() {
+    check(
+        json!({"type": "integer"}),
+        [". * 60", ". / 60 | floor"],
+        json!([1, 90, 1, 90]),
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn an_edited_list_keeps_its_other_elements() {
+    let values = json!([[1, 5, 1], [70, 310, 110], [5, 1, 10], [310, 110, 600]]);
+    check(
+        list_of("integer"),
+        ["map(. * 60)", "map(. / 60 | floor)"],
+        values,
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn a_joined_list_keeps_its_other_items() {
+    let expressions = [
+        r#"map(. * 60 | tostring) | join(",")"#,
+        r#"split(",") | map(tonumber / 60 | floor)"#,
+    ];
+    check(
+        list_of("integer"),
+        expressions,
+        json!([[1, 2], "90,130", [1, 3], "90,180"]),
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn pairs_keep_their_flags_and_a_new_pair_gets_none() {
+    let flagged = |name: &str, value: &str| json!({"name": name, "value": value, "locked": true});
+    let values = json!([
+        {"a": "1", "b": "2", "c": "3"},
+        [flagged("c", "3"), flagged("b", "2"), flagged("a", "1")],
+        {"a": "1", "b": "9", "d": "3"},
+        [flagged("a", "1"), flagged("b", "9"), {"name": "d", "value": "3"}],
+    ]);
+    check(map_of("string"), [TO_PAIRS, "from_entries"], values).await;
+}
+
+#[tokio::test]
+async fn a_filtered_element_stays() {
+    let values = json!([["a"], [{"name": "x", "system": true}, {"name": "a"}], ["b"], [{"name": "x", "system": true}, {"name": "b"}]]);
+    check(
+        list_of("string"),
+        ["map({name: .})", "map(select(.system | not) | .name)"],
+        values,
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn a_document_in_a_string_keeps_its_other_members() {
+    let values = json!([
+        "h",
+        r#"{"host":"h","port":1}"#,
+        "i",
+        r#"{"host":"i","port":1}"#
+    ]);
+    check(
+        json!({"type": "string"}),
+        ["{host: .} | tojson", "fromjson | .host"],
+        values,
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn a_changed_reference_gets_nothing_of_the_former_object() {
+    let [mapping, ..] = at_each_level("{email: .}", ".email");
+    let document = document("put", json!({"it": {"type": "string"}}));
+    let mut api = api(&document, &mapping, Store::respond).await;
+    edit(&mut api, &json!(["ann", {"email": "ann", "id": 1}, "bob"])).await;
+    assert_eq!(api.first()["it"], json!({"email": "bob"}));
+}
+
+#[tokio::test]
+async fn a_refused_property_is_left_out_and_named() {
+    for mapping in at_each_level(TO_PAIRS, "from_entries") {
+        for message in ["locked is read-only", "bad request"] {
+            let document = document("put", json!({"it": map_of("string")}));
+            let mut api = api(&document, &mapping, move |store, line, body| {
+                match body.pointer("/it/0/locked") {
+                    Some(_) => (400, json!({"message": message})),
+                    None => store.respond(line, body),
+                }
+            })
+            .await;
+            let values =
+                json!([{"a": "1"}, [{"name": "a", "value": "1", "locked": true}], {"a": "2"}]);
+            let warning = edit(&mut api, &values).await;
+            assert!(warning.contains("`it/a/locked`"), "{mapping}: {warning}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn what_an_expression_keeps_out_of_a_body_is_named_if_it_is_lost() {
+    for (keys, lost) in [
+        (r#"attributes: {it: {from: {jq: '. - ["x"]'}}}"#, "`it/1`"),
+        ("to: {jq: '{name, it}'}", "`zone`"),
+        ("from: {jq: '{id, name, it}'}", "`zone`"),
+    ] {
+        let document = document("put", json!({"it": list_of("string")}));
+        let mut api = api(&document, &mapping(keys), Store::respond).await;
+        api.converges(&json!({"name": "a", "it": ["a"]})).await;
+        api.set("it", json!(["a", "x"]));
+        api.set("zone", json!("north"));
+        let warning = api.apply(&json!({"name": "a", "it": ["b"]})).await;
+        assert!(warning.contains(lost), "{keys}: {warning}");
+    }
+}
+
+#[tokio::test]
+async fn an_object_from_a_converted_list_is_not_rounded() {
+    let both = "to: {jq: '.it *= 60'}, from: {jq: '.it |= (. / 60 | floor)'}";
+    let read = "list: GET /widgets, where: {id: id}, from: {jq: 'map(.it |= (. / 60 | floor))'}";
+    let mapping = mapping(&format!(
+        "create: {{{both}}}, update: {{{both}}}, read: {{{read}}}"
+    ));
+    let mut document = document("put", json!({"it": {"type": "integer"}}));
+    let widget = &document["paths"]["/widgets/{id}"]["get"]["responses"]["200"]["content"]["application/json"]
+        ["schema"];
+    let list = content(&json!({"type": "array", "items": widget}));
+    document["paths"]["/widgets"]["get"] = json!({"responses": {"200": list}});
+    let mut api = api(&document, &mapping, Store::respond).await;
+    assert_eq!(edit(&mut api, &json!([1, 90, 1])).await, "");
+    assert_eq!(api.first()["it"], 90);
+}

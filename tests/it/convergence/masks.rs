@@ -1,0 +1,112 @@
+//! A mask is recognised inside strings, in any spelling of its name and after a conversion. Stars in plain text are none.
+
+use super::api::{Store, api, document, text_of};
+use super::hidden_parts::{at_each_level, map_of};
+use super::secret_gate::{MASK, masking};
+use super::unconverted::{ignoring, mapping};
+use serde_json::json;
+
+#[tokio::test]
+async fn an_ignored_mask_is_sent_in_no_form_and_the_plan_warns() {
+    for (to, from, shown, mask) in [
+        (
+            "tojson",
+            "fromjson",
+            json!(r#"{"password":"********"}"#),
+            MASK,
+        ),
+        (
+            "map_values(@base64)",
+            "map_values(@base64d)",
+            json!({"password": "KioqKioqKio="}),
+            "Kioq",
+        ),
+    ] {
+        for mapping in at_each_level(to, from) {
+            let document = document("put", json!({"it": map_of("string")}));
+            let mut api = api(&document, &mapping, Store::respond).await;
+            let config = |name| ignoring(json!({"name": name, "it": {"password": "first"}}), "it");
+            api.apply(&config("a")).await;
+            api.set("it", shown.clone());
+            api.import("w1").await;
+            let plan = api.plan(&config("b")).await;
+            assert!(
+                text_of(&plan.warnings).contains("only a mask for `it"),
+                "{mapping}"
+            );
+            api.core.apply_plan(&plan, config("b")).await.unwrap();
+            assert!(!api.first().to_string().contains(mask), "{mapping}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_converted_mask_from_current_is_dropped() {
+    let document = document("patch", json!({"password": {"type": "string"}}));
+    let mapping = mapping("update: {to: {jq: '$current + . | .password |= @base64'}}");
+    let mut api = api(&document, &mapping, masking).await;
+    api.converges(&json!({"name": "a"})).await;
+    api.set("password", json!("theirs"));
+    api.apply(&json!({"name": "b"})).await;
+    assert_eq!(api.first()["password"], "theirs");
+}
+
+#[tokio::test]
+async fn a_sibling_goes_back_with_its_values_and_without_its_masks() {
+    let text = json!({"type": "string"});
+    let rule = json!({"type": "object", "required": ["name"], "properties": {"name": text, "filler": text}});
+    let document = document("put", json!({"rules": {"type": "array", "items": rule}}));
+    let mapping = "version: 5\nresources: {widget: {attributes: {rules: {ignore: true}}}, \
+        rule: {element: {of: 'GET /widgets/{id}', write: 'PUT /widgets/{id}', at: rules, key: name}}}";
+    for (shown, sent) in [
+        (json!({"X-Auth": "REDACTED"}), json!({})),
+        (
+            json!({"clientSecret": "HIDDEN", "Authorization": "{{token}}"}),
+            json!({"Authorization": "{{token}}"}),
+        ),
+        (
+            json!([{"name": "X-Api-Key", "value": "xxxxxx"}]),
+            json!([{"name": "X-Api-Key"}]),
+        ),
+        (
+            json!(r#"{"port": 1, "password": "****"}"#),
+            json!(r#"{"port":1}"#),
+        ),
+        (json!({"target": "db://app:xxxxx@host"}), json!({})),
+    ] {
+        let mut api = api(&document, mapping, Store::respond).await;
+        api.converges(&json!({"name": "a"})).await;
+        api.set(
+            "rules",
+            json!([{"name": "x", "filler": "***", "extra": shown}]),
+        );
+        let config = json!({"widget_id": "w1", "name": "y"});
+        let plan = api.core.plan("acme_rule.r", config.clone()).await.unwrap();
+        let warning = text_of(&api.core.apply_plan(&plan, config).await.unwrap());
+        assert_eq!(
+            api.first()["rules"][0],
+            json!({"name": "x", "filler": "***", "extra": sent})
+        );
+        assert!(warning.contains("`rules/x/extra/"), "{shown}: {warning}");
+    }
+}
+
+#[tokio::test]
+async fn stars_in_plain_text_go_back_with_a_warning() {
+    let document = document("put", json!({"footer": {"type": "string"}}));
+    let mut api = api(
+        &document,
+        &mapping("attributes: {footer: {default: server}}"),
+        Store::respond,
+    )
+    .await;
+    api.converges(&json!({"name": "a"})).await;
+    api.set("footer", json!("***"));
+    api.set("token", json!("***"));
+    let warning = api.apply(&json!({"name": "b"})).await;
+    assert_eq!(
+        api.first(),
+        json!({"id": "w1", "name": "b", "footer": "***"})
+    );
+    assert!(warning.contains("stars for `footer`"), "{warning}");
+}
