@@ -89,13 +89,13 @@ async fn a_joined_list_keeps_its_other_items() {
 }
 
 #[tokio::test]
-async fn pairs_keep_their_flags_and_a_new_pair_gets_none() {
+async fn pairs_keep_their_flags_and_order_and_a_new_pair_gets_none() {
     let flagged = |name: &str, value: &str| json!({"name": name, "value": value, "locked": true});
     let values = json!([
         {"a": "1", "b": "2", "c": "3"},
         [flagged("c", "3"), flagged("b", "2"), flagged("a", "1")],
         {"a": "1", "b": "9", "d": "3"},
-        [flagged("a", "1"), flagged("b", "9"), {"name": "d", "value": "3"}],
+        [flagged("b", "9"), flagged("a", "1"), {"name": "d", "value": "3"}],
     ]);
     check(map_of("string"), [TO_PAIRS, "from_entries"], values).await;
 }
@@ -188,4 +188,15 @@ async fn an_object_from_a_converted_list_is_not_rounded() {
     let mut api = api(&document, &mapping, Store::respond).await;
     assert_eq!(edit(&mut api, &json!([1, 90, 1])).await, "");
     assert_eq!(api.first()["it"], 90);
+}
+
+#[tokio::test]
+async fn a_number_behind_a_map_of_strings_stays_a_number() {
+    let [mapping, ..] = at_each_level("tojson", "fromjson");
+    let document = document("put", json!({"it": map_of("string")}));
+    let mut api = api(&document, &mapping, Store::respond).await;
+    let values =
+        json!([{"host": "h", "port": "5"}, r#"{"host":"h","port":5}"#, {"host": "i", "port": "5"}]);
+    assert_eq!(edit(&mut api, &values).await, "");
+    assert_eq!(api.first()["it"], r#"{"host":"i","port":5}"#);
 }

@@ -9,7 +9,8 @@ use super::{Json, Known};
 use crate::declaration::Kind;
 use crate::value::hidden::{self, Change, Difference};
 use crate::value::secrets::mask;
-use crate::value::{decode_quietly, embedded};
+use crate::value::{decode_exactly, decode_quietly, embedded};
+use crate::wire::request::encoded;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk_conventions::stamp;
@@ -37,7 +38,9 @@ impl Policy<'_> {
         let is_mask = stored
             .as_str()
             .is_some_and(|text| stands_for_secret(&place.property, text));
-        let may_replace = !place.steps.is_empty() && stored.noun() == new.noun() && !is_mask;
+        // Requests may take another type than responses have.
+        let is_accepted = stored.noun() == new.noun() || place.is_embedded;
+        let may_replace = !place.steps.is_empty() && is_accepted && !is_mask;
         let may_add = !self.evidence.is_incremental
             && self
                 .adds_from_depth
@@ -61,6 +64,7 @@ impl Policy<'_> {
                     && !self.leaves_out(&place.property)
                     && is_admitted()
             }
+            Change::Reordered => !self.evidence.is_incremental,
             Change::ElementRemoved => may_add && is_admitted(),
         }
     }
@@ -87,11 +91,13 @@ impl Transforms<'_> {
     pub(super) fn restored_value(
         self,
         evidence: &Evidence,
+        kind: &Kind,
         [to, from]: [Expression; 2],
         [stored, sent]: [&Json; 2],
     ) -> Option<Json> {
         let encode = |json: &Json| to.apply(json, self.variables()).ok();
-        let decode = |json: &Json| from.apply(json, self.variables()).ok();
+        let decode =
+            |json: &Json| Some(as_in_state(kind, from.apply(json, self.variables()).ok()?));
         let shown = decode(stored)?;
         let reconverted = encode(&shown)?;
         if reconverted == *stored || decode(&reconverted)? != shown {
@@ -174,6 +180,17 @@ impl Transforms<'_> {
             false
         });
     }
+}
+
+/// A map of strings also hides that an entry is a number or a Boolean.
+fn as_in_state(kind: &Kind, json: Json) -> Json {
+    if !matches!(kind, Kind::Map(Kind::String)) {
+        return json;
+    }
+    let value = decode_exactly(kind, &json);
+    value
+        .and_then(|value| encoded(kind, &value))
+        .unwrap_or(json)
 }
 
 /// Some APIs show an empty string in place of a secret.

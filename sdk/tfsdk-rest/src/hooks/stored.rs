@@ -270,8 +270,12 @@ impl Finder<'_> {
         if value.sent.is_null() || stored.is_null() || !from.is_pure_function() {
             return None;
         }
-        self.transforms
-            .restored_value(self.evidence, [to, from], [stored, value.sent])
+        self.transforms.restored_value(
+            self.evidence,
+            &attribute.kind,
+            [to, from],
+            [stored, value.sent],
+        )
     }
 
     /// The stored form of such a value has the mask too, where the gate would not recognise it.

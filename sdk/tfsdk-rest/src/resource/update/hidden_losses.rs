@@ -59,6 +59,8 @@ impl Writes {
             Change::Rounded => {
                 is_sent && self.phase == Phase::Update && !secret::is_masked(&place.property)
             }
+            // Many servers return a list in any order.
+            Change::Reordered => false,
             Change::ElementRemoved => is_sent || self.has_full_body,
             Change::Overwritten if is_sent || place.is_in_reference && !is_top_level => false,
             Change::PropertyRemoved if is_sent && is_top_level => false,

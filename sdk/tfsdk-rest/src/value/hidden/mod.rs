@@ -25,6 +25,7 @@ pub(crate) enum Change {
     Overwritten,
     PropertyRemoved,
     ElementRemoved,
+    Reordered,
 }
 
 #[derive(Clone, Copy)]
@@ -32,7 +33,7 @@ pub(crate) struct Difference<'a> {
     pub change: Change,
     pub place: &'a Place,
     pub stored: &'a Json,
-    /// Null if it is removed.
+    /// Null if it is removed. Both values are null for another order.
     pub new: &'a Json,
 }
 
@@ -46,6 +47,8 @@ pub(crate) struct Place {
     pub unchanged_element: Option<Json>,
     /// Whether the nearest object only refers to an object, or may describe another one than before.
     pub is_in_reference: bool,
+    /// Whether it is inside a string.
+    pub is_embedded: bool,
     /// Whether a value around the place has the same conversion as before.
     is_unchanged: bool,
 }
@@ -77,8 +80,11 @@ pub(crate) fn merge<T: PartialEq>(
 
 /// The items of a string such as `90,300`, and their separator.
 pub(crate) fn items(text: &str) -> Option<(Json, &'static str)> {
-    let separator = [",", ";"].into_iter().find(|sign| text.contains(*sign))?;
-    (!text.contains(char::is_whitespace)).then(|| (text.split(separator).collect(), separator))
+    let separator = ["\n", ",", ";"]
+        .into_iter()
+        .find(|sign| text.contains(*sign))?;
+    let is_long_prose = text.contains(' ') && text.split(separator).count() > MOST_ITEMS;
+    (!is_long_prose).then(|| (text.split(separator).collect(), separator))
 }
 
 /// Converts the stored value with another value, or none, at one place.
@@ -156,7 +162,8 @@ impl Merge<'_> {
         place: &Place,
     ) -> Json {
         let (mut merged, mut restored) = (new.to_vec(), Vec::new());
-        for (index, partner) in partners(stored, new, trial).into_iter().enumerate() {
+        let partners = partners(stored, new, trial);
+        for (index, partner) in partners.iter().copied().enumerate() {
             let old = &stored[index];
             let trial = |value: Option<&Json>| trial(Some(&with_element(stored, index, value)));
             let mut place = place.below(&label(old).unwrap_or_else(|| index.to_string()));
@@ -167,6 +174,7 @@ impl Merge<'_> {
                     place.unchanged_element = place.is_unchanged.then(|| new[at].clone());
                     merged[at] = self.value([old, &new[at]], &trial, place);
                 }
+                None if old.as_str().is_some_and(|text| text.trim().is_empty()) => {}
                 // `unique` hides the removal of either duplicate, but not of both.
                 None if stored.iter().filter(|other| *other == old).count() > 1 => {}
                 None => {
@@ -178,6 +186,17 @@ impl Merge<'_> {
                     }
                 }
             }
+        }
+        let reordered = in_stored_order(&merged, &partners);
+        if reordered != merged
+            && self.is_undone(Change::Reordered, place, [&Json::Null; 2])
+            && is_hidden(
+                trial,
+                &Json::Array(reordered.clone()),
+                Some(&Json::Array(merged.clone())),
+            )
+        {
+            merged = reordered;
         }
         for (index, element) in restored {
             merged.insert(index.min(merged.len()), element);
@@ -195,7 +214,11 @@ impl Merge<'_> {
         let texts = [stored.as_str()?, new.as_str()?];
         let mut merge = |[old, wanted]: [Json; 2], embed: &dyn Fn(&Json) -> Json| {
             let trial = |value: Option<&Json>| trial(value.map(embed).as_ref());
-            match self.value([&old, &wanted], &trial, place.clone()) {
+            let inside = Place {
+                is_embedded: true,
+                ..place.clone()
+            };
+            match self.value([&old, &wanted], &trial, inside) {
                 merged if merged == wanted => new.clone(),
                 merged => embed(&merged),
             }
@@ -225,6 +248,18 @@ impl Merge<'_> {
 
 fn is_hidden<T: PartialEq>(trial: &Trial<'_, T>, stored: &Json, new: Option<&Json>) -> bool {
     trial(new).is_some_and(|converted| trial(Some(stored)) == Some(converted))
+}
+
+/// `elements` with those that have stored `partners` in the order of these. The others keep their positions.
+fn in_stored_order(elements: &[Json], partners: &[Option<usize>]) -> Vec<Json> {
+    let sources: Vec<usize> = partners.iter().flatten().copied().collect();
+    let mut targets = sources.clone();
+    targets.sort_unstable();
+    let mut reordered = elements.to_vec();
+    for (target, source) in targets.into_iter().zip(sources) {
+        reordered[target].clone_from(&elements[source]);
+    }
+    reordered
 }
 
 fn with_property(object: &Json, name: &str, value: Option<&Json>) -> Json {
