@@ -1,12 +1,13 @@
 //! States one attribute's decisions in words. What holds for most attributes is left unsaid.
 
-use super::Managed;
+use super::writes::is_within;
+use super::{Managed, removal};
 use crate::spelling::{self, first_words, name_of, word, words};
 use gen_model::model::{
-    Attribute, Change, Clear, Equality, Fact, Kind, Literal, Part, PlanRule, Presence, Reset,
-    Returned, Sent, Validator, Whole,
+    Attribute, Change, Equality, Fact, Kind, Operation, Part, PlanRule, Presence, Returned, Sent,
+    Then, Validator, Whole,
 };
-use tfsdk_conventions::{fold, secret};
+use tfsdk_conventions::{fold, placeholder};
 
 const MOST_VALUES: usize = 12;
 
@@ -44,9 +45,13 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
     };
     let mut details = Vec::new();
     if attribute.presence != Presence::Computed {
-        details.extend(absence(managed, address, attribute));
-        if !outer.iter().any(|object| object.replaces) {
-            details.extend(replacement(attribute));
+        details.extend(removal::details(managed, address, chain));
+        if replaces_by_header(managed, address, attribute) {
+            details.push("replaces unless the new value reads the same object".to_owned());
+        } else if !outer.iter().any(|object| object.replaces) {
+            details.extend(
+                replacement(attribute).or_else(|| replacement_by_version(managed, address)),
+            );
         }
         if outer.iter().all(|object| object.sent == Sent::Always) {
             details.extend(sending(managed, address, attribute));
@@ -75,6 +80,10 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
     }
     if attribute.write_only {
         details.push("write-only".to_owned());
+        let is_versioned = managed.resource.versions.contains_key(address);
+        if !is_versioned && !outer.iter().any(|object| object.write_only) {
+            details.push("no plan shows its change or removal".to_owned());
+        }
     }
     details
 }
@@ -86,53 +95,21 @@ fn is_file(managed: Managed<'_>, address: &str, attribute: &Attribute) -> bool {
     })
 }
 
-/// What happens while it is not configured.
-fn absence(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<String> {
-    let name = address.rsplit('.').next().unwrap_or(address);
-    let is_secret = attribute.sensitive || secret::is_likely(name);
-    let is_computed = attribute.presence == Presence::OptionalComputed;
-    let value = |value: &Literal| match value {
-        Literal::String(_) | Literal::Json(_) if is_secret => "(hidden)".to_owned(),
-        _ => spelling::literal(value),
-    };
-    let mut details = Vec::new();
-    if let Some(source) = managed.resource.from_provider.get(address) {
-        return vec![format!("defaults to the provider's {source}")];
-    }
-    match (&attribute.default, attribute.effective_reset()) {
-        (Some(constant), _) if attribute.presence == Presence::Constant => {
-            details.push(format!("is {}", value(constant)))
-        }
-        (Some(default), _) => details.push(format!("default {}", value(default))),
-        (None, Some(Reset::To(default))) => details.push(format!("default {}", value(default))),
-        (None, Some(_)) if attribute.is_enforced() => details.push("false if unset".to_owned()),
-        (None, Some(Reset::Server | Reset::Null)) if is_computed => {
-            details.push("removal resets it".to_owned())
-        }
-        (None, None) if is_computed => details.push(kept(attribute)),
-        (None, _) => {}
-    }
-    match attribute.clear {
-        Clear::ByBody => {}
-        Clear::Null => details.push("removal sends null".to_owned()),
-        Clear::AlwaysNull => details.push("null is sent while it is unset".to_owned()),
-        Clear::Empty => details.push("removal sends an empty value".to_owned()),
-        Clear::Omit => details.push("removal only omits it".to_owned()),
-    }
-    details
+/// A header of the read may select another object, as a tenant does, or only describe the request.
+pub fn replaces_by_header(managed: Managed<'_>, address: &str, attribute: &Attribute) -> bool {
+    let reads = managed.resource.operations.read.iter();
+    let mut headers = reads.flat_map(|read| read.headers.values().chain(read.cookies.values()));
+    attribute.replaces
+        && (attribute.sent, attribute.returned) == (Sent::Never, Returned::Never)
+        && !attribute.is(Fact::Key)
+        && headers.any(|header| header.attribute().is_some_and(|name| name == address))
 }
 
-/// The mapping's `sensitive: true` keeps a removed value too, which the line does not show.
-fn kept(attribute: &Attribute) -> String {
-    let can_be_cleared = !attribute.replaces && attribute.clear == Clear::ByBody;
-    if !(attribute.sensitive && attribute.has_mapped("sensitive") && can_be_cleared) {
-        return "kept when removed".to_owned();
-    }
-    let clear = match attribute.kind {
-        Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_) => "send_empty",
-        _ => "send_null",
-    };
-    format!("kept when removed, as it is sensitive (`clear: {clear}` clears it)")
+/// No plan has a write-only value, so its version stands for it.
+fn replacement_by_version(managed: Managed<'_>, address: &str) -> Option<String> {
+    let version = managed.resource.versions.get(address)?;
+    let replaces = managed.resource.attributes.find(version)?.replaces;
+    replaces.then(|| format!("replaces through {version}"))
 }
 
 fn replacement(attribute: &Attribute) -> Option<String> {
@@ -154,37 +131,66 @@ fn replacement(attribute: &Attribute) -> Option<String> {
     (!changes.is_empty()).then(|| format!("replaces when it {changes}"))
 }
 
-fn sending(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option<String> {
-    let names = |input: &str| {
-        input == address
-            || input
-                .strip_prefix(address)
-                .is_some_and(|rest| rest.starts_with('.'))
+/// The follow-up requests that write it, and the main ones that have it too.
+fn sending_apart(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option<String> {
+    let resource = managed.resource;
+    let spelled = |requests: &[&Then]| {
+        let calls = requests.iter().map(|then| &then.call);
+        let mut calls =
+            Vec::from_iter(calls.map(|call| spelling::call(call.method.as_str(), &call.path)));
+        calls.dedup();
+        calls.join(" and ")
     };
-    let switches = managed.resource.switches_at(address).into_iter();
-    let mut calls = Vec::from_iter(
-        switches.map(|(then, _)| spelling::call(then.call.method.as_str(), &then.call.path)),
+    let switches = Vec::from_iter(
+        resource
+            .switches_at(address)
+            .into_iter()
+            .map(|(then, _)| then),
     );
-    calls.dedup();
-    if !calls.is_empty() {
-        return Some(format!("switched by {}", calls.join(" and ")));
+    if !switches.is_empty() {
+        return Some(format!("switched by {}", spelled(&switches)));
     }
-    let mut follow_ups = managed.resource.operations.then.iter();
-    if let Some(then) = follow_ups
-        .find(|then| then.edited() == Some(address) || then.carried().into_iter().any(names))
-    {
-        let call = spelling::call(then.call.method.as_str(), &then.call.path);
-        if managed.resource.switch_of(then).is_some() {
-            return Some(format!(
-                "sent with {call}, which a change of it does not cause"
-            ));
-        }
-        return Some(format!("sent by {call}"));
+    let names_it = |then: &&Then| {
+        let mut names = then.carried().into_iter().chain(then.edited());
+        names.any(|name| is_within(name, address))
+    };
+    let (of_others, own): (Vec<&Then>, Vec<&Then>) = managed
+        .follow_ups_with(address)
+        .filter(names_it)
+        .partition(|then| resource.switch_of(then).is_some());
+    let is_in_main = attribute.sent != Sent::Never;
+    let also = if is_in_main { "also " } else { "" };
+    if !own.is_empty() {
+        return Some(format!("{also}sent by {}", spelled(&own)));
     }
-    let is_parameter = managed.requests().any(|call| call.inputs().any(names));
+    let calls = spelled(&of_others);
+    (!calls.is_empty()).then(|| format!("{also}sent when {calls} switches another value"))
+}
+
+/// Whether `call` has the attribute in a parameter, a template or an envelope's key, or as its whole body.
+fn takes(call: &Operation, address: &str) -> bool {
+    let is_content = call
+        .content
+        .as_ref()
+        .is_some_and(|whole| whole.attribute() == address);
+    is_content
+        || call.inputs().any(|input| is_within(input, address))
+        || placeholder::in_pointer(&call.wraps).any(|name| name == address)
+        || call.sends_object() && call.always.iter().any(|name| name == address)
+}
+
+fn sending(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option<String> {
+    if let Some(text) = sending_apart(managed, address, attribute) {
+        return Some(text);
+    }
+    let operations = &managed.resource.operations;
+    let is_parameter = managed.requests().any(|call| takes(call, address));
+    let is_in_update = operations.update.iter().any(|call| takes(call, address));
     match attribute.sent {
         Sent::Always => None,
         Sent::OnCreate if attribute.replaces || attribute.presence == Presence::Constant => None,
+        Sent::OnCreate if is_in_update => None,
+        Sent::OnUpdate if takes(&operations.create, address) => None,
         Sent::OnCreate => Some("only the create sends it".to_owned()),
         Sent::OnUpdate => Some("only the update sends it".to_owned()),
         Sent::Never if is_parameter => None,
@@ -227,7 +233,7 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
 }
 
 /// Where the API has it, if not under its own name.
-fn places(address: &str, attribute: &Attribute) -> Vec<String> {
+pub fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     let name = address.rsplit('.').next().unwrap_or(address);
     let mut details = Vec::new();
     let is_in_body = attribute.sent != Sent::Never || attribute.returned == Returned::Always;

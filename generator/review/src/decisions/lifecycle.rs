@@ -1,30 +1,26 @@
-//! The rows of a resource's steps, and of their consequences: what is awaited, what is gone, and what replaces.
+//! The rows of a resource's steps, its follow-up requests, its waits and its settings.
 
-use super::{About, Decided, Managed, request};
+use super::{About, Decided, Managed, gone, request};
 use crate::row::{Label, Row, Weight};
-use crate::spelling::{self, first_words, word, words};
+use crate::spelling::{self, word, words};
 use gen_model::diagnostic::harmless;
 use gen_model::model::{
-    Attribute, Body, Fact, LifeStep, OnConflict, OnDestroy, Operation, Presence, Resource,
-    Returned, Sent, Sign, Then, Wait, When,
+    Body, Fact, LifeStep, OnConflict, OnDestroy, Operation, Presence, Resource, Sent, Sign, Then,
+    Wait, When,
 };
 use serde_json::{Value as Json, json};
-use std::collections::BTreeSet;
 use tfsdk_conventions::placeholder::ElementEdit;
-
-/// The most names in a row that repeats what the attributes' rows state.
-const MOST_NAMES: usize = 20;
 
 pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
     let resource = managed.resource;
     let operations = &resource.operations;
     let mut rows = vec![
-        create(resource),
+        create(managed),
         read(managed),
-        update(resource),
-        destroy(resource),
+        update(managed),
+        destroy(managed),
     ];
-    rows.extend(operations.then.iter().map(|then| follow_up(resource, then)));
+    rows.extend(operations.then.iter().map(|then| follow_up(managed, then)));
     if let Some(find) = &resource.find {
         rows.push(request::row(Label::Find, "", find, Json::Null));
     }
@@ -33,8 +29,14 @@ pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
         list.row.weight = Weight::Name;
         rows.push(list);
     }
-    rows.extend(resource.waiting.waits.iter().map(wait));
-    rows.extend(gone(resource).map(Decided::from));
+    for declared in &resource.waiting.waits {
+        let mut decided = wait(declared);
+        decided
+            .row
+            .add_details(further_occasions(managed, declared));
+        rows.push(decided);
+    }
+    rows.extend(gone::row(resource).map(Decided::from));
     rows.push(import(resource).into());
     rows.extend(settings(managed).into_iter().map(Decided::from));
     rows.extend(resource.expressions().into_iter().map(expression));
@@ -50,30 +52,21 @@ pub fn expression<'a>((key, source): (String, String)) -> Decided<'a> {
     }
 }
 
-fn is_awaited(resource: &Resource, step: LifeStep) -> bool {
-    let mut waits = resource.waiting.waits.iter();
-    waits.any(|wait| wait.after.contains(&step))
-}
-
-fn create(resource: &Resource) -> Decided<'_> {
+fn create(managed: Managed<'_>) -> Decided<'_> {
+    let resource = managed.resource;
     let call = &resource.operations.create;
     let extra = json!([resource.on_conflict, resource.element]);
     let mut decided = request::row(Label::Create, "", call, extra);
-    let mut details = Vec::new();
     if let Some(element) = &resource.element {
+        let effect = format!("with one more element in {}", word(&element.at));
         decided.row.details.clear();
-        details.push(format!(
-            "writes the parent back with one more element in {}",
-            word(&element.at)
-        ));
+        decided.row.add_details(request::of_parent(call, &effect));
     }
+    let mut details = Vec::from_iter(managed.read_before_create());
     match resource.on_conflict {
         OnConflict::Adopt => details.push("adopts an object that exists".to_owned()),
         OnConflict::Error => details.push("fails if the object exists".to_owned()),
         OnConflict::AsAnswered => {}
-    }
-    if !is_awaited(resource, LifeStep::Create) {
-        details.push("nothing is awaited".to_owned());
     }
     decided.row.add_details(details);
     decided
@@ -95,7 +88,8 @@ fn read(managed: Managed<'_>) -> Decided<'_> {
     decided
 }
 
-fn update(resource: &Resource) -> Decided<'_> {
+fn update(managed: Managed<'_>) -> Decided<'_> {
+    let resource = managed.resource;
     let Some(call) = &resource.operations.update else {
         return Row::new(Label::Update, "", "none")
             .deciding(Json::Null)
@@ -105,7 +99,10 @@ fn update(resource: &Resource) -> Decided<'_> {
     let extra = json!([keeps_omitted, resource.max_properties()]);
     let mut decided = request::row(Label::Update, "", call, extra);
     if resource.element.is_some() {
-        decided.row.details = vec!["writes the parent back with the changed element".to_owned()];
+        decided.row.details.clear();
+        decided
+            .row
+            .add_details(request::of_parent(call, "with the changed element"));
     }
     decided.row.add_details(missing_key(resource, call));
     if keeps_omitted {
@@ -118,22 +115,30 @@ fn update(resource: &Resource) -> Decided<'_> {
             .row
             .add_details([format!("at most {most} of them in a request")]);
     }
+    decided.row.add_details(managed.read_before_update(call));
     decided
 }
 
-fn destroy(resource: &Resource) -> Decided<'_> {
+fn destroy(managed: Managed<'_>) -> Decided<'_> {
+    let resource = managed.resource;
     let decision = json!([resource.on_destroy, resource.protected_by]);
     let text = match (&resource.on_destroy, &resource.operations.delete) {
         (OnDestroy::Delete, Some(call)) => {
             let mut decided = request::row(Label::Destroy, "", call, decision);
             if resource.element.is_some() {
-                decided.row.details = vec!["writes the parent back without the element".to_owned()];
+                decided.row.details.clear();
+                decided
+                    .row
+                    .add_details(request::of_parent(call, "without the element"));
             }
+            decided.row.add_details(managed.read_before_destroy());
             decided.row.add_details(missing_key(resource, call));
             decided.row.add_details(protection(resource));
             return decided;
         }
-        (OnDestroy::Error, _) => "fails, and the object stays on the server".to_owned(),
+        (OnDestroy::Error | OnDestroy::Delete, _) => {
+            "fails, and the object stays on the server".to_owned()
+        }
         (OnDestroy::Reset(values), _) => {
             let values = values.iter().map(|(name, value)| {
                 let is_secret = resource
@@ -150,12 +155,12 @@ fn destroy(resource: &Resource) -> Decided<'_> {
                 Vec::from_iter(values).join(", ")
             )
         }
-        (OnDestroy::Forget | OnDestroy::Delete, _) => {
-            "sends nothing: the object stays on the server".to_owned()
-        }
+        (OnDestroy::Forget, _) => "sends nothing: the object stays on the server".to_owned(),
     };
     let row = Row::new(Label::Destroy, "", &text).deciding(decision);
-    row.with_details(protection(resource)).into()
+    row.with_details(managed.read_before_destroy())
+        .with_details(protection(resource))
+        .into()
 }
 
 /// States it if a write lacks the attribute that distinguishes the object from the others of its parent.
@@ -206,7 +211,8 @@ fn protection(resource: &Resource) -> Option<String> {
     (!attribute.is_empty()).then(|| format!("only while {attribute} is false"))
 }
 
-fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
+fn follow_up<'a>(managed: Managed<'_>, then: &'a Then) -> Decided<'a> {
+    let resource = managed.resource;
     let subject = format!(
         "{} {}",
         then.call.method.as_str(),
@@ -224,7 +230,43 @@ fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
         None => json!([then.when, position]),
     };
     let mut decided = request::row(Label::Then, &subject, &then.call, decision);
-    let occasion = match (then.supplied(), then.edited(), then.when) {
+    let mut details = vec![occasion(managed, then)];
+    if let Some(switch) = switch {
+        details.push(harmless(&switch.to_string()));
+        details.push("skipped if a read shows that already".to_owned());
+    } else if is_for_arguments(resource, then) {
+        details.push("only if its arguments change".to_owned());
+    }
+    details.append(&mut decided.row.details);
+    decided.row.add_details(details);
+    decided
+}
+
+/// Whether its body has more than the object's keys. One that has not follows every main request.
+fn is_for_arguments(resource: &Resource, then: &Then) -> bool {
+    let is_argument = |address: &str| {
+        let name = address.split('.').next().unwrap_or(address);
+        let is_key = resource.import.iter().any(|key| key == name);
+        let presence = resource
+            .attributes
+            .get(name)
+            .map(|attribute| attribute.presence);
+        !is_key
+            && !matches!(
+                presence,
+                None | Some(Presence::Computed | Presence::Constant)
+            )
+    };
+    then.when.is_after_update()
+        && then.edited().is_none()
+        && then.carried().into_iter().any(is_argument)
+}
+
+fn occasion(managed: Managed<'_>, then: &Then) -> String {
+    if then.when.is_of_deletion() && !managed.sends_delete() {
+        return "never sent, as a destroy sends no delete".to_owned();
+    }
+    match (then.supplied(), then.edited(), then.when) {
         ([_, ..], _, _) => format!("after each read, for {}", words(then.supplied())),
         (_, Some(set), _) => match then.edited_object().map(|(_, edit)| edit) {
             None => format!("for single elements of {set}"),
@@ -240,16 +282,34 @@ fn follow_up<'a>(resource: &Resource, then: &'a Then) -> Decided<'a> {
         (_, _, When::Either) => "after the create, and in an update".to_owned(),
         (_, _, When::BeforeDelete) => "before the delete".to_owned(),
         (_, _, When::Delete) => "after the delete".to_owned(),
-    };
-    decided.row.details.insert(0, occasion);
-    if let Some(switch) = switch {
-        let effect = format!(
-            "{}; not sent while the object has what it sets",
-            harmless(&switch.to_string())
-        );
-        decided.row.details.insert(1, effect);
     }
-    decided
+}
+
+/// Where the steps of a wait do not show when it applies. A switch is awaited like an update, also before a delete.
+fn further_occasions(managed: Managed<'_>, wait: &Wait) -> Vec<String> {
+    let operations = &managed.resource.operations;
+    let is_after = |step: LifeStep| wait.after.contains(&step);
+    let has_follow_up = |test: fn(When) -> bool| {
+        let mut follow_ups = operations.then.iter();
+        follow_ups.any(|then| test(then.when) && then.supplied().is_empty())
+    };
+    let is_of_updates =
+        is_after(LifeStep::Update) || operations.update.is_none() && is_after(LifeStep::Create);
+    let is_of_task = !matches!(wait.sign, Sign::Attribute(_) | Sign::Gone);
+
+    let mut details = Vec::new();
+    if is_of_updates && has_follow_up(|when| !when.is_of_deletion()) {
+        details.push("also after their `then` requests");
+    }
+    if is_of_updates && managed.switches_before_delete() {
+        details.push("also after a switch before the delete");
+    }
+    if is_after(LifeStep::Delete) && !managed.sends_delete() {
+        details.push("a destroy sends no delete");
+    } else if is_after(LifeStep::Delete) && is_of_task && has_follow_up(When::is_of_deletion) {
+        details.push("also after the requests around the delete");
+    }
+    details.into_iter().map(str::to_owned).collect()
 }
 
 pub fn polled(wait: &Wait) -> String {
@@ -299,39 +359,6 @@ pub fn wait(wait: &Wait) -> Decided<'_> {
     }
 }
 
-fn gone(resource: &Resource) -> Option<Row> {
-    let steps = resource.operations.steps();
-    let read = steps[1]?;
-    let mut signs = vec!["404".to_owned(), "410".to_owned()];
-    let responses = steps.iter().flatten().flat_map(|call| &call.gone);
-    let responses =
-        responses.filter(|gone| !gone.body.is_empty() || !matches!(gone.status, 404 | 410));
-    let responses = BTreeSet::from_iter(responses.map(|gone| (gone.status, &gone.body)));
-    for (status, body) in &responses {
-        signs.push(match body.as_str() {
-            "" => status.to_string(),
-            body => format!("{status} with {body}"),
-        });
-    }
-    if !read.among.is_empty() {
-        signs.push("a list without it".to_owned());
-    }
-    let mark = resource.soft_delete.as_ref();
-    let mark = mark.map(|mark| (&mark.field, BTreeSet::from_iter(&mark.values)));
-    match &mark {
-        Some((field, values)) if values.is_empty() => {
-            signs.push(format!("any value in {}", word(field)))
-        }
-        Some((field, values)) => signs.push(format!("{} is one of {}", word(field), words(values))),
-        None => {}
-    }
-    let mut row = Row::new(Label::Gone, "", &signs.join(", ")).deciding(json!([responses, mark]));
-    if mark.is_none() {
-        row.add_details(["no value of the object means gone".to_owned()]);
-    }
-    Some(row)
-}
-
 fn import(resource: &Resource) -> Row {
     let formats = &resource.state.import_formats;
     let keys = resource.import.iter().map(|name| format!("{{{name}}}"));
@@ -377,42 +404,4 @@ fn settings(managed: Managed<'_>) -> Vec<Row> {
         rows.push(row.with_weight(Weight::Minor));
     }
     rows
-}
-
-/// Gathers the two consequences that the rows of the attributes state one by one.
-pub fn summaries<'a>(managed: Managed<'a>, attributes: &[Decided<'a>]) -> Vec<Decided<'a>> {
-    let outermost = |test: fn(&Attribute) -> bool, except: &[String]| {
-        let found = attributes.iter().filter(|decided| match &decided.about {
-            About::Attribute(chain) => {
-                chain.iter().position(|attribute| test(attribute)) == Some(chain.len() - 1)
-            }
-            _ => false,
-        });
-        let addresses = found.map(|decided| &decided.row.subject);
-        first_words(
-            addresses.filter(|address| !except.contains(address)),
-            MOST_NAMES,
-        )
-    };
-    let replacing = outermost(
-        |attribute| attribute.replaces || !attribute.replaces_when.is_empty(),
-        &[],
-    );
-    let unread = outermost(is_unread_argument, &managed.resource.import);
-    let mut rows = Vec::new();
-    if !replacing.is_empty() {
-        let text = format!("{replacing}: a change destroys the object and creates another");
-        rows.push(Row::new(Label::Replace, "", &text).into());
-    }
-    if !unread.is_empty() && managed.resource.operations.read.is_some() {
-        let text =
-            format!("{unread}: never read back, so no drift shows and an import lacks the value");
-        rows.push(Row::new(Label::Unread, "", &text).into());
-    }
-    rows
-}
-
-fn is_unread_argument(attribute: &Attribute) -> bool {
-    attribute.returned == Returned::Never
-        && !matches!(attribute.presence, Presence::Constant | Presence::Computed)
 }

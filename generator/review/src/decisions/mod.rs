@@ -8,11 +8,15 @@
 
 mod attribute_text;
 mod attributes;
+mod gone;
 mod lifecycle;
 mod provider;
+mod removal;
 mod request;
+mod summaries;
 mod unmanaged;
 mod unmanaged_rows;
+mod writes;
 
 pub use attributes::Shapes;
 pub use provider::rows as provider;
@@ -91,7 +95,7 @@ impl<'a> Managed<'a> {
 pub fn resource<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<Decided<'a>> {
     let attributes = attributes::rows(managed, shapes, detail);
     let mut rows = lifecycle::rows(managed);
-    rows.extend(lifecycle::summaries(managed, &attributes));
+    rows.extend(summaries::rows(managed, &attributes));
     rows.extend(attributes);
     rows
 }

@@ -1,5 +1,6 @@
 //! The row of one request: what it sends, and how its response is read.
 
+use super::writes::has_body;
 use super::{About, Decided};
 use crate::row::{Label, Row};
 use crate::spelling::{self, word, words};
@@ -17,7 +18,7 @@ pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) ->
     )
     .deciding(json!([decision(call), extra]))
     .with_details(parameters(call))
-    .with_details(body(call))
+    .with_details(body(label, call))
     .with_details(response(call))
     .with_details(transport(call));
     let filled = filled_path(call);
@@ -118,13 +119,21 @@ fn template(text: &str) -> String {
     value.to_string()
 }
 
-fn body(call: &Operation) -> Vec<String> {
+/// The details of a write of an element's parent, which has `effect` in place of a body of its own.
+pub fn of_parent(call: &Operation, effect: &str) -> Vec<String> {
+    let effect = vec![format!("writes the parent back {effect}")];
+    [parameters(call), effect, transport(call)].concat()
+}
+
+fn body(label: Label, call: &Operation) -> Vec<String> {
     let sent = match (&call.content, &call.body) {
         (Some(whole), _) => format!("{} as the whole body", whole.attribute()),
-        (_, Body::ByMethod) if matches!(call.method, Method::Get | Method::Delete) => {
-            return Vec::new();
-        }
         (_, Body::None) => return Vec::new(),
+        _ if !has_body(call) => return Vec::new(),
+        // To a create, every argument is new.
+        (_, Body::ByMethod | Body::Changed | Body::Echo) if label == Label::Create => {
+            "all arguments".to_owned()
+        }
         (_, Body::ByMethod) if call.method == Method::Patch => "the changed arguments".to_owned(),
         (_, Body::Changed) => "the changed arguments".to_owned(),
         (_, Body::ByMethod | Body::Full) => "all arguments".to_owned(),
@@ -188,9 +197,12 @@ fn response(call: &Operation) -> Vec<String> {
 fn transport(call: &Operation) -> Vec<String> {
     let mut details = Vec::new();
     match &call.if_match {
-        Some(IfMatch::Known | IfMatch::Needed) => details.push("with If-Match".to_owned()),
-        Some(IfMatch::Field(name)) => details.push(format!("with the last {name}")),
-        None => {}
+        Some(IfMatch::Needed) => details.push("with If-Match".to_owned()),
+        Some(IfMatch::Known) => details.push("with If-Match if a read has an ETag".to_owned()),
+        Some(IfMatch::Field(name)) if has_body(call) => {
+            details.push(format!("with the last {name}"))
+        }
+        Some(IfMatch::Field(_)) | None => {}
     }
     if !call.idempotency_key.is_empty() {
         details.push(format!("with a new {}", word(&call.idempotency_key)));

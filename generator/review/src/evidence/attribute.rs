@@ -5,7 +5,7 @@ use super::{Document, examples};
 use crate::decisions::Managed;
 use crate::fit::body::Body;
 use crate::row::{Quote, Row, Weight};
-use crate::spelling::{first_words, word};
+use crate::spelling::{self, first_words, word};
 use crate::{digest, prose};
 use gen_input::openapi::{Api, Location, Parameter, Schema};
 use gen_model::model::{Attribute, Fact, Kind, Operation, Presence, Returned, Sent, Validator};
@@ -46,7 +46,7 @@ pub fn add(
     if !attribute.is_form() {
         details.extend(differing_types(api, &sightings));
         if parameters.is_empty() {
-            details.extend(disagreements(api, &row.subject, chain, &sightings));
+            details.extend(disagreements(api, managed, &row.subject, chain, &sightings));
         }
     }
     details.extend(returned_values(attribute, &sightings));
@@ -159,19 +159,21 @@ fn types(api: &Api, body: &Body) -> BTreeSet<String> {
 }
 
 fn differing_types(api: &Api, sightings: &[Sighting<'_>]) -> Option<String> {
-    let mut distinct: Vec<(Role, BTreeSet<String>)> = Vec::new();
+    let mut distinct: Vec<(String, BTreeSet<String>)> = Vec::new();
     for sighting in sightings.iter().filter(|sighting| sighting.body.exists()) {
         let types = types(api, &sighting.body);
         if distinct.iter().all(|(_, known)| *known != types) {
-            distinct.push((sighting.message.role, types));
+            let Message { role, call, .. } = sighting.message;
+            let place = match role {
+                Role::Then => spelling::call(call.method.as_str(), &call.path),
+                _ => format!("the {}", role.as_str()),
+            };
+            distinct.push((place, types));
         }
     }
-    let each = distinct.iter().map(|(role, types)| {
-        format!(
-            "{} in the {}",
-            Vec::from_iter(types.iter().cloned()).join(" or "),
-            role.as_str()
-        )
+    let each = distinct.iter().map(|(place, types)| {
+        let types = Vec::from_iter(types.iter().cloned()).join(" or ");
+        format!("{types} in {place}")
     });
     (distinct.len() > 1).then(|| Vec::from_iter(each).join(", "))
 }
@@ -179,6 +181,7 @@ fn differing_types(api: &Api, sightings: &[Sighting<'_>]) -> Option<String> {
 /// Where a schema has the property although the provider does not use it there, and the other way round.
 fn disagreements(
     api: &Api,
+    managed: Managed<'_>,
     address: &str,
     chain: &[&Attribute],
     sightings: &[Sighting<'_>],
@@ -211,6 +214,9 @@ fn disagreements(
                 details.push(format!("the {step} requires it"));
             }
             Role::Create | Role::Update if is_sent_anyway(message, address, attribute) => {}
+            Role::Create | Role::Update if managed.sends_as_version(message.call, address) => {}
+            Role::Update if !is_sent && is_returned && managed.echoes(message.call) => {}
+            Role::Create | Role::Update if !is_sent && managed.may_add(&attribute.wire) => {}
             Role::Create | Role::Update if !is_sent && is_outer_sent && is_writable => {
                 let verb = if body.is_required {
                     "requires"

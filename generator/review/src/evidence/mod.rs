@@ -16,6 +16,7 @@ mod nearby;
 mod operation;
 mod provider;
 mod raw;
+mod sent;
 mod unmanaged;
 
 use crate::decisions::{About, Decided, Managed};
@@ -35,6 +36,7 @@ const ABOUT_LIMIT: usize = 200;
 /// The OpenAPI document, and how the provider uses its operations.
 pub struct Document<'a> {
     api: &'a Api,
+    model: &'a Provider,
     index: Index,
     /// For each operation.
     uses: Vec<Use<'a>>,
@@ -83,6 +85,7 @@ impl<'a> Document<'a> {
         }
         let mut document = Self {
             api,
+            model,
             index,
             uses: Vec::new(),
             parameter_counts,

@@ -2,7 +2,7 @@
 
 use super::attribute::Quotes;
 use super::bodies::{self, Bodies};
-use super::{Document, envelope, examples, text_of};
+use super::{Document, envelope, examples, sent, text_of};
 use crate::decisions::Managed;
 use crate::fit::body::Body;
 use crate::row::{Label, Quote, Row, Weight};
@@ -36,7 +36,11 @@ pub fn rows(
     mut row: Row,
     call: &model::Operation,
 ) -> Vec<Row> {
-    let Some(operation) = document.operation(call) else {
+    let operation = document.operation(call);
+    if row.label == Label::Create {
+        row.add_details(undeclared_wait(managed, operation));
+    }
+    let Some(operation) = operation else {
         row.add_details(["the document lacks this operation".to_owned()]);
         return vec![row];
     };
@@ -98,7 +102,12 @@ pub fn rows(
     rows.extend(unsent_parameters(document, &step, call, operation));
     if let Some(message) = bodies.request_of(call) {
         let (object, names) = message.top_level(&managed.resource.attributes);
-        rows.extend(unsent_properties(document, &step, object, &names));
+        let properties = object.names(document.api).into_iter();
+        for name in properties.filter(|name| !names.contains(name)) {
+            let exception = sent::exception(document.api, managed, bodies, call, &name);
+            let row = unsent_property(document, &step, object, &name);
+            rows.extend(row.map(|row| row.with_details(exception)));
+        }
     } else if matches!(call.body, model::Body::None | model::Body::ByMethod) && !call.sends_object()
     {
         let object = Body::request(document.api, Some(operation), "");
@@ -113,6 +122,21 @@ pub fn rows(
         envelope::add_unsent(document, managed, call, &mut rows);
     }
     rows
+}
+
+/// What a create without a wait does. The runtime follows the task of a 202 all the same.
+fn undeclared_wait(managed: Managed<'_>, create: Option<&Operation>) -> Option<String> {
+    let mut waits = managed.resource.waiting.waits.iter();
+    if waits.any(|wait| wait.after.contains(&model::LifeStep::Create)) {
+        return None;
+    }
+    let mut responses = create.into_iter().flat_map(|create| &create.responses);
+    let text = if responses.any(|response| response.status.as_str() == "202") {
+        "only a task that a 202 links to is awaited"
+    } else {
+        "nothing is awaited"
+    };
+    Some(text.to_owned())
 }
 
 /// An association is only checked for its existence.
@@ -225,25 +249,11 @@ pub fn unsent_parameters(
     call: &model::Operation,
     operation: &Operation,
 ) -> Vec<Row> {
-    let is_sent = |parameter: &Parameter| {
-        let name = &parameter.name;
-        match parameter.location {
-            Location::Path => true,
-            Location::Query => {
-                call.query.contains_key(name) || call.pages_by(name) || is_mask(call, name)
-            }
-            Location::Header => {
-                let is_version = call.if_match.is_some() && name.eq_ignore_ascii_case("if-match");
-                call.headers.contains_key(name) || *name == call.idempotency_key || is_version
-            }
-            Location::Cookie => call.cookies.contains_key(name),
-        }
-    };
     let mut parameters = Vec::from_iter(
         operation
             .parameters
             .iter()
-            .filter(|parameter| !is_sent(parameter)),
+            .filter(|parameter| !sent::has_parameter(document.model, call, parameter)),
     );
     parameters.sort_by_key(|parameter| &parameter.name);
     let rows = parameters.into_iter().map(|parameter| {
@@ -257,10 +267,6 @@ pub fn unsent_parameters(
         row
     });
     rows.collect()
-}
-
-fn is_mask(call: &model::Operation, name: &str) -> bool {
-    matches!(&call.mask, Some(model::Mask::Joined(own) | model::Mask::Repeated(own)) if own == name)
 }
 
 pub fn of_parameter(
@@ -297,20 +303,21 @@ pub fn unsent_properties(
     object: &Body,
     sent: &BTreeSet<String>,
 ) -> Vec<Row> {
-    let mut rows = Vec::new();
-    for name in object
-        .names(document.api)
-        .into_iter()
-        .filter(|name| !sent.contains(name))
-    {
-        let body = object.at(document.api, &bodies::pointer(&name));
-        if body.is_required || body.schemas.iter().any(|schema| !schema.read_only) {
-            let name = format!("property {}", word(&name));
-            let row = Row::new(Label::Unsent, &format!("{step} {name}"), &name).tracking_evidence();
-            rows.push(of_input(document, row, &body, ""));
-        }
+    let names = object.names(document.api).into_iter();
+    let unsent = names.filter(|name| !sent.contains(name));
+    unsent
+        .filter_map(|name| unsent_property(document, step, object, &name))
+        .collect()
+}
+
+fn unsent_property(document: &Document<'_>, step: &str, object: &Body, name: &str) -> Option<Row> {
+    let body = object.at(document.api, &bodies::pointer(name));
+    if !body.is_required && body.schemas.iter().all(|schema| schema.read_only) {
+        return None;
     }
-    rows
+    let name = format!("property {}", word(name));
+    let row = Row::new(Label::Unsent, &format!("{step} {name}"), &name).tracking_evidence();
+    Some(of_input(document, row, &body, ""))
 }
 
 /// Completes the row of a parameter or a property that has no attribute.

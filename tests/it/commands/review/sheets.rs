@@ -10,7 +10,7 @@ fn a_sheet_has_each_decision_beside_its_evidence() {
         &sheet,
         &[
             "== acme_depot: not reviewed\n",
-            "update   PUT /depots/{id} \"Edit a depot\"; sends all arguments\n  > Bays that the request omits are removed.\n",
+            "update   PUT /depots/{id} \"Edit a depot\"; sends all arguments; reads first\n  > Bays that the request omits are removed.\n",
             "destroy  DELETE /depots/{id} \"Close a depot\"\n  > A closed depot can still be read for 30 days.\n",
             "  unsent query purge; boolean\n    > Erases the depot at once.\n",
             "request example also has > {\"kind\":\"cold\"}",

@@ -140,6 +140,9 @@ fn lacking(
     }) {
         return None;
     }
+    if own.is_some_and(|own| is_version(subject, step.call, &own.address)) {
+        return None;
+    }
     let message = format!(
         "`{}` requires `{path}`, which is never sent",
         step.documented.call()
@@ -151,6 +154,14 @@ fn lacking(
         Finding::new(Kind::InputUnsent, path, &step.documented.position, message)
             .repaired_by(repair),
     )
+}
+
+/// Whether `etag` puts it into `call`, which is the update or the same operation as a singleton's create.
+fn is_version(subject: &Subject<'_>, call: &model::Operation, address: &str) -> bool {
+    subject.resource.operations.update.iter().any(|update| {
+        update.call() == call.call()
+            && matches!(&update.if_match, Some(model::IfMatch::Field(name)) if name == address)
+    })
 }
 
 /// Whether updates have the value that was read.

@@ -1,0 +1,179 @@
+//! States what happens while an argument is unset, and when it is removed from the configuration.
+
+use super::Managed;
+use crate::spelling;
+use gen_model::model::{Attribute, Clear, Kind, Literal, Presence, Reset, Sent};
+use tfsdk_conventions::secret;
+
+const KEPT: &str = "kept when removed";
+
+/// What a plan does with an argument that is no longer configured.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Removal {
+    /// It is required, or has a default that takes its place.
+    Impossible,
+    Keeps,
+    Replaces,
+    Updates,
+}
+
+/// An argument with the objects around it.
+struct Argument<'a> {
+    managed: Managed<'a>,
+    address: &'a str,
+    attribute: &'a Attribute,
+    outer: &'a [&'a Attribute],
+}
+
+/// `chain` ends with the argument.
+pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec<String> {
+    let Some((&attribute, outer)) = chain.split_last() else {
+        return Vec::new();
+    };
+    if let Some(source) = managed.resource.from_provider.get(address) {
+        return vec![format!("defaults to the provider's {source}")];
+    }
+    let argument = Argument {
+        managed,
+        address,
+        attribute,
+        outer,
+    };
+    let statements = [
+        argument.while_unset(),
+        argument.outcome(),
+        argument.clearing(),
+    ];
+    statements.into_iter().flatten().collect()
+}
+
+impl Argument<'_> {
+    fn is_computed(&self) -> bool {
+        self.attribute.presence == Presence::OptionalComputed
+    }
+
+    fn removal(&self) -> Removal {
+        let attribute = self.attribute;
+        let is_optional = attribute.presence == Presence::Optional || self.is_computed();
+        if !is_optional || attribute.default.is_some() {
+            return Removal::Impossible;
+        }
+        if attribute.write_only {
+            return self.removal_of_write_only();
+        }
+        let replaces = attribute.replaces || self.outer.iter().any(|object| object.replaces);
+        let is_fixed_member = replaces && !self.outer.is_empty();
+        let is_reset = attribute.effective_reset().is_some() && !is_fixed_member;
+        if self.is_computed() && !is_reset {
+            Removal::Keeps
+        } else if replaces {
+            Removal::Replaces
+        } else if self.is_only_created() {
+            Removal::Keeps
+        } else {
+            Removal::Updates
+        }
+    }
+
+    /// Only its version can show the removal, and only a stated `clear` sends it.
+    fn removal_of_write_only(&self) -> Removal {
+        let has_way = matches!(self.attribute.clear, Clear::Null | Clear::Empty);
+        if self.is_versioned() && has_way && !self.is_only_created() {
+            Removal::Updates
+        } else {
+            Removal::Keeps
+        }
+    }
+
+    fn is_versioned(&self) -> bool {
+        self.managed.resource.versions.contains_key(self.address)
+    }
+
+    fn is_only_created(&self) -> bool {
+        let mut follow_ups = self.managed.follow_ups_with(self.address);
+        self.attribute.sent == Sent::OnCreate
+            && !self.managed.resource.is_switched(self.address)
+            && !follow_ups.any(|then| then.when.is_after_update())
+    }
+
+    /// The provider sends a default of the mapping. That of the document it only expects, and the server's own wins.
+    fn while_unset(&self) -> Option<String> {
+        let attribute = self.attribute;
+        let (introduction, value) = match (&attribute.default, attribute.effective_reset()) {
+            (Some(constant), _) if attribute.presence == Presence::Constant => ("is", constant),
+            (Some(default), _) => ("default", default),
+            (None, Some(Reset::To(default))) => ("documented default", &**default),
+            (None, _) => return None,
+        };
+        Some(format!("{introduction} {}", self.spelled(value)))
+    }
+
+    fn spelled(&self, value: &Literal) -> String {
+        let name = self.address.rsplit('.').next().unwrap_or(self.address);
+        let is_secret = self.attribute.sensitive || secret::is_likely(name);
+        match value {
+            Literal::String(_) | Literal::Json(_) if is_secret => "(hidden)".to_owned(),
+            _ => spelling::literal(value),
+        }
+    }
+
+    fn outcome(&self) -> Option<String> {
+        if self.is_versioned() && self.removal() == Removal::Keeps {
+            return Some("removal sends nothing".to_owned());
+        }
+        if !self.is_computed() {
+            return None;
+        }
+        let attribute = self.attribute;
+        let may_send_false =
+            attribute.kind == Kind::Boolean && attribute.effective_clear() != Clear::Null;
+        match (self.removal(), attribute.effective_reset()) {
+            (Removal::Keeps, _) => Some(self.kept()),
+            (Removal::Impossible, _) | (_, Some(Reset::To(_))) => None,
+            (Removal::Updates, _) if may_send_false => {
+                Some("removal resets it or sends false".to_owned())
+            }
+            _ => Some("removal resets it".to_owned()),
+        }
+    }
+
+    /// The mapping's `sensitive: true` keeps a removed value too, which the line does not show.
+    fn kept(&self) -> String {
+        let attribute = self.attribute;
+        let can_be_cleared = !attribute.replaces && attribute.clear == Clear::ByBody;
+        if !(attribute.sensitive && attribute.has_mapped("sensitive") && can_be_cleared) {
+            return KEPT.to_owned();
+        }
+        let clear = match attribute.kind {
+            Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_) => "send_empty",
+            _ => "send_null",
+        };
+        format!("{KEPT}, as it is sensitive (`clear: {clear}` clears it)")
+    }
+
+    /// `clear` applies only where an update follows the removal, and has no default to send.
+    fn clearing(&self) -> Option<String> {
+        let attribute = self.attribute;
+        let has_default = matches!(attribute.effective_reset(), Some(Reset::To(_)));
+        let is_cleared = self.removal() == Removal::Updates && !has_default;
+        let is_null_while_unset = attribute.presence == Presence::Optional
+            && attribute.default.is_none()
+            && !attribute.write_only;
+        let text = match attribute.clear {
+            Clear::AlwaysNull if is_null_while_unset => "null is sent while it is unset",
+            _ if !is_cleared => return None,
+            Clear::ByBody => return None,
+            Clear::Empty if has_empty_value(&attribute.kind) => "removal sends an empty value",
+            Clear::Null | Clear::AlwaysNull | Clear::Empty => "removal sends null",
+            Clear::Omit => "removal only omits it",
+        };
+        Some(text.to_owned())
+    }
+}
+
+fn has_empty_value(kind: &Kind) -> bool {
+    !matches!(
+        kind,
+        Kind::Integer | Kind::Number | Kind::Boolean | Kind::Json | Kind::Dynamic
+    )
+}

@@ -1,0 +1,94 @@
+//! The rows that gather what the rows of the attributes state one by one: what replaces, and what is never read.
+
+use super::attribute_text::replaces_by_header;
+use super::{About, Decided, Managed};
+use crate::row::{Label, Row};
+use crate::spelling::first_words;
+use gen_model::model::{Attribute, OnDestroy, Presence, Returned};
+
+const MOST_NAMES: usize = 20;
+
+pub fn rows<'a>(managed: Managed<'a>, attributes: &[Decided<'a>]) -> Vec<Decided<'a>> {
+    let rows = [replacing(managed, attributes), unread(managed, attributes)];
+    rows.into_iter().flatten().map(Decided::from).collect()
+}
+
+/// The attributes that pass `test` while no object around them does, with their addresses.
+fn outermost<'a>(
+    attributes: &'a [Decided<'a>],
+    test: fn(&Attribute) -> bool,
+) -> Vec<(&'a str, &'a Attribute)> {
+    let mut found = Vec::new();
+    for decided in attributes {
+        if let About::Attribute(chain) = &decided.about
+            && let Some((&attribute, outer)) = chain.split_last()
+            && test(attribute)
+            && !outer.iter().copied().any(test)
+        {
+            found.push((decided.row.subject.as_str(), attribute));
+        }
+    }
+    found
+}
+
+fn replacing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
+    let (mut always, mut sometimes) = (Vec::new(), Vec::new());
+    for (address, attribute) in outermost(attributes, may_replace) {
+        if attribute.replaces && !replaces_by_header(managed, address, attribute) {
+            always.push(address);
+        } else {
+            sometimes.push(address);
+        }
+    }
+    let effect = match managed.resource.on_destroy {
+        _ if managed.sends_delete() => "destroys the object and creates another",
+        OnDestroy::Forget => "abandons the object and creates another",
+        OnDestroy::Reset(_) => "resets the object and creates another",
+        OnDestroy::Delete | OnDestroy::Error => "fails, as the object cannot be destroyed",
+    };
+    let mut statements = Vec::new();
+    for (addresses, change) in [
+        (always, "a change"),
+        (sometimes, "the change that its row names"),
+    ] {
+        if !addresses.is_empty() {
+            statements.push(format!(
+                "{}: {change} {effect}",
+                first_words(addresses, MOST_NAMES)
+            ));
+        }
+    }
+    let (text, details) = statements.split_first()?;
+    Some(Row::new(Label::Replace, "", text).with_details(details.iter().cloned()))
+}
+
+fn unread(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
+    let resource = managed.resource;
+    resource.operations.read.as_ref()?;
+    // An import has these from its id, from the provider block, or as a precaution.
+    let is_imported = |address: &str| {
+        resource.import.iter().any(|key| key == address)
+            || resource.from_provider.contains_key(address)
+            || resource.protected_by == address
+    };
+    let found = outermost(attributes, is_unread_argument).into_iter();
+    let addresses = found.map(|(address, _)| address);
+    let names = first_words(
+        addresses.filter(|address| !is_imported(address)),
+        MOST_NAMES,
+    );
+    let text = format!("{names}: never read back, so no drift shows and an import lacks the value");
+    (!names.is_empty()).then(|| Row::new(Label::Unread, "", &text))
+}
+
+fn is_argument(attribute: &Attribute) -> bool {
+    !matches!(attribute.presence, Presence::Constant | Presence::Computed)
+}
+
+fn may_replace(attribute: &Attribute) -> bool {
+    is_argument(attribute) && (attribute.replaces || !attribute.replaces_when.is_empty())
+}
+
+fn is_unread_argument(attribute: &Attribute) -> bool {
+    is_argument(attribute) && attribute.returned == Returned::Never
+}
