@@ -1,0 +1,78 @@
+//! A draw of the main sweep as a subject.
+
+use super::subject::{Api, Probe, Subject};
+use crate::sweep::document::document;
+use crate::sweep::draw::{Dice, Draw, Update};
+use crate::sweep::gate;
+use crate::sweep::keys::{Feature, Key};
+use crate::sweep::mapping::mapping;
+use crate::sweep::server::Server;
+use crate::sweep::steps::{Step, transitions};
+use crate::sweep::values::config;
+use fake_api::{Request, Response};
+use serde_json::{Value as Json, json};
+
+struct WidgetApi {
+    draw: Draw,
+    server: Server,
+}
+
+impl Api for WidgetApi {
+    fn respond(&mut self, request: &Request) -> Response {
+        gate::respond(&self.draw, &mut self.server, request)
+    }
+
+    fn object(&self) -> Json {
+        self.server.widget()
+    }
+
+    fn intrude(&mut self) {
+        self.server.intrude();
+    }
+}
+
+fn configs(dice: &mut Dice, draw: &Draw) -> Vec<Json> {
+    let is_required = draw.fields[0].has(Key::Required);
+    let mut steps = vec![Step::Create, Step::Change(0), Step::ChangeNote];
+    if draw.fields.len() > 1 {
+        steps.push(Step::Change(1));
+    }
+    if draw.has(Feature::Rotation) {
+        steps.push(Step::Rotate);
+    }
+    if !is_required {
+        steps.push(Step::Remove);
+    }
+    let is_set = [is_required || dice.chance(50), true];
+    let transitions = transitions(draw, &is_set, &steps);
+    Vec::from_iter(
+        transitions
+            .iter()
+            .map(|transition| config(draw, &transition.after)),
+    )
+}
+
+pub fn subject(dice: &mut Dice) -> Subject {
+    let draw = Draw::new(dice);
+    let mut probes = Probe::usual();
+    if draw.update == Update::Element {
+        probes.push(Probe::new("a list without it", 200, json!({"widgets": []})));
+    }
+    let mut provider = json!({});
+    if draw.has(Feature::Scope) {
+        provider["org"] = json!("ours");
+    }
+    let server = Server::new(&draw);
+    Subject {
+        name: "widget",
+        document: document(&draw),
+        locked_document: None,
+        mapping: mapping(&draw),
+        provider,
+        configs: configs(dice, &draw),
+        probes,
+        is_named: false,
+        inputs: Vec::new(),
+        api: Box::new(WidgetApi { draw, server }),
+    }
+}
