@@ -233,7 +233,7 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
 }
 
 /// Where the API has it, if not under its own name.
-pub fn places(address: &str, attribute: &Attribute) -> Vec<String> {
+fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     let name = address.rsplit('.').next().unwrap_or(address);
     let mut details = Vec::new();
     let is_in_body = attribute.sent != Sent::Never || attribute.returned == Returned::Always;

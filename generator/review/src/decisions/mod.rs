@@ -4,6 +4,8 @@
 //! for each attribute, and `provider` the servers, credentials and scopes. `unmanaged` lists the types that are no
 //! resources, and `unmanaged_rows` has their rows.
 //!
+//! `writes`, `removal`, `gone` and `summaries` word what the runtime makes of the model. The test `sweep::claims` compares the two.
+//!
 //! `generator/lower/rules.md` leads from each row to the rule that decided it.
 
 mod attribute_text;
