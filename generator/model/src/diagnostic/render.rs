@@ -146,15 +146,7 @@ fn window(text: &str, range: &Range<usize>) -> Range<usize> {
 
 pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     let before = &text[..offset];
-    // A sum of bytes takes many of them at a time.
-    let breaks = |chunk: &[u8]| {
-        chunk
-            .iter()
-            .map(|byte| u8::from(*byte == b'\n'))
-            .sum::<u8>()
-    };
-    let chunks = before.as_bytes().chunks(128).map(breaks);
-    let line = chunks.map(usize::from).sum::<usize>() + 1;
+    let line = bytecount::count(before.as_bytes(), b'\n') + 1;
     let column = before.rsplit('\n').next().unwrap_or("").chars().count() + 1;
     (line, column)
 }
