@@ -8,7 +8,7 @@ use crate::model::Provider;
 use gen_live::Record;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// The option under which the record has the URL of a local server.
 pub const LIVE: &str = "live";

@@ -121,7 +121,7 @@ fn upwards(start: &Path) -> Vec<PathBuf> {
     folders
 }
 
-/// Anyone can leave a mapping in a folder such as `/tmp`, and a mapping can name a program to run.
+/// Anyone can leave a mapping in the folder for temporary files, and a mapping can name a program to run.
 fn is_shared(folder: &Path) -> bool {
     const STICKY_AND_WORLD_WRITABLE: u32 = 0o1002;
     let mode = folder
