@@ -55,6 +55,12 @@ pub fn respell(field: &str, value: &mut Json) {
             if field == "headers" {
                 lowercase_names(members);
             }
+            let is_in_header = members
+                .get("location")
+                .is_some_and(|location| location == "header");
+            if is_in_header && let Some(Json::String(name)) = members.get_mut("name") {
+                name.make_ascii_lowercase();
+            }
             for (name, member) in members {
                 respell(name, member);
             }

@@ -102,7 +102,7 @@ impl<'a> Behaviour<'a> {
         parts
     }
 
-    /// With the data sources on its sheet.
+    /// With the data sources on its sheet, as in `data.pets` and `data.pets attribute size`.
     pub(crate) fn of_resource(&self, managed: Managed<'a>) -> Parts {
         let attributes = self
             .objects
@@ -110,8 +110,13 @@ impl<'a> Behaviour<'a> {
         let mut parts = self.lifecycle(managed);
         for source in managed.data_sources() {
             let name = source.name();
-            for (part, fields) in unlike(self.of_unmanaged(source), &attributes) {
-                parts.insert(format!("{name} {part}"), fields);
+            for (part, fields) in without_repetition(self.of_unmanaged(source), &attributes) {
+                let key = if part == SETTINGS {
+                    name.clone()
+                } else {
+                    format!("{name} {part}")
+                };
+                parts.insert(key, fields);
             }
         }
         parts.extend(attributes);
@@ -235,25 +240,15 @@ fn remove(value: &mut Json, path: &str) {
     }
 }
 
-/// Reduces the attributes of a data source to their differences from the resource's, so that one edit is one change.
-fn unlike(mut parts: Parts, of_resource: &Parts) -> Parts {
-    let mut lacking = Vec::new();
-    for (name, theirs) in of_resource {
-        let Some(own) = parts.remove(name) else {
-            lacking.push(name);
-            continue;
-        };
-        let differences = Fields::from_iter(differing(&own, theirs).map(|field| {
-            let value = own.get(field).cloned().unwrap_or_default();
-            (format!("unlike_resource.{field}"), value)
-        }));
-        if !differences.is_empty() {
-            parts.insert(name.clone(), differences);
-        }
-    }
-    if !lacking.is_empty() {
+/// A data source that has all the resource's attributes does not repeat them, so that one edit is one change.
+fn without_repetition(mut parts: Parts, of_resource: &Parts) -> Parts {
+    let has_all = of_resource
+        .iter()
+        .all(|(name, fields)| parts.get(name) == Some(fields));
+    if has_all {
+        parts.retain(|name, _| !of_resource.contains_key(name));
         let settings = parts.entry(SETTINGS.to_owned()).or_default();
-        settings.insert("lacks".to_owned(), json!(lacking));
+        settings.insert("attributes".to_owned(), json!("as in the resource"));
     }
     parts
 }

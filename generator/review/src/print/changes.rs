@@ -43,6 +43,7 @@ fn statements(change: &Change) -> Vec<String> {
     };
     match side {
         Some((sign, text)) if !text.is_empty() => lines.push(format!("  {sign} {text}")),
+        _ if change.now.is_none() => {}
         _ => lines.extend(fields(&change.fields)),
     }
     lines
@@ -100,7 +101,6 @@ fn value(stored: &Json) -> String {
     let member = |(name, inner): (&String, &Json)| format!("{}: {}", word(name), value(inner));
     match stored {
         _ if is_digest(stored) => "(set)".to_owned(),
-        Json::Null => "(unset)".to_owned(),
         Json::String(text) => word(text),
         Json::Array(elements) => format!(
             "[{}]",

@@ -5,6 +5,7 @@
 
 use super::{Accepted, covers_model};
 use crate::behaviour::{Fields, Parts, differing};
+use crate::prose;
 use crate::row::{Label, Row};
 use gen_lower::report::one_line;
 use serde::Serialize;
@@ -62,7 +63,7 @@ impl Change {
                 .for_each(|change| change.decision = false);
         }
         changes.retain(|change| change.decision || change.is_of_evidence);
-        without_removed_members(changes)
+        without_implied(changes)
     }
 
     /// The record is a file that anyone may have edited, so its text is made harmless again.
@@ -130,12 +131,30 @@ fn is_scheme(line: &Accepted) -> bool {
 }
 
 fn sentences_only_in(line: &Accepted, other: &Accepted) -> Vec<String> {
-    let known = BTreeSet::from_iter(&other.quotes);
-    let own = line
-        .quotes
-        .iter()
-        .filter(|sentence| !known.contains(sentence));
-    own.map(|sentence| one_line(sentence)).collect()
+    if line.quotes == other.quotes {
+        return Vec::new();
+    }
+    let is_known = |sentence: &str| {
+        other
+            .quotes
+            .iter()
+            .any(|known| prose::is_same(known, sentence))
+    };
+    let sentences = line.quotes.iter().map(String::as_str);
+    sentences
+        .filter(|sentence| !is_known(sentence) && !is_boilerplate(sentence, &line.row))
+        .map(one_line)
+        .collect()
+}
+
+/// "OK", "Successful response", or "The name." in the row `attribute name`.
+fn is_boilerplate(sentence: &str, row: &str) -> bool {
+    const FILLERS: &str = "a an the ok success successful successfully operation response";
+    let (words, known) = (
+        prose::words(sentence),
+        prose::words(&format!("{FILLERS} {row}")),
+    );
+    sentence.is_ascii() && !words.is_empty() && words.iter().all(|word| known.contains(word))
 }
 
 fn field_changes((before, now): Pair<'_>) -> Vec<FieldChange> {
@@ -149,13 +168,31 @@ fn field_changes((before, now): Pair<'_>) -> Vec<FieldChange> {
     changes.collect()
 }
 
-/// The members of a removed object need no lines of their own.
-fn without_removed_members(mut changes: Vec<Change>) -> Vec<Change> {
-    let removed = changes.iter().filter(|change| change.now.is_none());
-    let removed = BTreeSet::from_iter(removed.map(|change| change.row.clone()));
-    changes.retain(|change| {
-        let outer = change.row.rsplit_once('.').map(|(outer, _)| outer);
-        change.now.is_some() || !outer.is_some_and(|outer| removed.contains(outer))
+/// Leaves out what goes with something else: the members of a removed object, and the parts of a resource's data source
+/// that come or go with that data source or with the resource's attribute.
+fn without_implied(mut changes: Vec<Change>) -> Vec<Change> {
+    let keys = |test: fn(&Change) -> bool| {
+        let found = changes.iter().filter(|change| test(change));
+        BTreeSet::from_iter(found.map(|change| change.row.clone()))
+    };
+    let added = keys(|change| change.before.is_none());
+    let removed = keys(|change| change.now.is_none());
+    changes.retain(|change| match (&change.before, &change.now) {
+        (_, None) => {
+            let outer = change.row.rsplit_once('.').map(|(outer, _)| outer);
+            let is_member = outer.is_some_and(|outer| removed.contains(outer));
+            !is_member && !is_data_part_of(&change.row, &removed)
+        }
+        (None, _) => !is_data_part_of(&change.row, &added),
+        _ => true,
     });
     changes
+}
+
+/// `data.pets attribute size` belongs to `data.pets` and to `attribute size`.
+fn is_data_part_of(key: &str, owners: &BTreeSet<String>) -> bool {
+    let Some((source, part)) = key.split_once(' ') else {
+        return false;
+    };
+    source.starts_with("data.") && (owners.contains(source) || owners.contains(part))
 }

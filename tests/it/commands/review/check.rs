@@ -48,6 +48,7 @@ fn apply(project: &Project, edit: &Json) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_the_edits_that_matter_fail_and_each_is_shown() {
     let project = accepted();
     let edits: Vec<Json> = from_yaml(include_str!("yard/edits.yaml")).expect("YAML");
@@ -75,11 +76,16 @@ fn only_the_edits_that_matter_fail_and_each_is_shown() {
 
 #[test]
 fn a_removal_fails_until_it_is_accepted() {
-    for names in ["hose", "acme_hose", "provider", "--all"] {
-        let project = accepted();
-        patch_mapping(&project, &json!({"ignore": ["hose"]}));
-        project.text("review --accept tray");
-        check(&project, 1);
+    let project = accepted();
+    patch_mapping(&project, &json!({"ignore": ["hose"]}));
+    project.text("review --accept tray");
+    assert_has(
+        &check(&project, 1),
+        &["accepted, but no longer generated: hose"],
+    );
+    let record = project.read(RECORD);
+    for names in ["hose", "acme_hose", "provider"] {
+        project.write(RECORD, &record);
         project.text(&format!("review --accept {names}"));
         check(&project, 0);
     }

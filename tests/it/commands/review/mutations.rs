@@ -16,6 +16,9 @@ const TYPES: [&str; 4] = ["resources", "data_sources", "actions", "ephemeral"];
 const IGNORED_AT_TOP: &str = "name registry version title";
 const IGNORED_ANYWHERE: &str = "description deprecated formats";
 
+/// The first means one of the others, so an exchange among them may change nothing.
+const BODIES_OF_METHODS: &str = "by_method full changed none";
+
 /// The fields whose keys are names.
 const MAPS: &str = "resources data_sources actions ephemeral objects attributes arguments object query headers path_parameters pages";
 
@@ -134,7 +137,7 @@ fn mutated(stored: &Json, pointer: &str) -> Option<Provider> {
         Json::Null => None,
         Json::Bool(flag) => with(json!(!flag)).ok(),
         Json::Number(number) => with(json!(number.as_i64()? + 7)).ok(),
-        Json::Array(elements) => with(json!(elements.get(1..)?)).ok(),
+        Json::Array(_) => with(json!([])).ok(),
         Json::Object(_) => with(json!({})).ok(),
         Json::String(text) => match with(json!(format!("{text}1"))) {
             Ok(model) => Some(model),
@@ -142,7 +145,9 @@ fn mutated(stored: &Json, pointer: &str) -> Option<Provider> {
             Err(error) => {
                 let variants = error.split('`').skip(1).step_by(2);
                 variants
-                    .filter(|variant| *variant != text.as_str())
+                    .filter(|variant| {
+                        *variant != text.as_str() && !is_among(BODIES_OF_METHODS, variant)
+                    })
                     .find_map(|variant| with(json!(variant)).ok())
             }
         },

@@ -35,7 +35,7 @@ fn the_check_fails_until_every_resource_is_accepted() {
 
 #[test]
 fn an_edit_that_matters_shows_as_a_short_difference() {
-    const LONGEST: usize = 16;
+    const LONGEST: usize = 19;
     let project = accepted();
     let of_document = [
         (

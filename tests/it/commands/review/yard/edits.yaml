@@ -11,7 +11,7 @@
 - {mapping: {actions: {ring: {attributes: {times: {required: true}}}}}, shows: "optional"}
 - {mapping: {ephemeral: {pass: {close: POST /bell}}}, shows: "close.path: (default) -> /bell"}
 - {mapping: {data_sources: {door: {attributes: {combination: {sensitive: false}}}}}, shows: "sensitive: true -> (default)"}
-- {tray: {data_sources: {many: false}}, shows: "data.trays settings: removed"}
+- {tray: {data_sources: {many: false}}, shows: "== tray\ndata.trays: removed\n\n"}
 - {tray: {data_sources: {one: {by: [note]}}}, shows: "[note]"}
 - {tray: {derived: {path: "trays/{id}"}}, shows: "state.derived.path: (default) -> trays/{id}"}
 - {tray: {schema_version: 1, upgrades: {"0": {drop: [old]}}}, shows: "state.upgrades.0.stated.0.drop"}
@@ -20,10 +20,11 @@
 - {tray: {attributes: {lit: {default: false}}}, shows: "default.boolean: (default) -> false"}
 - {tray: {attributes: {right.shape: {sensitive: true}}}, shows: attribute right.shape}
 - {tray: {attributes: {maker.town: {sensitive: true}}}, shows: members.town has changed}
-- {tray: {attributes: {minutes: {to: {jq: ". * 6"}}}}, shows: ". * 6\n"}
+- {tray: {attributes: {minutes: {to: {jq: ". * 6"}}}}, shows: '". * 60" -> ". * 6"'}
 - {tray: {attributes: {note: {to: {jq: '"# a  \(.)"'}}}}, shows: jq.to}
 - {tray: {attributes: {note: {to: {jq: '"# b \(.)"'}}}}, shows: "# b"}
 - {document: ["in: header", "in: query"], shows: "location: header -> query"}
+- {document: ["description: Deleted", "description: Archived"], shows: "+ > Archived"}
 - {document: [":8001", ":8002"], shows: ":8002"}
 - {document: ["times: {type: integer}", "times: {type: string}"], shows: action.ring}
 - {document: [" fennel_of_spring,", ""], shows: "  + …, endive_of_spring, garlic_of_spring, …"}
@@ -45,3 +46,6 @@
 - {document: [Corner, Edge]}
 - {document: [trayId, tray_id]}
 - {document: ["endive_of_spring, fennel_of_spring", "fennel_of_spring, endive_of_spring"]}
+- {document: ["description: OK", "description: Successful response"]}
+- {document: [As seen from above., as seen from above]}
+- {document: [X-Key, x-key]}
