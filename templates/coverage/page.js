@@ -140,14 +140,24 @@ function decisionCells(row) {
   ];
 }
 
-const changeCells = change => [
-  change.row,
-  [element("div", change.before ?? "(absent)"), quotation({ sentences: change.removed_sentences })],
-  [
-    element("div", change.now ?? "(absent)"), quotation({ sentences: change.added_sentences }),
-    change.schema && element("p.faint", "The document gives it another type, requirement or value."),
-  ],
-];
+function changeCells(change) {
+  const isReworded = change.before !== change.now;
+  const fieldValue = value => value === null || value === undefined ? "(default)" : JSON.stringify(value);
+  const side = (key, sentences) => [
+    element("div", prose(change[key] ?? "(absent)")),
+    (change.fields ?? []).map(field => element("div", element("code.faint", `${field.field}: ${fieldValue(field[key])}`))),
+    quotation({ sentences }),
+  ];
+  const causes = [
+    change.schema && "The document gives it another type, requirement or value.",
+    change.decision && !isReworded && !change.fields && "A member, or a value that is not printed, is decided otherwise.",
+  ];
+  return [
+    change.row,
+    side("before", change.removed_sentences),
+    [side("now", change.added_sentences), causes.filter(Boolean).map(cause => element("p.faint", cause))],
+  ];
+}
 
 const question = ({ id, message, repair, dismissal }) =>
   element("div.question", reason({ rule: id, because: message }), repair.map(line => labelled("Repair", line)), labelled("Dismiss", dismissal));

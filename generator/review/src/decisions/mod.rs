@@ -23,7 +23,7 @@ mod writes;
 pub use attributes::Shapes;
 pub use provider::rows as provider;
 pub use unmanaged::{Definition, Unmanaged};
-pub use unmanaged_rows::{reads_one_page, rows as unmanaged_rows};
+pub use unmanaged_rows::{missing_pagination, rows as unmanaged_rows};
 
 use crate::row::{Detail, Row};
 use gen_model::model::{Attribute, Operation, Provider, Resource};

@@ -39,9 +39,7 @@ pub fn rows(unmanaged: Unmanaged<'_>, detail: Detail) -> Vec<Decided<'_>> {
 fn of_data_source(source: &DataSource) -> Vec<Decided<'_>> {
     let mut read = request::row(Label::Read, "", &source.read, json!(source.lookup));
     if let Lookup::Many(list) = &source.lookup {
-        if reads_one_page(source) {
-            read.row.add_details(["reads one page".to_owned()]);
-        }
+        read.row.add_details(missing_pagination(source));
         read.row.add_details([format!(
             "the computed attributes are in each element of {list}"
         )]);
@@ -72,9 +70,12 @@ fn of_data_source(source: &DataSource) -> Vec<Decided<'_>> {
     rows
 }
 
-pub fn reads_one_page(source: &DataSource) -> bool {
-    let paging = source.read.paging.as_ref();
-    paging.is_none_or(|paging| matches!(paging.pages, Pages::OnePage))
+pub fn missing_pagination(source: &DataSource) -> Option<String> {
+    match source.read.paging.as_ref().map(|paging| &paging.pages) {
+        None => Some("no pagination is known".to_owned()),
+        Some(Pages::OnePage) => Some("reads one page".to_owned()),
+        Some(_) => None,
+    }
 }
 
 fn of_action(action: &Action) -> Vec<Decided<'_>> {

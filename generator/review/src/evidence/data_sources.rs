@@ -1,7 +1,8 @@
 //! One row on a resource's sheet for each of its data sources: how it finds objects, and what only it shows.
 
 use super::Document;
-use crate::decisions::{Definition, Managed, Unmanaged, reads_one_page};
+use crate::decisions::{Definition, Managed, Unmanaged, missing_pagination};
+use crate::lexicon::has_phrase;
 use crate::row::{Label, Row};
 use crate::spelling::{first_words, words};
 use gen_input::openapi::Location;
@@ -86,9 +87,10 @@ fn list_details(document: &Document<'_>, source: &DataSource) -> Vec<String> {
     let call = &source.read;
     let mut unsent = query_parameters(document, call);
     unsent.retain(|name| !call.query.contains_key(*name) && !document.is_everywhere(name));
-    let mut details = Vec::new();
-    if reads_one_page(source) {
-        details.push("one page".to_owned());
+    let mut details = Vec::from_iter(missing_pagination(source));
+    if details.is_empty() {
+        // It reads all pages, so their size does not matter.
+        unsent.retain(|name| !has_phrase(name, &["page", "limit", "offset"]));
     }
     if !unsent.is_empty() {
         details.push(format!(

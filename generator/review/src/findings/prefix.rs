@@ -81,7 +81,9 @@ pub fn in_header_lines(description: &str, header: &str) -> Vec<String> {
 }
 
 fn affirmative_sentences(description: &str) -> Vec<String> {
-    let mut sentences = prose::sentences(&description.replace("&lt;", "<"));
+    let description = description.replace("&lt;", "<");
+    // A paragraph may end without a full stop.
+    let mut sentences = Vec::from_iter(description.split("\n\n").flat_map(prose::sentences));
     sentences.retain(|sentence| !has_phrase(sentence, DENIALS));
     sentences
 }

@@ -70,6 +70,10 @@ fn a_demanded_prefix_is_a_question_whose_repair_sends_it() {
         ("A key with required prefix \"Token\"", "Token "),
         ("Send `Authorization: Kiln-Key <key>`.", "Kiln-Key "),
         ("The format is `Token token=YOUR_KEY`.", "Token token="),
+        (
+            "Format: `Token {key}`\n\nOld keys expire automatically",
+            "Token ",
+        ),
         ("It uses the Bearer scheme.", "Bearer "),
     ] {
         let kilns = with_scheme(description);
