@@ -75,6 +75,15 @@ fn only_the_edits_that_matter_fail_and_each_is_shown() {
 }
 
 #[test]
+fn the_deprecation_of_a_resource_is_an_effect() {
+    let project = accepted();
+    apply(&project, &json!({"tray": {"deprecated": "Use pots."}}));
+    let text = check(&project, 1);
+    assert_has(&text, &["deprecated: (default) -> true"]);
+    assert!(!text.contains("has no effect"), "{text}");
+}
+
+#[test]
 fn a_removal_fails_until_it_is_accepted() {
     let project = accepted();
     patch_mapping(&project, &json!({"ignore": ["hose"]}));

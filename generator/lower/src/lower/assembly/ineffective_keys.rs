@@ -179,6 +179,8 @@ fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
         } else if key == "read" && value.as_str() == Some("always") && object.get("from").is_some()
         {
             // Mapping version 4 implies this key, but the provider's errors suggest it for all versions.
+        } else if key == "deprecated" && *at == Pointer::root() {
+            // A resource gets its deprecation after it is lowered.
         } else if !UNCHECKED.contains(&key) || key == "description" && *at != Pointer::root() {
             all.push(place);
         }
