@@ -4,7 +4,7 @@ use super::WIDGET;
 use super::api::{Api, Response, Store, api, content, document, text_of};
 use super::mismatches::text;
 use super::unplanned::race;
-use super::writes::mapping;
+use super::writes::{mapping, with_part};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
@@ -62,7 +62,7 @@ async fn destroy(api: &mut Api, address: &str) -> String {
 #[tokio::test]
 async fn the_first_write_and_the_reset_of_a_singleton_name_what_returns_to_a_default() {
     let stored = json!({"name": "a", "days": 365, "open": false, "mail": {"port": 2525}});
-    let defaults = json!({"days": 30, "open": true, "mail": {"port": 25}});
+    let defaults = json!({"days": 30, "open": true, "mail": {"port": 2524}});
     let mut api = settings("patch", stored.clone(), resetting(defaults)).await;
     let created = api.apply(&json!({"name": "b"})).await;
     for name in ["days", "open", "mail"] {
@@ -118,6 +118,48 @@ async fn an_adoption_names_an_unconfigured_value_that_it_resets() {
         .respond("POST /widgets", &json!({"name": "a", "days": 365}));
     let warning = api.apply(&json!({"name": "a", "note": "ours"})).await;
     assert!(warning.contains("For `days`"), "{warning}");
+}
+
+#[tokio::test]
+async fn a_failed_update_names_what_its_first_request_has_reset() {
+    let document = with_part(
+        document("patch", json!({"days": integer()})),
+        "put",
+        json!({"note": text()}),
+    );
+    let mapping = mapping(
+        "{then: [{call: 'PUT /widgets/{id}/part'}], attributes: {days: {default: server}}}",
+    );
+    let server = resetting(json!({"days": 30}));
+    let mut api = api(&document, &mapping, move |store, line, body| {
+        if line.ends_with("/part") {
+            return (422, json!({"message": "not now"}));
+        }
+        server(store, line, body)
+    })
+    .await;
+    api.converges(&json!({"name": "a"})).await;
+    api.set("days", json!(365));
+    let config = json!({"name": "b", "note": "ours"});
+    let plan = api.plan(&config).await;
+    let failure = format!(
+        "{:?}",
+        api.core.apply_plan(&plan, config).await.unwrap_err()
+    );
+    assert!(failure.contains("For `days`"), "{failure}");
+}
+
+#[tokio::test]
+async fn a_reset_on_destroy_repeats_the_values_that_the_server_is_known_to_reset() {
+    let mut api = settings("patch", json!({"name": "a"}), resetting(json!({"days": 0}))).await;
+    for name in ["b", "c"] {
+        api.converges(&json!({"name": name, "days": 365})).await;
+    }
+    assert_eq!(destroy(&mut api, WIDGET).await, "");
+    assert_eq!(
+        api.first(),
+        json!({"id": "w1", "name": "plain", "days": 365})
+    );
 }
 
 #[tokio::test]

@@ -32,6 +32,8 @@ pub(crate) struct Losses {
     removed: BTreeSet<String>,
     /// Whether the later object is the response to a write, which may have fewer properties than a read.
     pub may_be_partial: bool,
+    /// Whether the write removes an element, which lowers counts and positions by one.
+    pub removes_element: bool,
     /// Such as `rules/*/note`.
     pub paths: BTreeSet<String>,
 }
@@ -56,7 +58,8 @@ impl Losses {
         let values @ [before, after] =
             objects.map(|object| object.get(name).unwrap_or(&Json::Null));
         let is_left_out = self.may_be_partial && objects[1].get(name).is_none();
-        if before == after || is_left_out || changes_by_itself(name, values) {
+        let is_renumbered = self.removes_element && counts_down(values);
+        if before == after || is_left_out || is_renumbered || changes_by_itself(name, values) {
             return;
         }
         match values {
@@ -206,22 +209,30 @@ fn is_lost(values: [&Json; 2], evidence: Evidence) -> bool {
     }
 }
 
-/// Whether an honest server makes such a change in any write: of a version, an id, a time, or a counter or position
-/// that moves by one.
+/// Whether an honest server makes such a change in any write: it renews a version or an id, advances a time, or counts
+/// one up.
 pub(super) fn changes_by_itself(name: &str, values: [&Json; 2]) -> bool {
     let is_stamp =
         stamp::changes_with_writes(name) || stamp::is_of_server(name) || stamp::is_version(name);
     if is_stamp || id::OF_ELEMENTS.contains(&name) {
         return true;
     }
-    match values.map(|json| json.scalar_text()?.parse::<f64>().ok()) {
-        [Some(before), Some(after)] => {
-            (after - before).abs() == 1.0 || EARLIEST_TIME < before && before < after
+    let times = values.map(|json| json.as_str().and_then(time::loose_moment));
+    match (values.map(number), times) {
+        ([Some(before), Some(after)], _) => {
+            after == before + 1.0 || EARLIEST_TIME < before && before < after
         }
-        _ => values
-            .iter()
-            .all(|json| json.as_str().and_then(time::loose_moment).is_some()),
+        (_, [Some(before), Some(after)]) => before <= after,
+        _ => false,
     }
+}
+
+fn counts_down(values: [&Json; 2]) -> bool {
+    matches!(values.map(number), [Some(before), Some(after)] if after == before - 1.0)
+}
+
+fn number(json: &Json) -> Option<f64> {
+    json.scalar_text()?.parse().ok()
 }
 
 fn has_id(object: &Json) -> bool {

@@ -99,9 +99,7 @@ impl RestResource {
                 Err(failure)
             }
             // Before the first write, APIs fail this read with all kinds of statuses.
-            Err(failure)
-                if !failure.is_invalid_request() && !failure.rejection().reports_absence() =>
-            {
+            Err(failure) if may_hide_object(&failure) => {
                 write.exchange.concurrent_changes().mark_unread();
                 Ok(())
             }
@@ -155,4 +153,9 @@ impl RestResource {
             found.value
         }))
     }
+}
+
+/// Whether a read has failed as it could for an object that has values: with 403 or 500, but not with 400 or `200 null`.
+fn may_hide_object(failure: &Failure) -> bool {
+    matches!(failure.status(), Some(401 | 403 | 500..)) && !failure.rejection().reports_absence()
 }

@@ -78,7 +78,13 @@ impl RestResource {
         {
             return;
         }
-        if let Some(after) = self.read_written_parent(write, parent).await {
+        let mut retries = self.read_retries(write.exchange);
+        let mut after = self.read_written_parent(write, parent).await;
+        // Only a body without some properties makes a loss likely enough to wait for.
+        while after.is_none() && !parent.omitted.rest.is_empty() && retries.pause().await {
+            after = self.read_written_parent(write, parent).await;
+        }
+        if let Some(after) = after {
             let paths = self.losses_of_parent(parent, &after);
             write.exchange.ledger().add_side_effects(paths);
         }
@@ -105,6 +111,8 @@ impl RestResource {
 
     fn losses_of_parent(&self, parent: &ParentWrite<'_>, after: &Json) -> BTreeSet<String> {
         let mut losses = Losses::beside(parent.before, parent.intended);
+        losses.removes_element =
+            parent.by_key(parent.intended).len() < parent.by_key(parent.before).len();
         let at = pointer::of(parent.element.at);
         let mut rest = if at.is_empty() {
             Json::Null

@@ -6,6 +6,7 @@ use crate::convergence::ignored::Ignored;
 use crate::convergence::removal::{self, Removal};
 use crate::convergence::{Followers, Memory, keep_open_secrets, own_part};
 use crate::declaration::{Attribute, Body, Operation, When};
+use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::replacement::is_already_stored;
 use crate::resource::write::{FollowUp, Write};
@@ -202,8 +203,34 @@ impl RestResource {
             for name in repeated {
                 way.decision.resend(name);
             }
+            if kind(update) == Body::Changed {
+                self.repeat_theirs(write.exchange, content, &mut way.decision);
+            }
         }
         way
+    }
+
+    /// Sends the unconfigured values that someone else has set since the plan, for a server that resets what a body omits.
+    pub(super) fn repeat_theirs(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        decision: &mut Decision,
+    ) {
+        let theirs = exchange.concurrent_changes().unconfigured().cloned();
+        let Some(theirs) = theirs else {
+            return;
+        };
+        let before = self.before_writes(exchange);
+        for name in theirs.names() {
+            let [config, plan, prior, found] =
+                [content.config, content.plan, content.prior, &before.state]
+                    .map(|object| member(object, name));
+            if config.is_null() && plan == prior && !found.is_null() {
+                decision.undo_reset(name, found.clone());
+                decision.doubt(name);
+            }
+        }
     }
 
     /// The unchanged attributes for a server that has reset omitted ones before. That record may be wrong, so a

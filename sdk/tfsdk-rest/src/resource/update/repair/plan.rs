@@ -62,7 +62,7 @@ impl RestResource {
     /// | `keep_servers_values` | A `region` that the server once chose |
     /// | `repeat_unchanged` | The other configured arguments, which this request could reset in turn |
     /// | `repeat_changed` | `name`, for the same reason |
-    /// | `restore_theirs` | An unconfigured `owner` that someone has set since the plan |
+    /// | `repeat_theirs` | An unconfigured `owner` that someone has set since the plan |
     pub(in crate::resource) fn plan_repair(
         &self,
         written: Written<'_>,
@@ -86,7 +86,9 @@ impl RestResource {
         self.keep_servers_values(written, observed, &goal, &mut repair);
         self.repeat_unchanged(written, &causes, &mut repair);
         self.repeat_changed(written, &mut repair);
-        self.restore_theirs(written, &mut repair);
+        if repair.proves_resets() {
+            self.repeat_theirs(written.exchange, written.content, &mut repair.decision);
+        }
         Some(repair)
     }
 
@@ -311,28 +313,6 @@ impl RestResource {
             let is_changed = member(content.plan, name) != member(content.prior, name);
             if is_changed && !repair.kept.contains(&name) {
                 repair.decision.resend(name);
-            }
-        }
-    }
-
-    /// Sends the unconfigured values that someone else has set since the plan, if the server resets what a body omits.
-    fn restore_theirs(&self, written: Written<'_>, repair: &mut Repair) {
-        let theirs = written
-            .exchange
-            .concurrent_changes()
-            .unconfigured()
-            .cloned();
-        let (Some(theirs), true) = (theirs, repair.proves_resets()) else {
-            return;
-        };
-        let (content, before) = (written.content, self.before_writes(written.exchange));
-        for name in theirs.names() {
-            let [config, plan, prior, found] =
-                [content.config, content.plan, content.prior, &before.state]
-                    .map(|object| member(object, name));
-            if config.is_null() && plan == prior && !found.is_null() {
-                repair.decision.undo_reset(name, found.clone());
-                repair.decision.doubt(name);
             }
         }
     }
