@@ -18,7 +18,7 @@ fn listing(change: fn(&mut Json)) -> Shop {
 }
 
 #[test]
-fn a_list_that_loses_an_optional_value_fails_until_that_is_accepted() {
+fn a_list_that_an_optional_value_breaks_fails() {
     let shop = listing(|shelf| shelf["motto"] = json!({"text": shelf["motto"], "language": "en"}));
     for words in ["shelf", "shelf --fix"] {
         let report = shop.project.json(words, 1);
@@ -28,7 +28,28 @@ fn a_list_that_loses_an_optional_value_fails_until_that_is_accepted() {
             "{report}"
         );
     }
-    let accepting = "rules: [{match: 'shelf:motto', accept: {list: it is translated}}]";
+}
+
+#[test]
+fn a_list_that_loses_a_value_silently_fails_until_that_is_accepted() {
+    let shop = shop("sub_title: {type: string}", false, |call| call.usual());
+    shop.project.edit_document(|document| {
+        let text = json!({"type": "string"});
+        let list = &mut document["paths"]["/shelves"]["get"]["responses"]["200"];
+        list["content"]["application/json"]["schema"]["items"] =
+            json!({"type": "object", "properties": {"id": {"type": "integer"}, "name": text, "subTitle": text}});
+    });
+    let text = printed(&shop.project.output("shelf -y", 1));
+    assert!(
+        text.contains("`data.shop_shelves` does not have the server's `sub_title`"),
+        "{text}"
+    );
+    assert!(
+        text.contains("has no attribute for `description`"),
+        "{text}"
+    );
+    let accepting =
+        "rules: [{match: 'shelf:sub_title', accept: {list: the document misspells it}}]";
     assert_eq!(shop.project.overridden("shelf", accepting, 0)["passed"], 1);
 }
 
