@@ -102,10 +102,19 @@ impl Argument<'_> {
         let (introduction, value) = match (&attribute.default, attribute.effective_reset()) {
             (Some(constant), _) if attribute.presence == Presence::Constant => ("is", constant),
             (Some(default), _) => ("default", default),
+            (None, _) if self.resets_to_empty_string() => return None,
             (None, Some(Reset::To(default))) => ("documented default", &**default),
             (None, _) => return None,
         };
         Some(format!("{introduction} {}", self.spelled(value)))
+    }
+
+    /// Inference chooses that for some strings, whatever the document says.
+    fn resets_to_empty_string(&self) -> bool {
+        let Some(Reset::To(value)) = self.attribute.effective_reset() else {
+            return false;
+        };
+        matches!(&**value, Literal::String(text) if text.is_empty())
     }
 
     fn spelled(&self, value: &Literal) -> String {
@@ -129,7 +138,8 @@ impl Argument<'_> {
             attribute.kind == Kind::Boolean && attribute.effective_clear() != Clear::Null;
         match (self.removal(), attribute.effective_reset()) {
             (Removal::Keeps, _) => Some(self.kept()),
-            (Removal::Impossible, _) | (_, Some(Reset::To(_))) => None,
+            (Removal::Impossible, _) => None,
+            (_, Some(Reset::To(_))) if !self.resets_to_empty_string() => None,
             (Removal::Updates, _) if may_send_false => {
                 Some("removal resets it or sends false".to_owned())
             }
@@ -159,7 +169,14 @@ impl Argument<'_> {
         let is_null_while_unset = attribute.presence == Presence::Optional
             && attribute.default.is_none()
             && !attribute.write_only;
-        let text = match attribute.clear {
+        // A reader would take a cleared flag to be false.
+        let is_plain_flag = attribute.kind == Kind::Boolean && !self.is_computed();
+        let clear = if is_plain_flag {
+            attribute.effective_clear()
+        } else {
+            attribute.clear
+        };
+        let text = match clear {
             Clear::AlwaysNull if is_null_while_unset => "null is sent while it is unset",
             _ if !is_cleared => return None,
             Clear::ByBody => return None,

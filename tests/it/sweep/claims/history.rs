@@ -38,8 +38,8 @@ pub struct History {
     /// A second create of an existing object.
     pub duplicate: Option<Step>,
     pub refresh: Step,
-    /// The probes after which a refresh has removed the object from the state.
-    pub gone: Vec<Probe>,
+    /// The probes after which a refresh has removed the object from the state; `None` if the subject has none.
+    pub gone: Option<Vec<Probe>>,
     /// Those with which a delete has succeeded.
     pub deleted: Vec<Probe>,
     pub destroy: Step,
@@ -99,7 +99,10 @@ struct Recorder {
 impl Recorder {
     fn respond(&mut self, request: &Request) -> Response {
         let probe = self.probe.clone().filter(|(line, _)| *line == request.line);
+        // The provider believes the response to a delete only if a read agrees.
+        let is_deleted = self.probe.is_some() && self.exchanges.iter().any(Exchange::is_write);
         let response = match probe {
+            None if is_deleted => Response::new(404, json!({"message": "no such object"})),
             None => self.api.respond(request),
             Some((_, probe)) if probe.status != 200 => Response::new(probe.status, probe.body),
             Some((_, probe)) => {
@@ -281,8 +284,10 @@ impl History {
             }
         }
         history.refresh = run.refresh().await?;
-        if let Some(read) = history.refresh.exchanges.first() {
-            history.gone = run.probe(&read.request.line, &subject.probes).await?;
+        if let Some(read) = history.refresh.exchanges.first()
+            && !subject.probes.is_empty()
+        {
+            history.gone = Some(run.probe(&read.request.line, &subject.probes).await?);
             if !subject.mapping["resources"][subject.name]["delete"].is_null() {
                 let delete = format!("DELETE {}", read.request.path());
                 history.deleted = run.probe(&delete, &subject.probes).await?;
@@ -332,7 +337,7 @@ impl fmt::Display for History {
         write!(
             formatter,
             "gone: {:?}, deleted: {:?}",
-            signs(&self.gone),
+            self.gone.as_deref().map(signs),
             signs(&self.deleted)
         )
     }

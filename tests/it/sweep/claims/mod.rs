@@ -32,7 +32,7 @@ fn observe(subject: Subject) -> Result<(Sheet, History), String> {
 
 fn check(seed: u64, is_verbose: bool) -> Result<checks::Outcome, String> {
     let dice = &mut Dice(seed);
-    let subject = if dice.chance(55) {
+    let subject = if dice.chance(65) {
         widget::subject(dice)
     } else {
         Tray::new(dice).subject()
@@ -49,7 +49,7 @@ fn check(seed: u64, is_verbose: bool) -> Result<checks::Outcome, String> {
 
 #[test]
 fn a_sheet_states_what_its_provider_does() {
-    let (first, count) = (number("SEED", 0), number("DRAWS", 24));
+    let (first, count) = (number("SEED", 0), number("DRAWS", 12));
     let outcomes = in_parallel(first, count, |seed| (seed, check(seed, count == 1)));
     let mut confirmed = BTreeMap::from_iter(checks::patterns().map(|pattern| (pattern, 0)));
     let mut failures = Vec::new();

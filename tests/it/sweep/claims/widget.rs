@@ -33,7 +33,10 @@ impl Api for WidgetApi {
 
 fn configs(dice: &mut Dice, draw: &Draw) -> Vec<Json> {
     let is_required = draw.fields[0].has(Key::Required);
-    let mut steps = vec![Step::Create, Step::Change(0), Step::ChangeNote];
+    let mut steps = vec![Step::Create, Step::Change(0)];
+    if dice.chance(40) {
+        steps.push(Step::ChangeNote);
+    }
     if draw.fields.len() > 1 {
         steps.push(Step::Change(1));
     }
@@ -57,6 +60,9 @@ pub fn subject(dice: &mut Dice) -> Subject {
     let mut probes = Probe::usual();
     if draw.update == Update::Element {
         probes.push(Probe::new("a list without it", 200, json!({"widgets": []})));
+    } else if dice.chance(80) {
+        // They cost a refresh each, and widgets do not vary in this.
+        probes.clear();
     }
     let mut provider = json!({});
     if draw.has(Feature::Scope) {

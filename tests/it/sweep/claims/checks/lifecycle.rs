@@ -89,6 +89,17 @@ pub(super) const THEN: &[Meaning] = &[
 
 pub(super) const WAIT: &[Meaning] = &[
     ("after %: polls the object's %", awaits_steps),
+    (
+        "after create: polls the task at the URL in the header Operation-Location",
+        |claim| Some(polls_task(claim)),
+    ),
+    ("its state is in %", |claim| {
+        let last = claim.history.applies[0]
+            .exchanges
+            .iter()
+            .rfind(|sent| is_task(sent))?;
+        Some(last.response[claim.parts[0]] == claim.row.parts("done: %")?[0])
+    }),
     ("done: %", awaits_steps),
     ("also after their `then` requests", |claim| {
         awaits(claim, &["create", "update"], "then")
@@ -100,13 +111,16 @@ pub(super) const WAIT: &[Meaning] = &[
 
 pub(super) const GONE: &[Meaning] = &[
     ("no value of the object means gone", |claim| {
-        Some(claim.history.gone.iter().all(|probe| probe.status != 200))
+        each(claim.history.gone.as_ref()?, |probe| {
+            probe.status != 200 || probe.sign == "a list without it"
+        })
     }),
     ("for the delete: %", |claim| {
         Some(are_named(&claim.history.deleted, claim.parts[0]))
     }),
-    ("%", |claim| {
-        Some(are_named(&claim.history.gone, claim.parts[0]))
+    ("4%", |claim| {
+        let signs = format!("4{}", claim.parts[0]);
+        Some(are_named(claim.history.gone.as_ref()?, &signs))
     }),
 ];
 

@@ -162,6 +162,10 @@ fn is_cleared(claim: &Claim<'_>) -> Verdict {
     if !is_plain(claim, &["only the create sends it"]) || claim.row.says(&outcomes) {
         return None;
     }
+    // The server decides what null makes of a flag.
+    if claim.row.text.starts_with("bool") && claim.row.says(&["removal sends null"]) {
+        return None;
+    }
     each(removals(claim), |step| {
         stored(claim, step)[1].iter().all(|value| value == "false")
     })

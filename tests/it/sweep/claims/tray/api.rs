@@ -57,7 +57,7 @@ impl TrayApi {
             values["power"] = json!("running");
         }
         self.store(values);
-        if self.tray.extra == Extra::Task {
+        if self.tray.has_task() {
             return self.shown(202).header("operation-location", "/chores/c1");
         }
         self.shown(200)
@@ -84,7 +84,7 @@ impl Api for TrayApi {
         match (request.method(), segments.as_slice()) {
             ("POST", ["trays"]) => self.create(&body),
             ("GET", ["chores", _]) => Response::new(200, json!({"status": "Succeeded"})),
-            ("POST", [_, _, "drain" | "purge"]) => Response::empty(204),
+            ("POST", [_, _, "drain" | "purge" | "greet"]) => Response::empty(204),
             (_, ["trays", key, ..]) if stored["id"] != *key && stored["name"] != *key => {
                 self.missing()
             }
@@ -94,7 +94,7 @@ impl Api for TrayApi {
                 self.busy = self.busy.saturating_sub(1);
                 self.shown(200)
             }
-            ("PATCH", _) => self.update(stored, &body),
+            ("PATCH", _) | ("POST", [_, _, "move"]) => self.update(stored, &body),
             ("PUT", _) => {
                 let fixed = ["id", "zone", "power"].map(|name| (name, stored[name].clone()));
                 self.update(Json::from_iter(fixed), &body)

@@ -5,7 +5,7 @@ use crate::sweep::document::{body, computed, no_content, object, path_item, text
 use serde_json::{Value as Json, json};
 
 impl Tray {
-    fn schema(self, has_zone: bool, has_version: bool) -> Json {
+    fn schema(self, has_zone: bool, is_of_existing: bool) -> Json {
         let mut schema = object(json!({
             "name": text(), "note": text(), "foreignSetting": text(), "size": {"type": "integer"},
             "is_active": {"type": "boolean", "nullable": self.is_nullable},
@@ -15,7 +15,10 @@ impl Tray {
         if has_zone && self.identity == Identity::Assigned {
             schema["properties"]["zone"] = text();
         }
-        if has_version && self.extra == Extra::Version {
+        if is_of_existing && self.extra == Extra::FollowUps {
+            schema["properties"]["grade"] = text();
+        }
+        if is_of_existing && self.extra == Extra::Version {
             schema["properties"]["version"] = json!({"type": "integer"});
             schema["required"] = json!(["name", "version"]);
         }
@@ -52,7 +55,7 @@ impl Tray {
             request = object(json!({"tray": request, "preheat": {"type": "boolean"}}));
         }
         let mut create = self.write(&request);
-        if self.extra == Extra::Task {
+        if self.has_task() {
             create["responses"] = json!({"202": self.response()});
         }
         create
@@ -72,11 +75,15 @@ impl Tray {
         let verbs: &[&str] = match self.destroy {
             Destroy::Drain => &["drain", "purge"],
             Destroy::Stop => &["start", "stop"],
+            _ if self.extra == Extra::FollowUps => &["greet", "move"],
             _ => &[],
         };
         for verb in verbs {
             let mut item = path_item(&keys);
             item["post"] = no_content();
+            if *verb == "move" {
+                item["post"]["requestBody"] = body(&object(json!({"zone": text()})));
+            }
             paths[format!("{}/{verb}", self.path())] = item;
         }
         json!({"openapi": "3.0.3", "info": {"title": "Acme", "version": "1"}, "paths": paths})

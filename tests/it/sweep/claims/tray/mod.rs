@@ -51,6 +51,9 @@ enum Extra {
     Envelope,
     /// The create returns 202 with a task that the mapping does not know.
     Task,
+    DeclaredTask,
+    /// Only the update takes `grade`, one request follows the create, and another changes `zone`.
+    FollowUps,
 }
 
 #[derive(Clone, Copy)]
@@ -93,7 +96,16 @@ impl Tray {
                 Delete, Delete, protected, Drain, Stop, Stop, Forget, Error, Reset,
             ]),
             gone: dice.pick(&[Usual, Only404, OnlyCode, CodeOfDelete, State, Timestamp]),
-            extra: dice.pick(&[Nothing, Version, Header, ProviderHeader, Envelope, Task]),
+            extra: dice.pick(&[
+                Nothing,
+                Version,
+                Header,
+                ProviderHeader,
+                Envelope,
+                Task,
+                DeclaredTask,
+                FollowUps,
+            ]),
             update: dice.pick(&["put", "patch"]),
             is_awaited: dice.chance(35),
             is_nullable: dice.chance(30),
@@ -101,6 +113,9 @@ impl Tray {
             begins_unset: dice.chance(60),
             shrinks: dice.chance(50),
         };
+        if tray.extra == FollowUps {
+            (tray.identity, tray.destroy) = (Assigned, Delete);
+        }
         if tray.identity == Singleton {
             tray.update = "put";
             tray.destroy = dice.pick(&[Forget, Error, Reset]);
@@ -109,8 +124,12 @@ impl Tray {
         if tray.gone == CodeOfDelete && tray.destroy != Delete {
             tray.gone = Usual;
         }
-        tray.is_awaited &= tray.extra != Task;
+        tray.is_awaited &= !tray.has_task();
         tray
+    }
+
+    fn has_task(self) -> bool {
+        matches!(self.extra, Extra::Task | Extra::DeclaredTask)
     }
 
     fn path(self) -> &'static str {
@@ -172,6 +191,14 @@ impl Tray {
             "generate": {"resources": "listed", "data_sources": "none", "list": "none"}});
         match self.extra {
             Extra::Nothing | Extra::Task => {}
+            Extra::DeclaredTask => {
+                entry["wait"] = json!({"after": ["create"], "every": "1ms", "operation":
+                    {"url": "header:Operation-Location", "field": "status", "done": ["Succeeded"]}})
+            }
+            Extra::FollowUps => {
+                entry["then"] = json!([{"when": "create", "call": "POST /trays/{id}/greet"},
+                    {"when": "update", "call": "POST /trays/{id}/move", "body": ["zone"]}])
+            }
             Extra::Version => entry["etag"] = json!({"field": "version"}),
             Extra::Header => entry["create"] = json!({"headers": {"x-mode": "fast"}}),
             Extra::ProviderHeader => mapping["provider"] = json!({"headers": {"X-Mode": "fast"}}),
@@ -184,6 +211,9 @@ impl Tray {
     /// The first configuration, and each later one as a merge patch.
     fn edits(self) -> Vec<Json> {
         let mut first = json!({"name": "mine", "size": 20});
+        if self.extra == Extra::FollowUps {
+            first["grade"] = json!("fine");
+        }
         if !self.begins_unset {
             merge(
                 &mut first,
@@ -235,6 +265,9 @@ impl Tray {
             ),
             Probe::new("any value in /binned", 200, json!({"binned": 0})),
         ]);
+        if !matches!(self.gone, Gone::Usual | Gone::State | Gone::Timestamp) {
+            probes.retain(|probe| probe.status != 200);
+        }
         Subject {
             name: "tray",
             document: self.document(),
