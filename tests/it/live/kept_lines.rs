@@ -89,7 +89,20 @@ fn a_constant_is_preferred_to_a_reset_unless_it_follows_another_argument() {
         } else {
             json!({"default": "matt"})
         };
-        assert_eq!(fixed(&shop, "")["attributes"]["finish"], expected);
+        shop.project.write(
+            "overrides.yaml",
+            "rules: [{match: 'van:finish', values: [satin, silk]}]",
+        );
+        let van = fixed(&shop, "--overrides overrides.yaml");
+        assert_eq!(van["attributes"]["finish"], expected);
+
+        // Without a sample, no removal can show that the server chooses again.
+        shop.project.write("mapping.yaml", "version: 4\n");
+        let default = if follows_admin { "server" } else { "matt" };
+        assert_eq!(
+            fixed(&shop, "")["attributes"]["finish"],
+            json!({"default": default})
+        );
     }
 }
 

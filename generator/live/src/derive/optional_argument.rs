@@ -16,7 +16,7 @@ pub(super) struct OptionalArgument<'a> {
     pub initial: Option<Json>,
     /// Whether a second new object had the same.
     pub is_constant: bool,
-    /// Whether a second new object had another value, as with a position that starts at 0.
+    /// Whether some other new object had another value, as with a position that starts at 0.
     pub varies: bool,
     /// Whether a new object with other values for the other arguments had the same.
     pub is_independent: bool,

@@ -53,6 +53,8 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
     all.retain(|(path, attribute, _)| is_left_open(facts, path, attribute));
     let optional = |(path, attribute, [configured, initial, other]): Unconfigured<'_>| {
         let has_new_rules = !facts.table.is_of_format_1;
+        let follows_others = facts.table.follows_others.get(&path).copied();
+        let differs_in_twin = has_new_rules && !other.is_null() && initial != other;
         OptionalArgument {
             is_plain_word: has_new_rules
                 && !facts.test_plan.is_reference(&path)
@@ -70,8 +72,8 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
                 Some(_) => initial == other && !body::mentions(initial, &facts.table.token),
                 None => initial.is_boolean(),
             },
-            varies: has_new_rules && !other.is_null() && initial != other,
-            is_independent: facts.table.independent.contains(&path),
+            varies: differs_in_twin || follows_others == Some(true),
+            is_independent: follows_others == Some(false),
             may_refer: may_refer(facts, &path, attribute, initial),
             is_derived: derived.contains(&path),
             is_existing_singleton: facts.table.is_borrowed,
@@ -123,7 +125,8 @@ pub fn setting(
         .map(|read| body::get(&facts.decoded(read), path).clone());
     let attribute = test_plan.attribute(path)?;
     let is_unset = body::get(facts.config(), path).is_null();
-    let is_fixed = first == twin && !side_effects(&facts).contains(path);
+    let follows_others = table.follows_others.get(path) == Some(&true);
+    let is_fixed = first == twin && !follows_others && !side_effects(&facts).contains(path);
     let is_plain = is_setting(path, attribute, &first) || is_plain_word(path, attribute, &first);
     let is_local = test_plan.is_reference(path) || is_particular(path, &first);
     let suits_any_account = is_no_id(&first) || is_plain && !is_local;

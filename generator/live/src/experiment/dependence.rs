@@ -73,49 +73,66 @@ impl Experiment<'_> {
         Some(variants)
     }
 
-    /// Fills `self.table.independent`, for the arguments that would otherwise be left to the server.
+    /// Fills `self.table.follows_others`. The defaults that the provider needs share one object. One that would only take
+    /// the place of a reset gets its own, in which those differ too.
     pub(super) async fn check_defaults(&mut self) {
-        for (path, initial) in self.possible_defaults().into_iter().take(MOST_DEFAULTS) {
-            if self.keeps_initial_value(&path, &initial).await {
-                self.table.independent.insert(path);
-            }
-        }
-    }
-
-    fn possible_defaults(&self) -> Vec<(String, Json)> {
         let analysis = self.fixture.analysis;
-        let mut defaults = Vec::new();
+        let (mut needed, mut preferable) = (Vec::new(), Vec::new());
         for fix in derive::removal_lines(&self.table, analysis, self.test_plan) {
-            if fix.hides_drift()
-                && let Some(path) = fix.attribute_path()
+            if let Some(path) = fix.attribute_path()
                 && !self.test_plan.replaces(path)
                 && let Some(initial) = derive::setting(&self.table, analysis, self.test_plan, path)
             {
-                defaults.push((path.to_owned(), initial));
+                if fix.hides_drift() {
+                    preferable.push((path.to_owned(), initial));
+                } else if fix.value_of("default").is_some() && !body::is_blank(&initial) {
+                    needed.push((path.to_owned(), initial));
+                }
             }
         }
-        defaults
-    }
-
-    async fn keeps_initial_value(&mut self, path: &str, initial: &Json) -> bool {
-        let others = self.other_settings(path);
-        if others.is_empty() {
-            return true;
+        if !needed.is_empty() {
+            self.compare_defaults(needed).await;
         }
-        let Ok(object) = self.create_another(&others).await else {
-            return false;
-        };
-        let state = self
-            .requests
-            .decoded(&Json::Null, &object.read, &self.table.token);
-        self.discard(&object).await;
-        body::get(&state, path) == initial
+        for default in preferable.into_iter().take(MOST_DEFAULTS) {
+            self.compare_defaults(vec![default]).await;
+        }
     }
 
-    /// The accepted samples of the other arguments. Made-up strings are left out, since each object has its own.
-    fn other_settings(&self, path: &str) -> Vec<(String, Json)> {
+    /// Creates an object with other values for all arguments but `defaults`, and records whether those have stayed.
+    async fn compare_defaults(&mut self, defaults: Vec<(String, Json)>) {
+        let mut others = self.accepted_settings();
+        others.retain(|(other, _)| {
+            defaults
+                .iter()
+                .all(|(path, _)| !body::is_related(other, path))
+        });
+        let mut state = None;
+        if !others.is_empty() {
+            let Ok(object) = self.create_another(&others).await else {
+                return;
+            };
+            state = Some(
+                self.requests
+                    .decoded(&Json::Null, &object.read, &self.table.token),
+            );
+            self.discard(&object).await;
+        }
+        for (path, initial) in defaults {
+            let value = state
+                .as_ref()
+                .map_or(&initial, |state| body::get(state, &path));
+            if !value.is_null() {
+                self.table
+                    .follows_others
+                    .insert(path.clone(), *value != initial);
+            }
+        }
+    }
+
+    /// The samples that no update has rejected. Made-up strings are left out, since each object has its own.
+    fn accepted_settings(&self) -> Vec<(String, Json)> {
         let mut settings = Vec::new();
-        for (other, argument) in &self.table.arguments {
+        for (path, argument) in &self.table.arguments {
             let is_accepted = argument
                 .update
                 .iter()
@@ -124,10 +141,9 @@ impl Experiment<'_> {
             if is_accepted
                 && !is_made_up
                 && argument.companions.is_empty()
-                && !body::is_related(other, path)
-                && !self.fixture.is_withheld(other)
+                && !self.fixture.is_withheld(path)
             {
-                settings.push((other.clone(), argument.value.clone()));
+                settings.push((path.clone(), argument.value.clone()));
             }
         }
         settings

@@ -133,10 +133,10 @@ fn removals(
         Removal::Empty => has_empty,
         Removal::Plain | Removal::Null => true,
     });
-    // A partial update clears an optional boolean with `false`, so the mapping must name a null that works.
-    let prefers_null = attribute.kind == Kind::Boolean
-        && style == Some(Style::Changed)
-        && initial.is_some_and(Json::is_null);
+    // A partial update clears with `false` or an empty value first, so the mapping must name a null that works.
+    let is_unset_flag = attribute.kind == Kind::Boolean && initial.is_some_and(Json::is_null);
+    let prefers_null =
+        style == Some(Style::Changed) && (is_unset_flag || usual == Some(Removal::Empty));
     all.sort_by_key(|one| (Some(*one) != usual, prefers_null && *one != Removal::Null));
     all
 }

@@ -53,9 +53,9 @@ pub struct Table {
     /// Those of `demanded` that the server also asked for with other values of the required enumerations.
     #[serde(skip)]
     pub demanded_by_variants: Vec<String>,
-    /// Optional arguments whose value in a new object stayed the same when the other arguments differed.
+    /// Whether an optional argument had another value in a new object whose other arguments differed, if that was tried.
     #[serde(skip)]
-    pub independent: BTreeSet<String>,
+    pub follows_others: BTreeMap<String, bool>,
     /// Whether the model's body has failed before any update had worked, and a larger one has not.
     #[serde(skip)]
     pub needs_whole_body: bool,
