@@ -1,7 +1,7 @@
 //! Lists what a live test will guess: the targets of references, and the values that no schema constrains. A reader sees
 //! at once that `qzxwvkaaa` is no time zone, which would otherwise take a run to find out.
 
-use super::text::{hint, rule_line, type_pattern};
+use super::text::{hint, rule_line, type_pattern, values_for};
 use super::{MARKER, with_sampler};
 use crate::body;
 use crate::plan::{Class, Planner, Sampler, choices};
@@ -9,14 +9,22 @@ use gen_lower::report::Analysis;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The rule that would replace one guess.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Guess {
+    path: String,
+    keys: String,
+    hint: Option<String>,
+}
+
 /// The types that have each guess, without the provider's prefix.
+type Section = BTreeMap<Guess, BTreeSet<String>>;
+
 #[derive(Default)]
 pub struct Guesses {
-    /// By the argument and its target.
-    targets: BTreeMap<(String, String), BTreeSet<String>>,
-    /// By the argument and its hint.
-    required: BTreeMap<(String, String), BTreeSet<String>>,
-    optional: BTreeMap<(String, String), BTreeSet<String>>,
+    targets: Section,
+    required: Section,
+    optional: Section,
 }
 
 impl Guesses {
@@ -53,49 +61,45 @@ impl Guesses {
                 .references
                 .get(&path)
                 .or(test_plan.unused_references.get(&path));
-            let (section, detail) = match (reference, free_value_hint(sampler, &path)) {
-                (Some(reference), _) if is_tested || reference.is_needed => (
-                    &mut self.targets,
-                    analysis.short(&reference.type_name).to_owned(),
-                ),
-                (None, Some(hint)) if is_in_create => (&mut self.required, hint),
-                (None, Some(hint)) if is_tested && has_sample(sampler, &path) => {
-                    (&mut self.optional, hint)
-                }
+            let hint = free_value_hint(sampler, &path);
+            let section = match (reference, &hint) {
+                (Some(reference), _) if is_tested || reference.is_needed => &mut self.targets,
+                (None, Some(_)) if is_in_create => &mut self.required,
+                (None, Some(_)) if is_tested && has_sample(sampler, &path) => &mut self.optional,
                 _ => continue,
             };
-            let types = section.entry((path, detail)).or_default();
+            let keys = match reference {
+                Some(reference) => format!("reference: {}", analysis.short(&reference.type_name)),
+                None => values_for(test_plan.attribute(&path)).to_owned(),
+            };
+            let types = section.entry(Guess { path, keys, hint }).or_default();
             types.insert(analysis.short(&test_plan.type_name).to_owned());
         }
     }
 
     pub fn text(&self) -> String {
-        let mut text = String::new();
-        if !self.targets.is_empty() {
-            text += "\nThese references get a new object. Correct a wrong type, or use `lookup` where a new object will not do:\n";
-        }
-        for ((path, target), types) in &self.targets {
-            text += &format!(
-                "  - {}\n",
-                rule_line(&type_pattern(types), path, &format!("reference: {target}"))
-            );
-        }
-        for (title, section) in [
-            ("Each create gets", &self.required),
-            ("Later steps get", &self.optional),
-        ] {
-            if !section.is_empty() {
-                text += &format!(
-                    "\n{title} a made-up value for these. Add the rule if the server takes only certain values:\n"
-                );
-            }
-            for ((path, hint), types) in section {
-                let rule = rule_line(&type_pattern(types), path, "values: [FIRST, SECOND]");
-                text += &format!("  - {rule}  # {hint}\n");
-            }
-        }
-        text
+        let targets = "These references get a new object. Correct a wrong type, or use `lookup` where a new object will not do";
+        let values =
+            "a made-up value for these. Add the rule if the server takes only certain values";
+        section_text(targets, &self.targets)
+            + &section_text(&format!("Each create gets {values}"), &self.required)
+            + &section_text(&format!("Later steps get {values}"), &self.optional)
     }
+}
+
+fn section_text(title: &str, section: &Section) -> String {
+    if section.is_empty() {
+        return String::new();
+    }
+    let mut text = format!("\n{title}:\n");
+    for (guess, types) in section {
+        let rule = rule_line(&type_pattern(types), &guess.path, &guess.keys);
+        text += &match &guess.hint {
+            Some(hint) => format!("  - {rule}  # {hint}\n"),
+            None => format!("  - {rule}\n"),
+        };
+    }
+    text
 }
 
 /// `None` if any made-up value is likely to be valid, as for a description, a flag, a number or an enumeration.

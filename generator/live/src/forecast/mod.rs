@@ -5,7 +5,7 @@ mod guesses;
 mod mistakes;
 mod text;
 
-pub use text::{rule_line, type_pattern};
+pub use text::{rule_line, type_pattern, values_for};
 
 use crate::body;
 use crate::options::{Options, Selection};
@@ -37,6 +37,7 @@ struct Cause {
     lack: Lack,
     /// Its type, and what the document states about it.
     hint: String,
+    values: &'static str,
     /// Without the provider's prefix.
     types: BTreeSet<String>,
     /// Whether no other type has an argument of this name.
@@ -177,6 +178,7 @@ impl Cause {
             .first()
             .and_then(|name| resources[*name].attributes.find(&path));
         Self {
+            values: values_for(attribute),
             hint: attribute.map(text::hint).unwrap_or_default(),
             is_everywhere: owners.count() == types.len(),
             is_required: lack != Lack::SecondValue && types.iter().any(requires_it),

@@ -106,7 +106,7 @@ impl Cause {
             Lack::Fixture { .. } => return None,
             Lack::Existing { target, .. } => &format!("skip: the test cannot create {target}"),
             Lack::Target(_) => "reference: RESOURCE",
-            Lack::Value | Lack::SecondValue | Lack::Scope(_) => "values: [FIRST, SECOND]",
+            Lack::Value | Lack::SecondValue | Lack::Scope(_) => self.values,
             Lack::Variant => "skip: another run tests this variant",
             Lack::Removal => "accept: {remove: REASON}",
         };
@@ -121,6 +121,15 @@ impl Cause {
 /// `{match: "rack:width", values: [19, 23]}`
 pub fn rule_line(types: &str, path: &str, keys: &str) -> String {
     format!("{{match: \"{types}:{path}\", {keys}}}")
+}
+
+/// The `values` of a rule to fill in, in the shape that the argument takes.
+pub fn values_for(attribute: Option<&Attribute>) -> &'static str {
+    match attribute.map(|attribute| &attribute.kind) {
+        Some(Kind::List(_) | Kind::Set(_)) => "values: [[FIRST], [SECOND]]",
+        Some(Kind::Map(_) | Kind::Object(_)) => "values: [{KEY: FIRST}, {KEY: SECOND}]",
+        _ => "values: [FIRST, SECOND]",
+    }
 }
 
 /// `rack`, or `{rack,site}`.

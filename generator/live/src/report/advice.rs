@@ -3,12 +3,10 @@
 use super::ResourceReport;
 use super::resource::Writer;
 use crate::body;
-use crate::forecast::{rule_line, type_pattern};
+use crate::forecast::{rule_line, type_pattern, values_for};
 use crate::outcome::{Cell, Step};
 use crate::plan::{Planner, TestPlan};
 use std::collections::{BTreeMap, BTreeSet};
-
-const VALUES: &str = "values: [FIRST, SECOND]";
 
 /// What the overrides lack for one type. Types are named without the provider's prefix.
 #[derive(Debug, Default)]
@@ -110,7 +108,7 @@ impl Writer<'_> {
                 )
             }
             None if is_reference => "reference: RESOURCE".to_owned(),
-            _ => VALUES.to_owned(),
+            _ => values_for(test_plan.attribute(path)).to_owned(),
         }
     }
 }
