@@ -114,7 +114,46 @@ impl Lifecycle<'_> {
         Err(Failure::new(Cause::NotRead, message).of(first))
     }
 
-    fn gaps(&self, source: &DataSource, shown: &Json, raw: &Json) -> Vec<(String, Gap)> {
+    /// `read` is the whole response for a singular data source, and one element for a plural one.
+    fn gaps(&self, source: &DataSource, shown: &Json, read: &Json) -> Vec<(String, Gap)> {
+        let object = match source.lookup {
+            Lookup::One => read.pointer(&self.test_plan.envelope()).unwrap_or(read),
+            Lookup::Many(_) => read,
+        };
+        let mut gaps = self.gaps_at_known_places(source, shown, object);
+        for name in self.lost_elsewhere(source, shown, read) {
+            gaps.retain(|(path, _)| !body::is_within(path, &name));
+            gaps.push((name, Gap::Lost));
+        }
+        gaps
+    }
+
+    /// The configured values that the data source lacks, and that `read` has under their name at any depth, as in an
+    /// undocumented `{"result": {…}}`.
+    fn lost_elsewhere(&self, source: &DataSource, shown: &Json, read: &Json) -> Vec<String> {
+        let mut lost = Vec::new();
+        for (name, value) in self.subject.config.as_object().into_iter().flatten() {
+            let is_lacking = shown.get(name).is_some_and(|own| !has_value(own, value));
+            let is_conclusive = match source.lookup {
+                Lookup::One => !source.arguments.contains_key(name.as_str()),
+                // A summary may lack `enabled`, and have that of its parent.
+                Lookup::Many(_) => {
+                    shown[name].is_null() && body::mentions(value, &self.subject.marker)
+                }
+            };
+            if is_lacking && is_conclusive && covers(&self.stored(read, name), value) {
+                lost.push(name.clone());
+            }
+        }
+        lost
+    }
+
+    fn gaps_at_known_places(
+        &self,
+        source: &DataSource,
+        shown: &Json,
+        raw: &Json,
+    ) -> Vec<(String, Gap)> {
         if !raw.is_object() {
             return Vec::new();
         }

@@ -117,8 +117,7 @@ impl Lifecycle<'_> {
             };
             let found = self.fixture.terraform.read_data_source(&name, config).await;
             let read = self.read().await;
-            let object = read.pointer(&self.test_plan.envelope()).unwrap_or(&read);
-            let result = found.and_then(|found| self.expect_values(&name, &source, &found, object));
+            let result = found.and_then(|found| self.expect_values(&name, &source, &found, &read));
             self.record(Step::DataSource, &name, result);
         }
     }
