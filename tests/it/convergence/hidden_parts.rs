@@ -200,3 +200,12 @@ async fn a_number_behind_a_map_of_strings_stays_a_number() {
     assert_eq!(edit(&mut api, &values).await, "");
     assert_eq!(api.first()["it"], r#"{"host":"i","port":5}"#);
 }
+
+#[tokio::test]
+async fn the_hidden_element_of_a_removed_list_is_named() {
+    let [mapping, ..] = at_each_level(".", r#". - ["x"]"#);
+    let document = document("put", json!({"it": list_of("string")}));
+    let mut api = api(&document, &mapping, Store::respond).await;
+    let warning = edit(&mut api, &json!([["a"], ["a", "x"], null])).await;
+    assert!(warning.contains("`it/1`"), "{warning}");
+}

@@ -65,7 +65,7 @@ impl Policy<'_> {
                     && is_admitted()
             }
             Change::Reordered => !self.evidence.is_incremental,
-            Change::ElementRemoved => may_add && is_admitted(),
+            Change::ElementRemoved => may_add && !place.is_in_cleared_list && is_admitted(),
         }
     }
 

@@ -78,13 +78,31 @@ fn changes_by_itself(name: &str) -> bool {
 }
 
 impl RestResource {
-    /// The paths of the lost values. A read confirms them, because the response to a write may omit anything.
+    /// The paths of the lost properties. Rounded values and lost elements go to the ledger, because they are named even if
+    /// the plan removes their attribute.
     pub(super) async fn hidden_losses(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
         decision: &Decision,
     ) -> Vec<String> {
+        let mut properties = Vec::new();
+        for (change, path) in self.confirmed_losses(exchange, known, decision).await {
+            match change {
+                Change::Overwritten | Change::PropertyRemoved => properties.push(path),
+                _ => exchange.ledger().add_side_effects([path]),
+            }
+        }
+        properties
+    }
+
+    /// A read confirms them, because the response to a write may omit anything.
+    async fn confirmed_losses(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        decision: &Decision,
+    ) -> Vec<(Change, String)> {
         let Some(writes) = self.converted_writes(exchange, decision) else {
             return Vec::new();
         };
@@ -135,7 +153,7 @@ impl RestResource {
 }
 
 /// `after` is the last object that was read, before the expression of the resource.
-fn losses(exchange: &Exchange<'_>, writes: &Writes, after: Json) -> Vec<String> {
+fn losses(exchange: &Exchange<'_>, writes: &Writes, after: Json) -> Vec<(Change, String)> {
     let before = exchange.pre_read().original();
     let Some((transforms, before)) = exchange.transforms.zip(before) else {
         return Vec::new();
@@ -144,7 +162,7 @@ fn losses(exchange: &Exchange<'_>, writes: &Writes, after: Json) -> Vec<String> 
     let mut paths = Vec::new();
     transforms.find_hidden(&before, &after, &mut |difference| {
         if writes.have_caused(difference) {
-            paths.push(difference.place.steps.join("/"));
+            paths.push((difference.change, difference.place.steps.join("/")));
         }
     });
     paths

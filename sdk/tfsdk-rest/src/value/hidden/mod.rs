@@ -47,6 +47,8 @@ pub(crate) struct Place {
     pub unchanged_element: Option<Json>,
     /// Whether the nearest object only refers to an object, or may describe another one than before.
     pub is_in_reference: bool,
+    /// Whether the new value lacks the whole list, so that nothing in it can be put back.
+    pub is_in_cleared_list: bool,
     /// Whether it is inside a string.
     pub is_embedded: bool,
     /// Whether a value around the place has the same conversion as before.
@@ -141,7 +143,22 @@ impl Merge<'_> {
         for (name, old) in stored.as_object().into_iter().flatten() {
             let trial = |value: Option<&Json>| trial(Some(&with_property(stored, name, value)));
             let place = place.of_property(name);
-            if let Some(value) = new.get(name) {
+            let is_cleared = !changes_variant && new.get(name).is_none_or(Json::is_null);
+            if let Json::Array(elements) = old
+                && is_cleared
+                && !is_hidden(&trial, old, None)
+            {
+                // The list must go, so its hidden elements are only reported.
+                self.array(
+                    elements,
+                    &[],
+                    &trial,
+                    &Place {
+                        is_in_cleared_list: true,
+                        ..place
+                    },
+                );
+            } else if let Some(value) = new.get(name) {
                 merged.insert(name.clone(), self.value([old, value], &trial, place));
             } else if !old.is_null()
                 && !changes_variant
