@@ -3,7 +3,7 @@ format: 2
 
 provider:
   - {"row":"server endpoint","text":"endpoint defaults to http://127.0.0.1:8001","decision":"6fb50b0c4139"}
-  - {"row":"credential api_key","text":"api_key: sent as the header \"X-Key: {api_key}\"","decision":"f317b9387a72","model":{"attribute":"api_key","environment":"*_API_KEY","location":"header","name":"X-Key","scheme":"api_key"}}
+  - {"row":"credential api_key","text":"api_key: sent as the header \"X-Key: {api_key}\"","decision":"f317b9387a72","model":{"attribute":"api_key","environment":"*_API_KEY","location":"header","name":"x-key","scheme":"api_key"}}
   - {"row":"scheme key","text":"key","quotes":["type: apiKey, in: header, name: X-Key"]}
   - {"row":"header X-Yard","text":"every request has X-Yard: north","decision":"37171d544cfb"}
   - {"row":"settings","model":{"authentication":["api_key"],"endpoint.default":"sha256:6fb50b0c4139","endpoint.environment":"*_ENDPOINT","headers.x-yard":"sha256:37171d544cfb"}}
@@ -38,8 +38,8 @@ resources:
     - {"row":"import","text":"{id}","decision":"14a71ba62fdf"}
     - {"row":"attribute id","text":"string, computed","decision":"b8a2b517995e","schema":"cfb22056948e","model":{"plan":"keeps_prior_value","presence":"computed"}}
     - {"row":"attribute length","text":"integer, optional; kept when removed; replaces","decision":"0f81b6a95d5c","schema":"a95049778477","model":{"kind":"integer","plan":"keeps_prior_value","presence":"optional_computed","replaces":true}}
+    - {"row":"data.hose","model":{"attributes":"as in the resource","lookup":"one","read.body":"none","read.method":"GET","read.path":"/hoses/{id}"}}
     - {"row":"data.hose argument id","model":{"presence":"required","sent":"never"}}
-    - {"row":"data.hose settings","model":{"lookup":"one","read.body":"none","read.method":"GET","read.path":"/hoses/{id}"}}
     - {"row":"settings","model":{"import":["id"],"on_destroy":"delete","schema_version":0}}
 
   "tray":
@@ -67,17 +67,18 @@ resources:
     - {"row":"attribute note","text":"string, optional","decision":"69b551263d84","schema":"819f7ab281ce","model":{"jq.from":"ltrimstr ( \"# a \" )","jq.to":"\"# a \\( . )\"","reset":"empty"}}
     - {"row":"attribute phase","text":"string, computed; reads have dry, ready, wet; may change with each update","decision":"68d34c27a416","schema":"bb1118032994","model":{"plan":"changes_on_update","presence":"computed"}}
     - {"row":"attribute right","text":"object, optional; members as in left","decision":"abfcc82dc00f","schema":"dc6c34dfffac","model":{"kind":"object","members":"as in left","reset":"empty"}}
+    - {"row":"data.tray","model":{"attributes":"as in the resource","lookup":"one","read.body":"none","read.method":"GET","read.path":"/trays/{id}","search.by":["name"],"search.list.body":"none","search.list.method":"GET","search.list.path":"/trays"}}
     - {"row":"data.tray argument id","model":{"sent":"never","validators":[{"exactly_one_of":["name"]}]}}
     - {"row":"data.tray argument name","model":{"sent":"never"}}
-    - {"row":"data.tray settings","model":{"lookup":"one","read.body":"none","read.method":"GET","read.path":"/trays/{id}","search.by":["name"],"search.list.body":"none","search.list.method":"GET","search.list.path":"/trays"}}
-    - {"row":"data.trays attribute crop","model":{"unlike_resource.presence":"computed","unlike_resource.reset":null,"unlike_resource.validators":null}}
-    - {"row":"data.trays attribute left","model":{"unlike_resource.members.shape":"sha256:066ecb0c7485","unlike_resource.plan":"keeps_prior_value","unlike_resource.presence":"computed","unlike_resource.reset":null}}
-    - {"row":"data.trays attribute lit","model":{"unlike_resource.presence":"computed","unlike_resource.reset":null}}
-    - {"row":"data.trays attribute maker","model":{"unlike_resource.members.town":"sha256:066ecb0c7485","unlike_resource.plan":"keeps_prior_value"}}
-    - {"row":"data.trays attribute minutes","model":{"unlike_resource.jq.to":null,"unlike_resource.presence":"computed","unlike_resource.reset":null}}
-    - {"row":"data.trays attribute name","model":{"unlike_resource.plan":"keeps_prior_value","unlike_resource.presence":"computed"}}
-    - {"row":"data.trays attribute note","model":{"unlike_resource.jq.to":null,"unlike_resource.plan":"keeps_prior_value","unlike_resource.presence":"computed","unlike_resource.reset":null}}
-    - {"row":"data.trays attribute phase","model":{"unlike_resource.plan":"keeps_prior_value"}}
-    - {"row":"data.trays attribute right","model":{"unlike_resource.plan":"keeps_prior_value","unlike_resource.presence":"computed","unlike_resource.reset":null}}
-    - {"row":"data.trays settings","model":{"lacks":["attribute left.shape"],"lookup.many":"trays","read.body":"none","read.method":"GET","read.path":"/trays"}}
+    - {"row":"data.trays","model":{"lookup.many":"trays","read.body":"none","read.method":"GET","read.path":"/trays"}}
+    - {"row":"data.trays attribute crop","model":{"plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute id","model":{"plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute left","model":{"kind":"object","members.shape":"sha256:066ecb0c7485","plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute lit","model":{"kind":"boolean","plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute maker","model":{"kind":"object","members.town":"sha256:066ecb0c7485","plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute minutes","model":{"jq.from":". / 60","kind":"integer","plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute name","model":{"plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute note","model":{"jq.from":"ltrimstr ( \"# a \" )","plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute phase","model":{"plan":"keeps_prior_value","presence":"computed"}}
+    - {"row":"data.trays attribute right","model":{"kind":"object","members":"as in left","plan":"keeps_prior_value","presence":"computed"}}
     - {"row":"settings","model":{"import":["id"],"on_destroy":"delete","schema_version":0,"waiting.timeouts.create":1200,"waiting.timeouts.delete":1200,"waiting.timeouts.read":1200,"waiting.timeouts.update":1200,"waiting.waits.0.after":["create","update"],"waiting.waits.0.done":["dry","ready"],"waiting.waits.0.sign.attribute":"phase"}}
