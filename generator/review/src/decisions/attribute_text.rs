@@ -53,7 +53,12 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
                 replacement(attribute).or_else(|| replacement_by_version(managed, address)),
             );
         }
-        if outer.iter().all(|object| object.sent == Sent::Always) {
+        let is_version = managed
+            .resource
+            .versions
+            .values()
+            .any(|name| name == address);
+        if is_version || outer.iter().all(|object| object.sent == Sent::Always) {
             details.extend(sending(managed, address, attribute));
         }
         if attribute.is(Fact::ElementKey) {

@@ -161,11 +161,13 @@ impl Argument<'_> {
         format!("{KEPT}, as it is sensitive (`clear: {clear}` clears it)")
     }
 
-    /// `clear` applies only where an update follows the removal, and has no default to send.
+    /// `clear` applies only where an update follows the removal, and has no default or elements of others to send.
     fn clearing(&self) -> Option<String> {
         let attribute = self.attribute;
         let has_default = matches!(attribute.effective_reset(), Some(Reset::To(_)));
-        let is_cleared = self.removal() == Removal::Updates && !has_default;
+        let mut shared = self.managed.resource.owns_listed.iter();
+        let keeps_others = shared.any(|name| name == self.address);
+        let is_cleared = self.removal() == Removal::Updates && !has_default && !keeps_others;
         let is_null_while_unset = attribute.presence == Presence::Optional
             && attribute.default.is_none()
             && !attribute.write_only;
