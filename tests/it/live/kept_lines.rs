@@ -146,13 +146,21 @@ fn a_value_that_the_server_derives_from_a_password_is_left_to_it() {
             call.usual()
         },
     );
-    let mapping = "version: 5\nrules: [{match: '*:encrypted_password', sensitive: false}]\n";
-    shop.project.write("mapping.yaml", mapping);
-    assert_eq!(
-        fixed(&shop, "")["attributes"]["encrypted_password"]["volatile"],
-        true
+    shop.project.write(
+        "overrides.yaml",
+        "rules: [{match: '*:*password', values: [first-word, second-word]}]",
     );
-    shop.project.json("van", 0);
+    for is_secret in [false, true] {
+        let mapping = json!({"version": 5, "rules": [{"match": "*:encrypted_password", "sensitive": is_secret}]});
+        shop.project
+            .write("mapping.yaml", &serde_yaml::to_string(&mapping).unwrap());
+        let report = shop.project.json("van --fix --overrides overrides.yaml", 0);
+        assert_eq!(
+            entry(&shop, "van")["attributes"]["encrypted_password"]["volatile"],
+            true,
+            "{report}"
+        );
+    }
 }
 
 /// The van's entry with which it passes without `adaptation`, which it needs at first.

@@ -91,6 +91,7 @@ const STAGES: [&[Rule]; 5] = [
         update::requirements,
         values::arguments,
         side_effects::volatile_attributes,
+        side_effects::derived_secrets,
     ],
     &[similar::accepting_lines],
 ];

@@ -1,5 +1,6 @@
 //! Finds attributes that changed when the live test updated another argument, and proposes `volatile` for them.
 
+use super::values::CLEARING_KEYS;
 use super::{Facts, Fix, Need, is_stated};
 use crate::body::{self, is_blank};
 use gen_model::model::{Attribute, AttributeMap, Kind, PlanRule, Presence};
@@ -99,6 +100,32 @@ pub fn volatile_attributes(facts: &Facts) -> Vec<Need> {
         ))
     };
     changed.iter().map(need).collect()
+}
+
+/// Leaves to the server an optional secret that it derives from another argument, as `password_hash` from `password`.
+pub fn derived_secrets(facts: &Facts) -> Vec<Need> {
+    if facts.table.is_of_format_1 {
+        return Vec::new();
+    }
+    let is_open_secret = |attribute: &Attribute| {
+        attribute.sensitive
+            && attribute.presence == Presence::Optional
+            && !is_stated(attribute, &CLEARING_KEYS)
+    };
+    let mut needs = Vec::new();
+    for path in side_effects(facts) {
+        let is_unconfigured = body::get(facts.config(), &path).is_null();
+        if is_unconfigured && facts.attribute(&path).is_some_and(is_open_secret) {
+            let fix = Fix::attribute(
+                &path,
+                "default",
+                "server",
+                "an update of another argument changes it",
+            );
+            needs.push(fix.and(&["attributes", &path, "volatile"], true).into());
+        }
+    }
+    needs
 }
 
 /// Proposes `from` for an argument that is read from this computed attribute's property, so that it exists once.

@@ -183,6 +183,12 @@ impl Outcome {
         traffic.any(|exchange| exchange.status == 0)
     }
 
+    /// Whether the write of one argument has erased another. The failed check is then not that of the cause.
+    pub fn has_overwritten(&self) -> bool {
+        self.failures()
+            .any(|(_, failure)| failure.cause == Cause::Overwritten)
+    }
+
     pub fn has_timed_out(&self) -> bool {
         self.failures().any(|(_, one)| one.cause == Cause::Timeout)
     }

@@ -33,6 +33,7 @@ impl Repair<'_, '_> {
         self.fixer.borrow().may_write()
             && self.is_adapted(fix, without)
             && !self.is_adapted(fix, with)
+            && !with.has_overwritten()
     }
 
     fn is_adapted(&self, fix: &Fix, outcome: &Outcome) -> bool {

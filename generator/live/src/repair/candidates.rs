@@ -19,9 +19,14 @@ impl Repair<'_, '_> {
         let mut is_restructured = false;
         // The last attempt that a whole lifecycle has checked, to go back to. `None` while that is `self.best`.
         let mut checked = self.try_batch().await;
-        while let Some((key, line)) = self.candidates(&seen, 1).pop()
-            && !self.is_stopped()
-        {
+        while !self.is_stopped() {
+            let Some((key, line)) = self.candidates(&seen, 1).pop() else {
+                // The whole lifecycle may reach a check that an earlier failure had hidden.
+                if self.recheck_all(checked.take()).await {
+                    continue;
+                }
+                break;
+            };
             seen.push(line.fix.clone());
             if key.0 == Step::Remove && self.has_failed_raw(&line.fix) == Some(true) {
                 self.discard(

@@ -14,7 +14,8 @@ impl Repair<'_, '_> {
             Some(known) => self.best.loss(known).is_none(),
             None => self.are_lines_harmless || !self.best.outcome.has_failures(),
         };
-        if !is_harmless || !self.best.outcome.is_finished || !self.fixer.borrow().may_write() {
+        let is_sound = self.best.outcome.is_finished && !self.best.outcome.has_overwritten();
+        if !is_harmless || !is_sound || !self.fixer.borrow().may_write() {
             return;
         }
         for line in self.best.lines.clone() {
@@ -39,7 +40,10 @@ impl Repair<'_, '_> {
             fix.states_removal() && !is_implied && outcome.is_proven(Step::Remove, path);
         let is_shown_by_read = fix.sets("read", "always") && outcome.is_proven(Step::Import, path);
         let is_shown_by_create = fix.value_of("required").is_some();
+        let is_shown_by_update =
+            fix.sets("default", "server") && fix.value_of("volatile").is_some();
         is_shown_by_removal
+            || is_shown_by_update
             || is_shown_by_read
             || is_shown_by_create
             || self.fixer.borrow().has_accepted(fix)
