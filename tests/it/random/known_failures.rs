@@ -140,6 +140,24 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         kind: Kind::RemovedValueStays,
         reason: "a member that reads omit from a reordered list is not removed, and nothing warns",
     },
+    KnownDraw {
+        subject: "relay",
+        seed: 295_183_114,
+        kind: Kind::NeedlessOverwrite,
+        reason: "a reset of only the value that someone has just set is named, but not undone",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 295_183_722,
+        kind: Kind::NeedlessOverwrite,
+        reason: "a rotated secret looks like a hash, so an element's write drops those of its siblings, with a warning",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 295_183_391,
+        kind: Kind::NeedlessOverwrite,
+        reason: "the same happens to a secret that reads show encoded",
+    },
 ];
 
 /// In `sweep::whole::relay`: no read shows that someone has rotated a masked or omitted secret, so a full body restores

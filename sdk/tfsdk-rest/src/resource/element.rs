@@ -63,7 +63,7 @@ impl RestResource {
             }
             let before = parent.clone();
             let place = (read, element, &accepted);
-            if let Some(gone) = self.change_element(write, place, &mut parent, intent)? {
+            if let Some(gone) = self.change_element(write, place, &shown, &mut parent, intent)? {
                 return Ok(Reply::Gone(gone));
             }
             let others = other_properties(&parent, &at);
@@ -247,11 +247,13 @@ impl RestResource {
         Ok(Masks::of(attributes, write.decision.content(), &stored))
     }
 
-    /// Applies `intent` to the element in `parent`. Returns `Ok(Some(failure))` if the element is missing.
+    /// Applies `intent` to the element in `parent`, which is `shown` without its masks.
+    /// Returns `Ok(Some(failure))` if the element is missing.
     fn change_element(
         &self,
         write: Write<'_>,
         (read, element, accepted): (&'static Operation, &Element, &Accepted),
+        shown: &Json,
         parent: &mut Json,
         intent: Intent,
     ) -> Result<Option<Failure>, Failure> {
@@ -279,7 +281,13 @@ impl RestResource {
             ))),
             Intent::Put => {
                 if let Some(current) = current {
-                    exchange.note_json_before_write(current)?;
+                    // A secret that someone has rotated is stripped like a mask, but the comparison needs it.
+                    let is_own = |json: &&Json| {
+                        read.entries.is_none()
+                            && wanted.iter().all(|key| key.is_in(&as_read(exchange, json)))
+                    };
+                    let whole = elements_of(shown, element).find(is_own);
+                    exchange.note_json_before_write(whole.unwrap_or(current))?;
                 }
                 exchange
                     .element_to_send(write.operation, &self.decision_for_echo(write), current)

@@ -280,7 +280,8 @@ impl RestResource {
             None => fill(&mut stored, &self.identity(), written.known),
         }
         for earlier in [written.known, prior] {
-            let earlier = removal::without_removed(attributes, &self.memory(), plan, earlier);
+            let earlier = self.without_removed_members(plan, earlier);
+            let earlier = removal::without_removed(attributes, &self.memory(), plan, &earlier);
             keep_secrets(attributes, &earlier, &mut stored);
         }
         // A removed element that the server has kept is not one of others.

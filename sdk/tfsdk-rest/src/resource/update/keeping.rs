@@ -272,6 +272,9 @@ impl RestResource {
         let mut erased = exchange.pre_read().take_withheld();
         let mut secrets = exchange.omitted_secrets().take_paths();
         let mut masked = exchange.omitted_secrets().take_masked();
+        if masked.is_none() {
+            masked = self.masks_of_state(exchange, decision);
+        }
         // The last response saves a read if it still has every mask.
         masked.take_if(|(masks, before)| {
             exchange
@@ -326,6 +329,7 @@ impl RestResource {
                 .iter()
                 .map(|property| property.pointer[1..].to_owned()),
         );
+        secrets.retain(|secret| !names.contains(secret));
         names.extend(secrets);
         let named = BTreeSet::from_iter(names.clone());
         let names = names.join("`, `");

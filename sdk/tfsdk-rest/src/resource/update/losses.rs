@@ -7,8 +7,8 @@ use crate::declaration::Kind;
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::settle::{Written, plan_or_prior};
-use crate::value::{at, declared, elements, enum_members, is_zero, pointer, untyped};
-use crate::wire::request::{Decision, Phase};
+use crate::value::{at, declared, elements, enum_members, is_zero, member, pointer, untyped};
+use crate::wire::request::{Decision, Masks, Phase};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
@@ -89,6 +89,31 @@ impl RestResource {
         } else {
             Some(Evidence::None)
         }
+    }
+
+    /// The object before the writes, if one of them has replaced a secret for which the state has only a mask.
+    pub(super) fn masks_of_state(
+        &self,
+        exchange: &Exchange<'_>,
+        decision: &Decision,
+    ) -> Option<(Masks, Json)> {
+        let baseline = exchange.pre_read().baseline()?;
+        let (content, mut unmasked) = (decision.content(), decision.clone());
+        unmasked.omit_masks(content.config);
+        let ledger = exchange.ledger().clone();
+        let mut replaced = ledger
+            .entries()
+            .iter()
+            .flat_map(|entry| entry.decision.replaced_by(entry.operation));
+        let lacks_secret = replaced.any(|attribute| {
+            member(content.plan, attribute.name) != member(unmasked.content().plan, attribute.name)
+        });
+        // The write of an element checks all masks of its parent.
+        if !lacks_secret || self.declaration.binding.element.is_some() {
+            return None;
+        }
+        let masks = Masks::of(self.declaration.attributes, content, &baseline.value);
+        Some((masks, baseline.captured.json.clone()))
     }
 
     /// Records the collections under `own: listed` in which `after` has fewer elements of others than before the writes.

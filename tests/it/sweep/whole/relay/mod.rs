@@ -43,14 +43,25 @@ fn an_apply_changes_only_what_its_plan_showed() {
 #[test]
 fn the_draws_that_once_failed_pass() {
     RELAYS.require_passes(&[
-        7130,    // A race made a later update overwrite.
-        25,      // An unchanged value was converted again.
-        9,       // A parent's update erased the secrets of its elements.
-        500_005, // An edited element lost its masked secret.
-        500_054, // A stale read caused a repair.
-        500_061, // The first echo of a singleton erased its unconfigured values.
-        500_071, // A list under `members` was taken for an alias of itself.
-        500_083, // A failed update rounded a value.
-        500_147, // A failed update dropped an ignored property.
+        7130,        // A race made a later update overwrite.
+        25,          // An unchanged value was converted again.
+        9,           // A parent's update erased the secrets of its elements.
+        500_005,     // An edited element lost its masked secret.
+        500_054,     // A stale read caused a repair.
+        500_061,     // The first echo of a singleton erased its unconfigured values.
+        500_071,     // A list under `members` was taken for an alias of itself.
+        500_083,     // A failed update rounded a value.
+        500_147,     // A failed update dropped an ignored property.
+        295_183_136, // A full body erased a secret for which the state had a mask.
+        295_184_664, // The same under `ignore_changes`.
+        295_184_490, // A `PATCH` with all values erased the masked secret of a member.
+        295_183_642, // An element's update restored a rotated secret silently.
+        295_183_274, // It encoded a rotated secret twice.
+        295_184_100, // A new member got the secret of a removed one.
     ]);
+}
+
+#[test]
+fn the_known_failures_still_fail() {
+    RELAYS.require_known_failures();
 }

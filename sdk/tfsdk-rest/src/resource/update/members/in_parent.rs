@@ -53,7 +53,8 @@ impl RestResource {
         let masks = Masks::of(self.declaration.attributes, content, &Value::Null);
         let mut json = masks.strip_value(shown, attribute);
         let update = self.declaration.binding.update.as_ref();
-        let is_replaced = update.is_some_and(|update| View::of(update) == View::Whole);
+        let is_replaced = update.is_some_and(|update| View::of(update) == View::Whole)
+            || self.memory().blanks_omitted();
         if is_replaced && json != *shown {
             exchange.omitted_secrets().set_masked(masks, object.clone());
         }

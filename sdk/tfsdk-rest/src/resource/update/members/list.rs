@@ -4,7 +4,7 @@ use crate::convergence::{is_respelled, is_unread};
 use crate::declaration::{Attribute, Equality, Kind, Operation, Sent, Validator};
 use crate::resource::RestResource;
 use crate::value::pairing::Pairing;
-use crate::value::{declared, identifying, member};
+use crate::value::{collection, declared, elements, identifying, member, put};
 use crate::wire::request::{Content, Decision, address};
 use tfsdk::Value;
 use tfsdk_conventions::placeholder::ElementEdit;
@@ -52,6 +52,29 @@ impl RestResource {
     pub(in crate::resource) fn object_lists(&self) -> Vec<List> {
         let attributes = self.declaration.attributes.iter();
         attributes.filter_map(|one| self.object_list(one)).collect()
+    }
+
+    /// `object` without the elements that `plan` removes. A new element in the place of one must not get its secrets.
+    pub(in crate::resource) fn without_removed_members(
+        &self,
+        plan: &Value,
+        object: &Value,
+    ) -> Value {
+        let mut rest = object.clone();
+        for list in self.object_lists() {
+            let name = list.attribute.name;
+            let planned = elements(member(plan, name));
+            let mut kept = elements(member(object, name)).to_vec();
+            if !planned.is_empty() && !kept.is_empty() {
+                kept.retain(|old| {
+                    planned.iter().any(|new| {
+                        list.key_of(new) == list.key_of(old) || list.have_like_keys(new, old)
+                    })
+                });
+                put(&mut rest, name, collection(&list.attribute.kind, kept));
+            }
+        }
+        rest
     }
 
     pub(super) fn element_request(
