@@ -209,3 +209,55 @@ async fn the_hidden_element_of_a_removed_list_is_named() {
     let warning = edit(&mut api, &json!([["a"], ["a", "x"], null])).await;
     assert!(warning.contains("`it/1`"), "{warning}");
 }
+
+fn grant(role: &str, user: &str) -> Json {
+    json!({"role": role, "user": user})
+}
+
+#[tokio::test]
+async fn the_conversion_shows_which_property_is_the_key_of_a_pair() {
+    let conversion = [
+        "to_entries | map({role: .value, user: .key})",
+        "map({key: .user, value: .role}) | from_entries",
+    ];
+    let limited = |role| json!([{"role": role, "user": "ann", "days": 7}]);
+    for (planned, expected) in [
+        (json!({"ann": "write"}), limited("write")),
+        (json!({"bob": "read"}), json!([grant("read", "bob")])),
+    ] {
+        let values = json!([{"ann": "read"}, limited("read"), planned, expected]);
+        check(map_of("string"), conversion, values).await;
+    }
+}
+
+#[tokio::test]
+async fn the_loss_in_an_element_that_may_be_the_same_is_named() {
+    let [mapping, ..] = at_each_level(
+        r#"map(split("/") | {role: .[0], user: .[1]})"#,
+        r#"map(.role + "/" + .user)"#,
+    );
+    let document = document("patch", json!({"it": list_of("string")}));
+    for (planned, is_named) in [("write/ann", true), ("write/bob", false)] {
+        let mut api = api(&document, &mapping, Store::respond).await;
+        let values = json!([["read/ann"], [{"role": "read", "user": "ann", "days": 7}], [planned]]);
+        let warning = edit(&mut api, &values).await;
+        assert_eq!(warning.contains("`it/0/days`"), is_named, "{warning}");
+    }
+}
+
+#[tokio::test]
+async fn the_conversion_shows_the_separator_of_a_filtered_list() {
+    for sign in [" ", "|"] {
+        let to = format!(r#"join("{sign}")"#);
+        let from = format!(r#"split("{sign}") - ["x"]"#);
+        let values = json!([["a"], format!("a{sign}x"), ["b"], format!("b{sign}x")]);
+        check(list_of("string"), [to.as_str(), from.as_str()], values).await;
+    }
+    let values = json!(["10", "10 MB", "20", "20"]);
+    check(
+        json!({"type": "string"}),
+        [".", r#"split(" ") | .[0]"#],
+        values,
+    )
+    .await;
+}

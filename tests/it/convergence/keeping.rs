@@ -2,6 +2,8 @@
 
 use super::api::{Store, api, content, document, text_of};
 use super::mismatches::text;
+use super::unplanned::race;
+use super::writes::mapping;
 use super::{WIDGET, attach};
 use serde_json::{Value as Json, json};
 
@@ -301,5 +303,79 @@ async fn a_rejected_member_that_the_server_derives_is_no_loss() {
         .await;
         api.converges(&json!({"name": "a"})).await;
         api.converges(&json!({"name": "b"})).await;
+    }
+}
+
+#[tokio::test]
+async fn the_neighbours_of_a_mask_are_sent_back() {
+    let mut api = api(&document("put", json!({})), "", Store::respond).await;
+    api.converges(&json!({"name": "a"})).await;
+    let server = json!({"host": "h", "password": "********"});
+    api.set("smtp", server.clone());
+    api.set("relays", json!([server]));
+    api.set("password", json!(""));
+    let warning = api.apply(&json!({"name": "b"})).await;
+    assert_eq!(
+        api.first(),
+        json!({"id": "w1", "name": "b", "smtp": {"host": "h"}, "relays": [{"host": "h"}]})
+    );
+    for path in ["`smtp/password`", "`relays/0/password`"] {
+        assert!(warning.contains(path), "{warning}");
+    }
+}
+
+#[tokio::test]
+async fn an_equal_value_is_left_out_only_if_it_undoes_the_change() {
+    for (is_alias, billing) in [(false, "ann"), (true, "bob")] {
+        let mut api = api(
+            &document("put", json!({"contact": text()})),
+            "",
+            move |store, line, body| {
+                store.editing(line, body, |widget| {
+                    if is_alias {
+                        widget["contact"] = body.get("billing").unwrap_or(&body["contact"]).clone();
+                        widget["billing"] = widget["contact"].clone();
+                    }
+                })
+            },
+        )
+        .await;
+        api.converges(&json!({"name": "a", "contact": "ann"})).await;
+        api.set("billing", json!("ann"));
+        assert_eq!(api.apply(&json!({"name": "a", "contact": "bob"})).await, "");
+        assert_eq!(
+            [&api.first()["contact"], &api.first()["billing"]],
+            ["bob", billing]
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_read_that_is_older_than_the_state_is_repeated() {
+    let properties =
+        json!({"size": {"type": "integer"}, "updated_at": {"type": "string", "readOnly": true}});
+    for entry in ["{}", "{update: {body: echo}}"] {
+        let mut api = api(
+            &document("put", properties.clone()),
+            &mapping(entry),
+            |store, line, body| match store.widgets.remove("stale") {
+                Some(stale) => (200, stale),
+                None => store.editing(line, body, |widget| {
+                    widget["updated_at"] = json!("2026-01-01T00:00:09Z");
+                    widget["size"] = json!(body["size"].as_i64().unwrap_or(50));
+                }),
+            },
+        )
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        api.set("theme", json!("new"));
+        let stale = json!({"id": "w1", "name": "a", "size": 10, "theme": "old", "updated_at": "2026-01-01T00:00:01Z"});
+        let warning = race(&mut api, &json!({"name": "b"}), |api| {
+            api.store().widgets.insert("stale".to_owned(), stale);
+        })
+        .await;
+        assert_eq!(warning, "", "{entry}");
+        assert_eq!(api.first()["size"], 50);
+        assert_eq!(api.first()["theme"], "new");
     }
 }

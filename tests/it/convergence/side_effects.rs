@@ -349,3 +349,55 @@ async fn a_destroy_spares_another_element_with_the_same_key() {
     assert!(error.contains("has replaced the element"), "{error}");
     assert_eq!(api.first()["rules"][0]["id"], "r2");
 }
+
+#[tokio::test]
+async fn a_setting_of_the_parent_that_is_switched_off_is_named_but_not_a_status() {
+    for (flag, is_named) in [
+        ("is_private", true),
+        ("mfaEnabled", true),
+        ("is_empty", false),
+    ] {
+        let mut api = elements(move |store, line, body| {
+            store.editing(line, body, |widget| widget[flag] = json!(false))
+        })
+        .await;
+        api.set(flag, json!(true));
+        let warning = apply_rule(&mut api, "allow").await;
+        assert_eq!(warning.contains(flag), is_named, "{warning}");
+    }
+}
+
+#[tokio::test]
+async fn an_element_that_outlasts_its_destroy_is_reported() {
+    for returns_parent in [true, false] {
+        let mut api = elements(move |store, line, body| match body["rules"] == json!([]) {
+            true if returns_parent => (200, store.widgets["w1"].clone()),
+            true => (204, Json::Null),
+            false => store.respond(line, body),
+        })
+        .await;
+        api.set("rules", json!([]));
+        apply_rule(&mut api, "allow").await;
+        let warning = destroy(&mut api, RULE).await;
+        assert!(warning.contains("still returns the object"), "{warning}");
+    }
+}
+
+#[tokio::test]
+async fn the_blank_secret_of_a_sibling_is_not_sent_back() {
+    let mut rules = rules();
+    rules["items"]["properties"]["password"] = json!({"type": "string", "format": "password"});
+    let mut api = api(
+        &document("patch", json!({"rules": rules})),
+        ELEMENTS,
+        Store::respond,
+    )
+    .await;
+    let widget = json!({"name": "a", "rules": [{"name": "theirs", "action": "", "password": ""}]});
+    api.store().respond("POST /widgets", &widget);
+    apply_rule(&mut api, "allow").await;
+    assert_eq!(
+        api.first()["rules"][0],
+        json!({"name": "theirs", "action": ""})
+    );
+}

@@ -1,7 +1,8 @@
 //! Compares the JSON before and after a write for the values that no argument of the resource has: undocumented and
 //! ignored properties, and the parent and the siblings of an element. No plan would ever show their loss.
 //!
-//! Nothing says which of them the server computes, so without further [`Evidence`] only an emptied one counts.
+//! Nothing says which of them the server computes, so without further [`Evidence`] only an emptied one counts,
+//! and a setting that is switched off.
 
 use super::unplanned::{counterparts, is_compared};
 use crate::declaration::{Attribute, Kind};
@@ -10,7 +11,7 @@ use crate::value::undocumented::{Claim, claim};
 use crate::value::{decode_quietly, is_empty, is_zero, time};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::{id, stamp};
+use tfsdk_conventions::{fold, id, stamp};
 
 /// A shorter string could be a part of another by chance.
 const MIN_QUOTED: usize = 4;
@@ -70,7 +71,9 @@ impl Losses {
                     self.property(&format!("{path}{name}/"), inner, values, evidence);
                 }
             }
-            _ if is_lost(values, evidence) && !self.is_derived(before) => {
+            _ if is_switched_off(name, values)
+                || is_lost(values, evidence) && !self.is_derived(before) =>
+            {
                 self.paths.insert(format!("{path}{name}"));
             }
             _ => {}
@@ -187,6 +190,24 @@ impl Losses {
         strings(value)
             .iter()
             .any(|text| self.removed.iter().any(|removed| quotes(text, removed)))
+    }
+}
+
+/// Only the name distinguishes a setting such as `is_private` from a status such as `is_empty` or `in_sync`.
+fn is_switched_off(name: &str, values: [&Json; 2]) -> bool {
+    const SETTINGS: [&str; 8] = [
+        "private", "protect", "encrypt", "restrict", "enforce", "require", "enable", "locked",
+    ];
+    let name = fold(name);
+    match values {
+        [Json::Bool(true), Json::Bool(false)] => {
+            let stem = name.strip_prefix("is").unwrap_or(name.as_str());
+            let is_need = stem.starts_with("requires");
+            let has_setting = SETTINGS.into_iter().any(|word| stem.starts_with(word));
+            has_setting && !is_need || stem.ends_with("enabled") || stem.ends_with("protection")
+        }
+        [Json::Bool(false), Json::Bool(true)] => name.ends_with("public"),
+        [before, after] => before.as_str() == Some("private") && after.as_str() == Some("public"),
     }
 }
 

@@ -50,6 +50,7 @@ impl Policy<'_> {
                 .admits(BTreeSet::from([place.property.clone()]))
         };
         match change {
+            _ if place.is_doubtful => false,
             Change::Rounded => may_replace && is_reconverted(new),
             // Elsewhere it is a constant or a revision, which the mapping means to send.
             Change::Overwritten => {

@@ -127,8 +127,9 @@ impl RestResource {
                             .map_err(with_in_use_advice)?;
                         let underway = self.underway(Step::Delete, &exchange, &accepted, &known);
                         self.wait_gone(&exchange, &underway, &known).await?;
-                        // An element is removed by an update of its parent.
-                        may_linger = binding.element.is_none() && !self.is_waited_for(&underway);
+                        let write = Write::new(&exchange, delete, &known, decision);
+                        may_linger =
+                            !self.is_waited_for(&underway) && !self.shows_removal(write, &accepted);
                     }
                 }
                 self.warn_of_erased(&exchange, &known, decision, &mut response.diagnostics)

@@ -116,12 +116,18 @@ impl RestResource {
             return Ok(None);
         }
         let has_parts = exchange.pre_read().needs_parts();
-        let reader = exchange.capturing(self.recent_edits(write), has_parts);
-        let found = self.fetch(&reader, write.arguments).await.map_err(unread)?;
-        let Some(current) = found else {
-            return Ok(None);
+        let mut retries = self.read_retries(exchange);
+        let (current, captured) = loop {
+            let reader = exchange.capturing(self.recent_edits(write), has_parts);
+            let found = self.fetch(&reader, write.arguments).await.map_err(unread)?;
+            let Some(current) = found else {
+                return Ok(None);
+            };
+            let captured = reader.into_captured();
+            if !self.predates_state(exchange, &current.value) || !retries.pause().await {
+                break (current, captured);
+            }
         };
-        let captured = reader.into_captured();
         exchange.note_read_before_write(&current.value, &captured);
         let json = self.without_secrets_of_elements(write, captured.json);
         exchange.mask_secrets_of(&current.value);

@@ -144,6 +144,12 @@ impl PreRead {
 
     /// Withholds the kept properties whose name or value is in `rejection`. Returns whether there were any.
     pub(crate) fn withhold_mentioned(&mut self, rejection: &Rejection) -> bool {
+        // An object may be invalid without the mask that was cut out of it.
+        let missed = self
+            .withheld
+            .iter()
+            .filter(|part| part.is_masked() && rejection.mentions(&part.name()));
+        let missed = Vec::from_iter(missed.map(|part| part.pointer.clone()));
         let is_mentioned = |property: &Kept| {
             // A complaint about one element is no reason to drop them all.
             if property
@@ -154,7 +160,9 @@ impl PreRead {
                 return false;
             }
             let value = property.value.as_str().unwrap_or_default();
+            let inside = format!("{}/", property.pointer);
             property.names().iter().any(|name| rejection.mentions(name))
+                || missed.iter().any(|pointer| pointer.starts_with(&inside))
                 || value.len() >= MIN_MENTIONED_VALUE && rejection.mentions(value)
         };
         let (mentioned, others): (Vec<_>, _) = std::mem::take(&mut self.kept)

@@ -42,7 +42,10 @@ impl OmittedSecrets {
     }
 
     pub(crate) fn set_masked(&mut self, masks: Masks, object: Json) {
-        self.masked = Some((masks, object));
+        // No later read can show the loss of a secret that reads as an empty string.
+        if !masks.erased(&object, &masks.strip(&object)).is_empty() {
+            self.masked = Some((masks, object));
+        }
     }
 
     pub(crate) fn take_masked(&mut self) -> Option<(Masks, Json)> {

@@ -4,9 +4,11 @@
 use crate::client::observe::Adaptation;
 use crate::convergence::losses::{Evidence, Losses};
 use crate::declaration::{Element, Operation};
+use crate::exchange::Accepted;
 use crate::failure::Rejection;
 use crate::resource::{RestResource, write::Write};
 use crate::value::pointer;
+use crate::wire::response::parse_quietly;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::value::json::Json;
 
@@ -88,6 +90,21 @@ impl RestResource {
             let paths = self.losses_of_parent(parent, &after);
             write.exchange.ledger().add_side_effects(paths);
         }
+    }
+
+    /// Whether the response to the removal of an element has the collection, and that lacks the element.
+    pub(in crate::resource) fn shows_removal(&self, write: Write<'_>, accepted: &Accepted) -> bool {
+        let Some(element) = self.declaration.binding.element else {
+            return false;
+        };
+        let mut json = parse_quietly(&accepted.response.body).unwrap_or_default();
+        let Some(parent) = json.pointer_mut(&pointer::of(element.parent)) else {
+            return false;
+        };
+        let collection = parent.pointer(&pointer::of(element.at));
+        let has_collection = matches!(collection, Some(Json::Array(_) | Json::Object(_)));
+        let edits = self.recent_edits(write);
+        has_collection && !edits.iter().any(|recorded| recorded.edit.apply(parent))
     }
 
     /// `None` if the read fails, or lags behind a write of this run.

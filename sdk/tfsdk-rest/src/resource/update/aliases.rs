@@ -11,7 +11,6 @@ use crate::wire::request::kept::{Kept, Reason};
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::fold;
 
 /// Each suspected property costs a write and a read.
 const MAX_SUSPECTS: usize = 4;
@@ -80,7 +79,7 @@ impl RestResource {
             kept.retain(|property| {
                 ignored
                     .iter()
-                    .any(|attribute| may_be_alias(property, attribute))
+                    .any(|attribute| may_be_alias(property, attribute, decision))
             });
             kept.truncate(MAX_SUSPECTS);
         }
@@ -88,11 +87,12 @@ impl RestResource {
     }
 }
 
-/// Whether both are flags, or one name contains the other, as in `ttl` and `ttl_ms`.
-fn may_be_alias(member: &Kept, attribute: &Attribute) -> bool {
-    let [own, other] = [fold(&member.name()), fold(attribute.name)];
-    matches!(
-        (&member.value, attribute.kind),
+fn may_be_alias(property: &Kept, attribute: &Attribute, decision: &Decision) -> bool {
+    let are_flags = matches!(
+        (&property.value, attribute.kind),
         (Json::Bool(_), Kind::Boolean)
-    ) || own.len().min(other.len()) > 2 && (own.contains(&other) || other.contains(&own))
+    );
+    are_flags
+        || property.is_named_like(attribute)
+        || property.repeats_old(attribute, decision.content())
 }

@@ -4,9 +4,11 @@ use crate::declaration::{Attribute, Equality};
 use crate::exchange::{Exchange, further_reads};
 use crate::resource::RestResource;
 use crate::value::changes::value_changed;
-use crate::value::{changed, member, put};
+use crate::value::{changed, member, put, time};
 use std::collections::BTreeSet;
+use std::time::Duration;
 use tfsdk::Value;
+use tfsdk_conventions::stamp;
 
 pub(super) struct Before {
     /// Terraform's part of the object, as the server returned it.
@@ -43,6 +45,16 @@ impl RestResource {
             state,
             read,
         }
+    }
+
+    /// Whether the timestamp or revision of `read` shows that it is older than the state that was planned with.
+    pub(in crate::resource) fn predates_state(
+        &self,
+        exchange: &Exchange<'_>,
+        read: &Value,
+    ) -> bool {
+        let prior = exchange.concurrent_changes().prior().clone();
+        has_earlier_stamp(self.declaration.attributes, [read, &prior])
     }
 
     /// The object from the reads before the writes, and the arguments that they had.
@@ -92,4 +104,27 @@ fn has_same_content(argument: &Attribute, objects: [&Value; 2]) -> bool {
     let [left, right] = objects.map(|object| member(object, argument.name));
     !changed(argument, left, right)
         || !value_changed(&argument.kind, Equality::Unordered, left, right)
+}
+
+fn has_earlier_stamp(attributes: &[Attribute], objects: [&Value; 2]) -> bool {
+    attributes.iter().any(|attribute| {
+        let values = objects.map(|object| member(object, attribute.name));
+        // Any other nested object may describe another thing than before.
+        if matches!(attribute.name, "meta" | "metadata") {
+            return has_earlier_stamp(attribute.kind.members(), values);
+        }
+        !attribute.is_argument() && stamp::changes_with_writes(attribute.name) && is_earlier(values)
+    })
+}
+
+fn is_earlier(stamps: [&Value; 2]) -> bool {
+    let times = stamps.map(|value| value.as_str().and_then(time::loose_moment));
+    match (stamps, times) {
+        ([Value::Number(read), Value::Number(known)], _) => read < known,
+        // Some responses lack the fractions of a second.
+        (_, [Some(read), Some(known)]) => known
+            .duration_since(read)
+            .is_ok_and(|age| age >= Duration::from_secs(1)),
+        _ => false,
+    }
 }

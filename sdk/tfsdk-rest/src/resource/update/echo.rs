@@ -2,8 +2,8 @@
 //! API returns it, with the planned changes applied.
 
 use super::keeping::unread;
-use crate::declaration::{Body, Kind};
-use crate::exchange::Reply;
+use crate::declaration::{Body, Kind, Operation};
+use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::resource::element::Intent;
 use crate::resource::etag::explain_version_conflict;
@@ -40,23 +40,19 @@ impl RestResource {
                 return Ok(explain_version_conflict(reply, update));
             }
         };
-        let accepted = match exchange.call(read, arguments, None).await? {
-            gone @ Reply::Gone(_) => return Ok(gone),
-            reply => reply.accepted().map_err(unread)?,
-        };
         let attributes = self.declaration.attributes;
-        let json = exchange.json(read, &accepted, attributes)?;
-        let current = json
-            .as_ref()
-            .and_then(|json| response::unwrap(json, read.unwraps));
-        let Some(current @ Json::Object(_)) = current else {
-            return Err(Failure::new(format!(
-                "{} returned no object, and the provider needs the current object to build the \
-                 update. Nothing was changed. Report this to the provider's maintainer.",
-                accepted.call
-            )));
+        let mut retries = self.read_retries(exchange);
+        let mut current = loop {
+            let accepted = match exchange.call(read, arguments, None).await? {
+                gone @ Reply::Gone(_) => return Ok(gone),
+                reply => reply.accepted().map_err(unread)?,
+            };
+            let current = self.object_to_echo(exchange, read, &accepted)?;
+            let stored = response::decode(attributes, &current, "").value;
+            if !self.predates_state(exchange, &stored) || !retries.pause().await {
+                break current;
+            }
         };
-        let mut current = current.clone();
         exchange.catch_up(&self.recent_edits(write), &mut current);
         exchange.note_json_before_write(&current)?;
         let current = exchange.writable(&current)?;
@@ -74,6 +70,26 @@ impl RestResource {
         }
         let reply = self.send_onto(write.with(&decision), Some(&echoed)).await?;
         Ok(explain_version_conflict(reply, update))
+    }
+
+    fn object_to_echo(
+        &self,
+        exchange: &Exchange<'_>,
+        read: &'static Operation,
+        accepted: &Accepted,
+    ) -> Result<Json, Failure> {
+        let json = exchange.json(read, accepted, self.declaration.attributes)?;
+        let current = json
+            .as_ref()
+            .and_then(|json| response::unwrap(json, read.unwraps));
+        let Some(current @ Json::Object(_)) = current else {
+            return Err(Failure::new(format!(
+                "{} returned no object, and the provider needs the current object to build the \
+                 update. Nothing was changed. Report this to the provider's maintainer.",
+                accepted.call
+            )));
+        };
+        Ok(current.clone())
     }
 
     /// The decision for a body that starts from the last read. It sets the configured values in which that read differs,

@@ -55,6 +55,7 @@ impl Writes {
                 .iter()
                 .any(|name| fold(&place.property).starts_with(name.as_str()));
         match change {
+            Change::Rounded if place.is_doubtful => false,
             // A create shows no prior values, and the stored form of a secret may change with every write.
             Change::Rounded => {
                 is_sent && self.phase == Phase::Update && !secret::is_masked(&place.property)
@@ -65,7 +66,7 @@ impl Writes {
             Change::Overwritten if is_sent || place.is_in_reference && !is_top_level => false,
             Change::PropertyRemoved if is_sent && is_top_level => false,
             Change::Overwritten | Change::PropertyRemoved => {
-                !follows_plan && is_erased([stored, new], false)
+                !follows_plan && is_erased([stored, new], place.is_doubtful)
             }
         }
     }

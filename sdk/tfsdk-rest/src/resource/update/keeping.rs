@@ -114,7 +114,8 @@ impl RestResource {
         }))
     }
 
-    /// Like `read_caught_up`, and again for as long as reads may lag if the body would lack one of the `members`.
+    /// Like `read_caught_up`, and again for as long as reads may lag if the object is older than the state or lacks one
+    /// of the `members`.
     async fn read_with_elements(
         &self,
         write: Write<'_>,
@@ -122,9 +123,10 @@ impl RestResource {
         let mut retries = self.read_retries(write.exchange);
         loop {
             let found = self.read_caught_up(write).await?;
-            let is_incomplete =
-                (found.as_ref()).is_some_and(|(current, _)| self.lacks_elements(write, current));
-            if !is_incomplete || !retries.pause().await {
+            let lags = (found.as_ref()).is_some_and(|(current, _)| {
+                self.lacks_elements(write, current) || self.predates_state(write.exchange, current)
+            });
+            if !lags || !retries.pause().await {
                 return Ok(found);
             }
         }

@@ -79,6 +79,9 @@ impl RestResource {
             return;
         }
         exchange.mask_secrets_of(current);
+        if self.predates_state(exchange, current) {
+            return;
+        }
         let mut current = self.refreshed(&prior, current.clone());
         // The read may lack these without anyone having cleared them.
         for name in further_reads::of(self.declaration).flat_map(further_reads::supplied) {

@@ -44,9 +44,11 @@ impl RestResource {
             lingers
         };
         let lingers = *deleted.lingers.get_or_init(|| sample).await;
+        // A server may ignore only the write that empties a collection.
+        let is_element = self.declaration.binding.element.is_some();
         let seen = match first {
             Some(seen) => seen,
-            None if lingers || self.has_status() => read().await,
+            None if lingers || is_element || self.has_status() => read().await,
             None => None,
         };
         match seen {
@@ -116,7 +118,7 @@ impl RestResource {
         let (started, limit, lag) = (Instant::now(), time_left(exchange), self.lag(exchange));
         let mut retries = Retries::new(exchange, Some(lag.min(limit)));
         let stays = || deleted.stays.load(Ordering::Relaxed);
-        if seen == Deletion::Unmarked {
+        if seen == Deletion::Unmarked && self.declaration.binding.element.is_none() {
             let probe = || self.finds_any_id(exchange, known);
             if *deleted.is_always_there.get_or_init(probe).await {
                 return Ok(());

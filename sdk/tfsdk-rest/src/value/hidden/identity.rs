@@ -1,6 +1,6 @@
 //! Decides which objects and elements of two JSON values stand for the same thing, without a declaration.
 
-use super::{Trial, is_hidden, with_element};
+use super::{MOST_ITEMS, Trial, is_hidden, with_element, with_property};
 use std::cell::OnceCell;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{fold, id};
@@ -51,13 +51,69 @@ pub(super) fn is_other_variant([stored, new]: [&Json; 2]) -> bool {
     ["type", "kind"].into_iter().any(differs) && have_same_key([stored, new]) != Some(true)
 }
 
-/// An element without a usual key is known by its first string, as `{"variable": "A", "value": "1"}` is.
-fn is_same_element([stored, new]: [&Json; 2]) -> bool {
+/// What a conversion makes of a string property of an element.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Unread,
+    /// It is in the value of a map entry, so it does not identify the element.
+    MapValue,
+    PossibleKey,
+}
+
+/// `None` unless the property is a string.
+fn role<T: PartialEq>(element: &Json, name: &str, trial: &Trial<'_, T>) -> Option<Role> {
+    let other = Json::String(format!("{}0", element.get(name)?.as_str()?));
+    let edited = with_property(element, name, Some(&other));
+    Some(
+        if convert(&[element], trial) == convert(&[&edited], trial) {
+            Role::Unread
+        } else if displaces([element, &edited], trial) {
+            Role::MapValue
+        } else {
+            Role::PossibleKey
+        },
+    )
+}
+
+fn convert<T>(elements: &[&Json], trial: &Trial<'_, T>) -> Option<T> {
+    trial(Some(&Json::Array(
+        elements.iter().copied().cloned().collect(),
+    )))
+}
+
+/// Whether the conversion keeps only the later of the two elements in either order, as a map does for equal keys.
+fn displaces<T: PartialEq>([stored, new]: [&Json; 2], trial: &Trial<'_, T>) -> bool {
+    let keeps_last = |pair: [&Json; 2]| {
+        let both = convert(&pair, trial);
+        both.is_some() && both == convert(&pair[1..], trial) && both != convert(&[], trial)
+    };
+    keeps_last([stored, new]) && keeps_last([new, stored])
+}
+
+fn equal_properties([stored, new]: [&Json; 2]) -> Vec<&String> {
+    let properties = new.as_object().into_iter().flatten();
+    let equal = properties.filter(|(name, value)| stored.get(name) == Some(*value));
+    equal.map(|(name, _)| name).collect()
+}
+
+/// Whether two elements without partners could still be the same one. That justifies a warning, but not a merge.
+pub(super) fn may_be_same<T: PartialEq>([stored, new]: [&Json; 2], trial: &Trial<'_, T>) -> bool {
+    let is_read = |name: &str| role(stored, name, trial) != Some(Role::Unread);
+    let may_be_key = |name: &String| role(stored, name, trial) == Some(Role::PossibleKey);
+    let has_other_key =
+        || keys(stored).any(|(name, key)| new.get(name) != Some(key) && is_read(name));
+    equal_properties([stored, new]).into_iter().any(may_be_key) && !has_other_key()
+}
+
+/// An element without a usual key is known by its first string, unless the conversion shows that to be a value.
+fn is_same_element<T: PartialEq>([stored, new]: [&Json; 2], trial: &Trial<'_, T>) -> bool {
     have_same_key([stored, new]).unwrap_or_else(|| {
         let properties = || new.as_object().into_iter().flatten();
         let first_string = properties().find(|(_, value)| value.as_str().is_some());
         let first = first_string.or_else(|| properties().next());
-        first.is_some_and(|(name, value)| stored.get(name) == Some(value))
+        first.is_some_and(|(name, value)| {
+            stored.get(name) == Some(value) && role(stored, name, trial) != Some(Role::MapValue)
+        })
     })
 }
 
@@ -86,8 +142,14 @@ pub(super) fn partners<T: PartialEq>(
     });
 
     pairs.add(|old, at| stored[old] == new[at]);
+    if pairs.unpaired.len() <= MOST_ITEMS {
+        pairs.add(|old, at| {
+            let elements = [&stored[old], &new[at]];
+            !equal_properties(elements).is_empty() && displaces(elements, trial)
+        });
+    }
     pairs.add(|old, at| {
-        let is_same = |other: &Json| is_same_element([other, &new[at]]);
+        let is_same = |other: &Json| is_same_element([other, &new[at]], trial);
         is_same(&stored[old]) && stored.iter().filter(|other| is_same(other)).count() == 1
     });
     // The elements of a tuple have no meaning alone.

@@ -4,11 +4,14 @@
 //! The conversion is opaque. A difference is hidden if making it in the stored value leaves the converted value as it is.
 
 mod identity;
+mod separators;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use separators::items;
+
 use super::embedded;
-use identity::{is_another, is_other_variant, label, partners};
+use identity::{is_another, is_other_variant, label, may_be_same, partners};
 use tfsdk::value::json::Json;
 
 /// A larger collection is converted with one item at a time, because the work would be quadratic.
@@ -49,6 +52,8 @@ pub(crate) struct Place {
     pub is_in_reference: bool,
     /// Whether the new value lacks the whole list, so that nothing in it can be put back.
     pub is_in_cleared_list: bool,
+    /// Whether it is in an element that may have been replaced rather than edited.
+    pub is_doubtful: bool,
     /// Whether it is inside a string.
     pub is_embedded: bool,
     /// Whether a value around the place has the same conversion as before.
@@ -78,15 +83,6 @@ pub(crate) fn merge<T: PartialEq>(
 ) -> Json {
     let whole = |json: Option<&Json>| convert(json?);
     Merge { undoes }.value([stored, new], &whole, Place::default())
-}
-
-/// The items of a string such as `90,300`, and their separator.
-pub(crate) fn items(text: &str) -> Option<(Json, &'static str)> {
-    let separator = ["\n", ",", ";"]
-        .into_iter()
-        .find(|sign| text.contains(*sign))?;
-    let is_long_prose = text.contains(' ') && text.split(separator).count() > MOST_ITEMS;
-    (!is_long_prose).then(|| (text.split(separator).collect(), separator))
 }
 
 /// Converts the stored value with another value, or none, at one place.
@@ -180,6 +176,13 @@ impl Merge<'_> {
     ) -> Json {
         let (mut merged, mut restored) = (new.to_vec(), Vec::new());
         let partners = partners(stored, new, trial);
+        let added = (0..new.len()).filter(|at| !partners.contains(&Some(*at)));
+        let added = Vec::from_iter(added.take(MOST_ITEMS).map(|at| &new[at]));
+        let lookalike = |old: &Json| {
+            added
+                .iter()
+                .position(|other| may_be_same([old, *other], trial))
+        };
         for (index, partner) in partners.iter().copied().enumerate() {
             let old = &stored[index];
             let trial = |value: Option<&Json>| trial(Some(&with_element(stored, index, value)));
@@ -194,12 +197,15 @@ impl Merge<'_> {
                 None if old.as_str().is_some_and(|text| text.trim().is_empty()) => {}
                 // `unique` hides the removal of either duplicate, but not of both.
                 None if stored.iter().filter(|other| *other == old).count() > 1 => {}
-                None => {
-                    let values = [old, &Json::Null];
-                    if is_hidden(&trial, old, None)
-                        && self.is_undone(Change::ElementRemoved, &place, values)
-                    {
+                None if is_hidden(&trial, old, None) => {
+                    if self.is_undone(Change::ElementRemoved, &place, [old, &Json::Null]) {
                         restored.push((index, old.clone()));
+                    }
+                }
+                None => {
+                    if let Some(at) = lookalike(old) {
+                        place.is_doubtful = true;
+                        self.value([old, added[at]], &trial, place);
                     }
                 }
             }
@@ -245,8 +251,12 @@ impl Merge<'_> {
         {
             return Some(merge([old, wanted], &|document| embedding.embed(document)));
         }
-        let (_, separator) = texts.into_iter().find_map(items)?;
-        let lists = texts.map(|text| text.split(separator).collect::<Json>());
+        let separator = match texts.into_iter().find_map(items) {
+            Some((_, separator)) => separator,
+            None if place.is_unchanged => return None,
+            None => separators::of_filtered_list(texts, trial)?,
+        };
+        let lists = texts.map(|text| separators::split(text, separator));
         Some(merge(lists, &|list| {
             let items = list.as_array().unwrap_or_default().iter();
             Json::String(Vec::from_iter(items.filter_map(Json::as_str)).join(separator))

@@ -3,7 +3,7 @@
 
 use super::Content;
 use super::decision::Transition;
-use crate::declaration::Attribute;
+use crate::declaration::{Attribute, Presence};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{embedded, pointer};
 use tfsdk::Value;
@@ -90,6 +90,9 @@ impl Masks {
     ) -> Json {
         let object = json;
         let property = |(name, json): (&String, &Json)| {
+            if json.as_str() == Some("") && self.may_read_blank(members, name) {
+                return None;
+            }
             let (members, owner) = match find(members, name) {
                 Some(own) => (own.kind.members(), Some(own)),
                 None => (members, owner.filter(|one| one.kind.members().is_empty())),
@@ -117,6 +120,18 @@ impl Masks {
                 stripped
             }
         }
+    }
+
+    /// Whether an empty string may stand for a secret, which it would erase. A required property must stay, and
+    /// an undeclared one may be the key of a map.
+    fn may_read_blank(&self, members: &'static [Attribute], name: &str) -> bool {
+        let Some(attribute) = find(members, name) else {
+            return false;
+        };
+        let mut evidence = self.evidence.iter();
+        let is_shown =
+            evidence.any(|(known, is_hidden)| std::ptr::eq(*known, attribute) && !is_hidden);
+        may_be_secret(attribute) && attribute.presence != Presence::Required && !is_shown
     }
 
     fn hides(&self, owner: Option<&'static Attribute>, name: &str, text: &str) -> bool {
@@ -223,6 +238,7 @@ fn collect_erased(
     for (name, one) in before.as_object().into_iter().flatten() {
         let path = format!("{path}{name}");
         match [shown, after, left].map(|object| object.get(name)) {
+            _ if one.as_str() == Some("") => {}
             [None, None | Some(Json::Null), _] => names.push(path),
             [None, Some(now), _] if now.as_str() == Some("") => names.push(path),
             [None, Some(_), Some(_)] if loss == Loss::Unmasked => names.push(path),

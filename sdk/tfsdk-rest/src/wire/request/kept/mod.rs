@@ -3,6 +3,7 @@
 //! has a value for.
 
 mod declared;
+mod masked;
 mod references;
 mod variants;
 
@@ -18,10 +19,11 @@ use crate::value::{
     Weight, changed, decode_exactly, decode_quietly, decode_value, elements, enum_members,
     is_empty, is_empty_for, member, pair, pointer, projection, wire_form,
 };
+use masked::has_mask;
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
-use tfsdk_conventions::id;
+use tfsdk_conventions::{fold, id};
 use variants::Stored;
 
 /// A property to send back, with its pointer and value in the request.
@@ -29,7 +31,7 @@ use variants::Stored;
 pub(crate) struct Kept {
     pub pointer: String,
     pub value: Json,
-    /// Whether it is in an element that the plan may have replaced with another.
+    /// Whether it is in an element that the plan may have replaced with another, or is a mask cut out of an object.
     pub is_doubtful: bool,
     pub reason: Reason,
 }
@@ -125,7 +127,7 @@ impl Kept {
     ) -> bool {
         let is_value = |text: &str| mask::is_declared_value(attributes, &self.name(), text);
         let is_masked = self.is_masked() && !self.value.as_str().is_some_and(is_value);
-        !self.is_doubtful && !is_masked && !self.is_outdated(attributes, content)
+        !self.is_doubtful && !is_masked && !self.would_undo(attributes, content)
     }
 
     /// Adds it to `json`, the part of a body at the pointer `base`. A partial body only replaces the objects that it has.
@@ -162,57 +164,69 @@ impl Kept {
         attributes: &'static [Attribute],
         content: Content<'_>,
     ) -> bool {
-        let name = tfsdk_conventions::fold(&self.name());
+        let name = fold(&self.name());
         attributes.iter().any(|attribute| {
             let [plan, prior] =
                 [content.plan, content.prior].map(|object| member(object, attribute.name));
             let former = encode::json(&attribute.kind, prior, content.phase);
-            tfsdk_conventions::fold(attribute.name).starts_with(&name)
+            fold(attribute.name).starts_with(&name)
                 && changed(attribute, plan, prior)
                 && former.is_ok_and(|id| self.value.get("id") == Some(&id))
         })
     }
 
-    /// Whether it repeats or follows a value that the write changes. If it is sent back, it could undo the change.
+    /// Whether it repeats or follows a value that the write changes, so that the server may change it too.
     pub(crate) fn is_outdated(
         &self,
         attributes: &'static [Attribute],
         content: Content<'_>,
     ) -> bool {
-        if matches!(
-            self.reason,
-            Reason::Unreadable | Reason::Demanded | Reason::Reference(_)
-        ) {
-            return false;
-        }
-        let tie =
-            |text| Changes::of(attributes, content.config, content.prior).tie(&self.name(), text);
-        if self.value.as_str().and_then(tie) >= Some(Tie::Slug) {
-            return true;
-        }
+        self.follows_change(attributes, content)
+            || attributes
+                .iter()
+                .any(|attribute| self.repeats_old(attribute, content))
+    }
+
+    /// An equal value alone may be chance. If it does undo the change, the update is repeated without it.
+    fn would_undo(&self, attributes: &'static [Attribute], content: Content<'_>) -> bool {
+        let is_alias = |attribute: &Attribute| {
+            self.is_named_like(attribute) && self.repeats_old(attribute, content)
+        };
+        self.follows_change(attributes, content) || attributes.iter().any(is_alias)
+    }
+
+    /// Whether one name contains the other, as in `ttl` and `ttl_ms`.
+    pub(crate) fn is_named_like(&self, attribute: &Attribute) -> bool {
+        let [own, other] = [fold(&self.name()), fold(attribute.name)];
+        own.len().min(other.len()) > 2 && (own.contains(&other) || other.contains(&own))
+    }
+
+    /// Whether it has the value that the write replaces in `attribute`.
+    pub(crate) fn repeats_old(&self, attribute: &Attribute, content: Content<'_>) -> bool {
+        let [plan, prior] =
+            [content.plan, content.prior].map(|object| member(object, attribute.name));
         let is_distinctive = matches!(
             self.value,
             Json::String(_) | Json::Array(_) | Json::Object(_)
         );
-        is_distinctive
-            && attributes.iter().any(|one| {
-                let [plan, prior] =
-                    [content.plan, content.prior].map(|object| member(object, one.name));
-                !is_empty(prior)
-                    && changed(one, plan, prior)
-                    && encode::json(&one.kind, prior, content.phase).as_ref() == Ok(&self.value)
-            })
+        self.may_be_derived()
+            && is_distinctive
+            && !is_empty(prior)
+            && changed(attribute, plan, prior)
+            && encode::json(&attribute.kind, prior, content.phase).as_ref() == Ok(&self.value)
     }
-}
 
-fn has_mask(name: &str, json: &Json) -> bool {
-    match json {
-        Json::String(text) => mask::has_stars(text) || mask::stands_in(name, text),
-        Json::Array(all) => all.iter().any(|one| has_mask(name, one)),
-        Json::Object(all) => all
-            .iter()
-            .any(|(name, one)| has_mask(mask::subject(json, name), one)),
-        _ => false,
+    fn follows_change(&self, attributes: &'static [Attribute], content: Content<'_>) -> bool {
+        let tie =
+            |text| Changes::of(attributes, content.config, content.prior).tie(&self.name(), text);
+        self.may_be_derived() && self.value.as_str().and_then(tie) >= Some(Tie::Slug)
+    }
+
+    fn may_be_derived(&self) -> bool {
+        !matches!(
+            self.reason,
+            Reason::Unreadable | Reason::Demanded | Reason::Reference(_)
+        )
     }
 }
 
@@ -242,7 +256,7 @@ pub(crate) fn of(
     }
     // The references themselves may be among the other properties.
     (finder.found).sort_by_key(|one| matches!(one.reason, Reason::Reference(_)));
-    finder.found
+    finder.found.into_iter().flat_map(masked::split).collect()
 }
 
 /// Whether a write can change the attribute, although its main request lacks it.
@@ -287,6 +301,8 @@ impl Finder {
             let (claim, owners) = stored.claim(attributes, &path, values);
             match claim {
                 Claim::Undocumented if stored == Stored::Unknown => self.add_unreadable(at, json),
+                // Some APIs show an empty string in place of a secret.
+                Claim::Undocumented if json.as_str() == Some("") && mask::is_secret_name(name) => {}
                 Claim::Undocumented if !json.is_null() && !is_replaced => {
                     self.add(at, json.clone())
                 }
