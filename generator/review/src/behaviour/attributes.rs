@@ -9,6 +9,7 @@ use std::cell::RefCell;
 use std::collections::{HashMap, VecDeque};
 use std::rc::Rc;
 use std::sync::LazyLock;
+use tfsdk_conventions::secret;
 
 /// The digests of the members of each nested object, by its identity. It must not outlive the model.
 #[derive(Default)]
@@ -74,9 +75,17 @@ fn own_fields(name: &str, attribute: &Attribute) -> Fields {
     canonical::omit_default_paths(name, &mut own);
     let mut stored = effective(json!(own), &attribute.reasons);
     stored["kind"] = json!(type_name(&attribute.kind));
+    stored["masked_by_description"] = json!(is_masked_by_description(name, attribute));
     let mut fields = fields::of(stored);
     fields.retain(|field, value| DEFAULTS.get(field) != Some(&*value));
     fields
+}
+
+/// The provider keeps a value out of its logs if the description calls it a secret.
+fn is_masked_by_description(name: &str, attribute: &Attribute) -> bool {
+    let is_masked_anyway = attribute.sensitive || attribute.write_only || secret::is_masked(name);
+    let can_be_masked = !matches!(attribute.kind, Kind::Boolean | Kind::Integer | Kind::Number);
+    can_be_masked && !is_masked_anyway && secret::is_described(name, &attribute.description)
 }
 
 fn type_name(kind: &Kind) -> String {

@@ -73,12 +73,23 @@ pub fn respell(field: &str, value: &mut Json) {
             }
         }
         Json::String(text) if JSON_TEXTS.contains(&field) => {
-            if let Ok(mut parsed @ (Json::Object(_) | Json::Array(_))) = text.parse::<Json>() {
+            if let Ok(mut parsed @ (Json::Object(_) | Json::Array(_))) = text.parse::<Json>()
+                && !has_float(&parsed)
+            {
                 parsed.sort_all_objects();
                 *text = parsed.to_string();
             }
         }
         _ => {}
+    }
+}
+
+/// Parsing rounds such a number, while the provider sends all its digits.
+fn has_float(value: &Json) -> bool {
+    match value {
+        Json::Array(elements) => elements.iter().any(has_float),
+        Json::Object(members) => members.values().any(has_float),
+        scalar => scalar.is_f64(),
     }
 }
 
@@ -103,12 +114,17 @@ fn omit_request_defaults(operation: &mut Map<String, Json>) {
     if operation["body"] == "by_method" {
         operation["body"] = json!(body_of_method);
     }
-    if operation.get("media_type") == Some(&json!("application/json")) {
+    // A raw body has no default media type.
+    let is_raw = operation.contains_key("content");
+    if !is_raw && operation.get("media_type") == Some(&json!("application/json")) {
         operation.remove("media_type");
     }
-    if let Some(Json::Array(responses)) = operation.get_mut("gone") {
-        let always_gone = [json!({"status": 404}), json!({"status": 410})];
-        responses.retain(|response| !always_gone.contains(response));
+    // Stated responses replace the default ones, so only both together are the default.
+    if let Some(responses) = operation.get_mut("gone") {
+        respell("gone", responses);
+        if *responses == json!([{"status": 404}, {"status": 410}]) {
+            operation.remove("gone");
+        }
     }
 }
 

@@ -85,6 +85,15 @@ impl<'a> Behaviour<'a> {
         // Each resource has whether it takes them.
         let defaulted = Vec::from_iter(model.extensions.default_values.keys());
         settings["extensions"]["default_values"] = json!(defaulted);
+        // The sources of an argument have an order whatever its name, and to have none is a decision too.
+        for (name, sources) in model
+            .extensions
+            .beside
+            .iter()
+            .flat_map(|old| &old.arguments)
+        {
+            settings["extensions"]["beside"]["arguments"][name] = json!(sources.join(", "));
+        }
         let prefix = format!("{}_", naming::environment_variable(&model.name));
         canonical::mask_variable_prefix(&mut settings, &prefix);
 

@@ -137,7 +137,7 @@ fn mutated(stored: &Json, pointer: &str) -> Option<Provider> {
         Json::Null => None,
         Json::Bool(flag) => with(json!(!flag)).ok(),
         Json::Number(number) => with(json!(number.as_i64()? + 7)).ok(),
-        Json::Array(_) => with(json!([])).ok(),
+        Json::Array(elements) => with(json!(elements.get(1..)?)).ok(),
         Json::Object(_) => with(json!({})).ok(),
         Json::String(text) => match with(json!(format!("{text}1"))) {
             Ok(model) => Some(model),
@@ -217,4 +217,59 @@ fn every_fact_that_reaches_the_runtime_is_covered() {
         }
     }
     assert!(effective.len() >= 15, "{effective:?}");
+}
+
+/// A provider with one resource, after the JSON Merge Patch `patch`.
+fn lamps(patch: &Json) -> Provider {
+    let mut stored = json!({
+        "name": "acme", "registry": "acme/acme", "version": "1.0.0", "title": "Acme",
+        "endpoint": {"default": "", "environment": "ACME_ENDPOINT"},
+        "resources": {"acme_lamp": {
+            "attributes": {"colour": {"wire": "colour", "kind": "string", "presence": "optional", "reasons": []}},
+            "operations": {"create": {"method": "PUT", "path": "/lamp"}},
+            "import": [],
+            "reasons": [],
+        }},
+    });
+    json_patch::merge(&mut stored, patch);
+    read(&stored).expect("a model")
+}
+
+#[test]
+fn similar_models_that_behave_differently_stay_apart() {
+    let lamp = |patch: Json| json!({"resources": {"acme_lamp": patch}});
+    let call = |patch: Json| lamp(json!({"operations": {"create": patch}}));
+    let gone = |statuses: &[u16]| {
+        let responses = Vec::from_iter(statuses.iter().map(|status| json!({"status": status})));
+        call(json!({"gone": responses}))
+    };
+    let beside = |arguments: Json| json!({"extensions": {"beside": {"executable": "old", "arguments": arguments}}});
+    let patches = [
+        json!({}),
+        gone(&[404]),
+        gone(&[410]),
+        gone(&[400]),
+        gone(&[400, 404]),
+        gone(&[400, 404, 410]),
+        call(json!({"body": "changed"})),
+        call(json!({"body": "none"})),
+        call(json!({"body": {"fixed": "[100000000000000000001]"}})),
+        call(json!({"body": {"fixed": "[100000000000000000002]"}})),
+        call(json!({"content": {"text": "colour"}})),
+        call(json!({"content": {"text": "colour"}, "media_type": "application/json"})),
+        lamp(json!({"attributes": {"colour": {"description": "The password."}}})),
+        beside(json!({})),
+        beside(json!({"scopes": []})),
+        beside(json!({"scopes": ["first", "second"]})),
+        beside(json!({"scopes": ["second", "first"]})),
+    ];
+    for (index, left) in patches.iter().enumerate() {
+        for right in &patches[..index] {
+            assert!(
+                is_noticed(&lamps(left), &lamps(right)),
+                "{left} and {right}"
+            );
+        }
+    }
+    assert!(!is_noticed(&lamps(&json!({})), &lamps(&gone(&[410, 404]))));
 }

@@ -15,6 +15,8 @@
 - {tray: {data_sources: {one: {by: [note]}}}, shows: "[note]"}
 - {tray: {derived: {path: "trays/{id}"}}, shows: "state.derived.path: (default) -> trays/{id}"}
 - {tray: {schema_version: 1, upgrades: {"0": {drop: [old]}}}, shows: "state.upgrades.0.stated.0.drop"}
+- {tray: {gone: [404]}, shows: gone}
+- {tray: {gone: [410]}, shows: gone}
 - {tray: {moved_from: [pot]}, shows: state.moved_from}
 - {tray: {attributes: {left: {block: single}}}, shows: state.blocks.left}
 - {tray: {attributes: {lit: {default: false}}}, shows: "default.boolean: (default) -> false"}
