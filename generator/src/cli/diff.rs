@@ -200,7 +200,10 @@ fn changes(
         None => {
             let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
             project::mention_differences(input, &new.model);
-            let old = new.old.as_ref().ok_or_else(|| nothing_to_compare(input))?;
+            let Some(old) = &new.old else {
+                project::mention_missed_lock(input, &new.model);
+                return Err(nothing_to_compare(input));
+            };
             Ok((old.changes(&new.model), None, new))
         }
     }

@@ -306,11 +306,15 @@ fn check_absent(arguments: &Arguments, path: &Path) -> Result<(), Problem> {
     if arguments.print || arguments.force || path.symlink_metadata().is_err() {
         return Ok(());
     }
+    let mut help =
+        "pass `--force` to replace the file, or `--print` to see a new draft without writing it"
+            .to_owned();
+    if let Some(advice) = project::advice_for_existing(path) {
+        help += &format!("; to keep it and run commands without `--spec`, {advice}");
+    }
     Err(Problem {
         sentence: format!("`{}` exists already", path.display()),
-        help: "pass `--force` to replace the file, or `--print` to see a new draft without \
-            writing it"
-            .to_owned(),
+        help,
     })
 }
 

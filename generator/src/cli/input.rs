@@ -226,6 +226,9 @@ pub fn analyse_locked(input: &InputArguments, analyse: Analyse) -> Option<(Analy
         ..unlocked.clone()
     };
     let outcome = attempt(input, sources.clone(), &inputs, analyse);
+    if let Ok(analysis) = &outcome.analysis {
+        project::mention_missed_lock(input, &analysis.model);
+    }
     let Some(path) = found.get() else {
         return outcome.report_unlocked(input);
     };

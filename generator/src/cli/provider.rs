@@ -154,17 +154,9 @@ fn output_folder(arguments: &ProviderArguments, model: &Provider) -> Result<Path
         return Ok(folder.clone());
     }
     let crates = project::Crates::of(&arguments.input);
-    if arguments.input.project.is_some()
-        && let [first, second, ..] = &crates.find(&model.name)[..]
-    {
-        return Err(Problem {
-            sentence: format!(
-                "the project has several crates of this provider, such as `{}` and `{}`",
-                first.display(),
-                second.display()
-            ),
-            help: "pass `--out FOLDER`, or add `crate: FOLDER` to `gen.project.yaml`".to_owned(),
-        });
+    if arguments.input.project.is_some() {
+        crates.ensure_unambiguous(&model.name)?;
+        project::mention_other_name(&arguments.input, model);
     }
     Ok(crates.default_folder(&model.name))
 }

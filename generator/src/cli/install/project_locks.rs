@@ -54,6 +54,13 @@ impl ProjectLocks {
         locks
     }
 
+    /// The locks in the project's own folders, whatever their providers are named.
+    pub fn all(&self) -> Vec<PathBuf> {
+        let mut locks = lock_files(&self.folders);
+        locks.retain(|path| lock_file::is_lock(path));
+        locks
+    }
+
     /// The lock of the provider `name`, if there is no choice.
     pub fn only(&self, source: &str, name: &str) -> Option<PathBuf> {
         let [path] = <[PathBuf; 1]>::try_from(self.find(source, name)).ok()?;
@@ -63,8 +70,7 @@ impl ProjectLocks {
     }
 }
 
-/// The locks of the address, or else those that the provider had under other addresses.
-fn locks_in(folders: &[PathBuf], source: &str, name: &str) -> Vec<PathBuf> {
+fn lock_files(folders: &[PathBuf]) -> Vec<PathBuf> {
     let mut all = Vec::new();
     for folder in folders {
         let entries = super::sorted_entries(&Path::new(".").join(folder));
@@ -74,9 +80,13 @@ fn locks_in(folders: &[PathBuf], source: &str, name: &str) -> Vec<PathBuf> {
         all.extend(names.map(|name| folder.join(name)));
     }
     all.retain(|path| path.is_file());
+    all
+}
 
+/// The locks of the address, or else those that the provider had under other addresses.
+fn locks_in(folders: &[PathBuf], source: &str, name: &str) -> Vec<PathBuf> {
     let own_name = Address::parse(source).map(|address| lock_file::file_name(&address));
-    let (own, mut others): (Vec<_>, Vec<_>) = all
+    let (own, mut others): (Vec<_>, Vec<_>) = lock_files(folders)
         .into_iter()
         .partition(|path| own_name.as_ref().is_ok_and(|own| path.ends_with(own)));
     if !own.is_empty() {

@@ -1,8 +1,9 @@
 //! Finds the generated crate of a project.
 
-use super::{Project, files, search};
+use super::{Project, files, manifest, quoted, search};
 use crate::cli::arguments::InputArguments;
 use crate::evolve::Lock;
+use crate::files::Problem;
 use crate::model::Provider;
 use crate::source::top_level_value;
 use crate::view;
@@ -45,8 +46,10 @@ impl Crates {
 
     /// The crate of the provider `name` in a usual place, or else all that it has in subfolders.
     pub fn find(&self, name: &str) -> Vec<PathBuf> {
-        if let Some(stated) = &self.stated {
-            return Vec::from_iter(stated.join(MODEL).is_file().then(|| stated.clone()));
+        if let Some(stated) = &self.stated
+            && stated.join(MODEL).is_file()
+        {
+            return vec![stated.clone()];
         }
         let package = view::package(name);
         for folder in [&self.root, &self.home] {
@@ -68,14 +71,43 @@ impl Crates {
         others
     }
 
+    /// The manifest's `crate`, if no crate is there.
+    pub fn vacant(&self) -> Option<&PathBuf> {
+        self.stated
+            .as_ref()
+            .filter(|folder| !folder.join(MODEL).is_file())
+    }
+
+    /// Fails unless it is clear which crate a regeneration of the provider `name` continues.
+    pub fn ensure_unambiguous(&self, name: &str) -> Result<(), Problem> {
+        let sentence = match (self.vacant(), &self.find(name)[..]) {
+            (Some(stated), [found, ..]) => format!(
+                "`crate` names {}, but the crate of this provider is in {}",
+                quoted(stated),
+                quoted(found)
+            ),
+            (None, [first, second, ..]) => format!(
+                "the project has several crates of this provider, such as {} and {}",
+                quoted(first),
+                quoted(second)
+            ),
+            _ => return Ok(()),
+        };
+        let help = format!(
+            "pass `--out FOLDER`, or set `crate: FOLDER` in `{}`",
+            manifest::FILE
+        );
+        Err(Problem { sentence, help })
+    }
+
     /// Where `gen provider` writes without `--out`.
     pub fn default_folder(&self, name: &str) -> PathBuf {
         if self.is_in_project {
-            if let Some(stated) = &self.stated {
-                return stated.clone();
-            }
             if let [only] = &self.find(name)[..] {
                 return only.clone();
+            }
+            if let Some(stated) = &self.stated {
+                return stated.clone();
             }
         }
         self.root.join(GENERATED).join(view::package(name))
@@ -86,12 +118,19 @@ impl Crates {
         Lock::by_name(move |_, name| Some(self.default_folder(name).join(MODEL)))
     }
 
+    /// The project's crates, whatever their providers are named.
+    pub fn all(&self) -> Vec<PathBuf> {
+        let mut folders = subfolders(&self.home);
+        folders.push(Path::new(".").join(&self.home));
+        folders.extend(self.stated.clone());
+        folders.retain(|folder| provider_name(folder).is_some());
+        folders
+    }
+
     /// The provider's name, if all crates of the project have the same.
     pub fn only_name(&self) -> Option<String> {
-        let mut folders = subfolders(&self.home);
-        folders.push(self.home.clone());
-        folders.extend(self.stated.clone());
-        let mut names = Vec::from_iter(folders.iter().filter_map(|folder| provider_name(folder)));
+        let mut names =
+            Vec::from_iter(self.all().iter().filter_map(|folder| provider_name(folder)));
         names.dedup();
         let [name] = <[String; 1]>::try_from(names).ok()?;
         Some(name)

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const MAPPING: &str = "mapping.yaml";
 /// The names that users give a mapping. `--spec` reads only the first.
 pub const MAPPINGS: [&str; 2] = [MAPPING, "mapping.yml"];
-const OVERRIDES: &str = "overrides.yaml";
+const OVERRIDES: [&str; 2] = ["overrides.yaml", "overrides.yml"];
 const LIVE_RECORD: &str = "live.record.yaml";
 const REVIEW_RECORD: &str = "review.record.yaml";
 
@@ -51,8 +51,9 @@ pub fn mapping_place(input: &InputArguments) -> PathBuf {
 
 /// The overrides beside the mapping, if there are any.
 pub fn overrides(input: &InputArguments) -> Option<PathBuf> {
-    let path = mapping_place(input).with_file_name(OVERRIDES);
-    path.is_file().then_some(path)
+    let mapping = mapping_place(input);
+    let paths = OVERRIDES.map(|name| mapping.with_file_name(name));
+    paths.into_iter().find(|path| path.is_file())
 }
 
 /// Beside the mapping. `folder` is the crate, for a command that reads only models.

@@ -10,8 +10,8 @@ use crate::diagnostic::Sink;
 use crate::evolve::{self, Change, Lock};
 use crate::files::Problem;
 use crate::model::Provider;
-use crate::naming;
 use crate::source::Sources;
+use crate::{naming, replay};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
@@ -71,6 +71,73 @@ pub fn lock_folders(input: &InputArguments) -> Vec<PathBuf> {
     folders.dedup();
     folders.extend(inputs.filter_map(|file| file.parent()));
     folders.into_iter().map(Path::to_owned).collect()
+}
+
+/// The whole model in the lock of `--lock` or of the project. The pipeline reports a lock that cannot be read.
+pub fn locked_model(input: &InputArguments, model: &Provider) -> Option<Provider> {
+    let of_project = || Locks::of(input).only(&model.registry, &model.name);
+    let path = model_file(&input.lock.clone().or_else(of_project)?);
+    // A stream has been read already.
+    if !path.is_file() {
+        return None;
+    }
+    let sources = Sources::default();
+    let number = sources.read(&path).ok()?;
+    replay::read(&sources, number, &mut Sink::default()).ok()
+}
+
+/// For a command that takes the project's lock: says why that may not be the one that the user expects.
+pub fn mention_missed_lock(input: &InputArguments, model: &Provider) {
+    let locks = Locks::of(input);
+    if let Some(folder) = locks.crates.vacant() {
+        let warning = Problem {
+            sentence: format!("`crate` names {}, which has no crate", quoted(folder)),
+            help: format!(
+                "correct it in `{}`, unless the first crate is yet to be generated",
+                manifest::FILE
+            ),
+        };
+        report::message("warning", &warning, input.format);
+    }
+    if let [first, second, ..] = &locks.find(&model.registry, &model.name)[..] {
+        let warning = Problem {
+            sentence: format!(
+                "no lock is used, because the project has several, such as {} and {}",
+                quoted(first),
+                quoted(second)
+            ),
+            help: format!(
+                "pass `--lock PATH`, or set `crate: FOLDER` in `{}`",
+                manifest::FILE
+            ),
+        };
+        report::message("warning", &warning, input.format);
+    }
+    mention_other_name(input, model);
+}
+
+/// Locks are found by the provider's name, so a renamed provider has none.
+pub fn mention_other_name(input: &InputArguments, model: &Provider) {
+    let locks = Locks::of(input);
+    let relies_on_project = input.project.is_some() && input.lock.is_none();
+    if !relies_on_project || !locks.find(&model.registry, &model.name).is_empty() {
+        return;
+    }
+    let others = [locks.crates.all(), locks.installed.all()].concat();
+    if let Some(other) = others.first() {
+        let warning = Problem {
+            sentence: format!(
+                "the lock {} is not used, because its provider is not named `{}`",
+                quoted(other),
+                model.name
+            ),
+            help: format!(
+                "if it is the same provider, restore `provider.name`, or pass `--lock {}`",
+                report::shell_word(other)
+            ),
+        };
+        report::message("warning", &warning, input.format);
+    }
 }
 
 /// For a command that has built `model` without a lock, unless `--lock` names one.

@@ -33,6 +33,13 @@ impl Manifest {
     pub fn read(folder: &Path) -> Result<Option<Self>, Problem> {
         let path = folder.join(FILE);
         if !path.is_file() {
+            let misnamed = path.with_extension("yml");
+            if misnamed.is_file() {
+                return Err(Problem {
+                    sentence: format!("{} is not the name of a project file", quoted(&misnamed)),
+                    help: format!("rename it to `{FILE}`"),
+                });
+            }
             return Ok(None);
         }
         let file = yaml_file::read(&path, HELP)?;

@@ -15,7 +15,10 @@ mod unread;
 
 pub use crates::{Crates, crate_folder, likely_name, locked_crate, subfolders};
 pub use files::{live_record, mapping, mapping_place, overrides, review_record, root};
-pub use locks::{Locks, lock_folders, mention_differences, mention_other_crate};
+pub use locks::{
+    Locks, lock_folders, locked_model, mention_differences, mention_missed_lock,
+    mention_other_crate, mention_other_name,
+};
 pub use outline::Outline;
 pub use remember::remember;
 
@@ -191,12 +194,35 @@ pub fn further_options(input: &InputArguments) -> Option<Vec<String>> {
     Some(options)
 }
 
+/// How an existing `mapping` becomes a project. `None` if a manifest names it.
+pub fn advice_for_existing(mapping: &Path) -> Option<String> {
+    search::of_mapping(mapping)
+        .is_none()
+        .then(|| how_to_declare(mapping))
+}
+
+fn how_to_declare(mapping: &Path) -> String {
+    let name = mapping.file_name().unwrap_or_default().to_string_lossy();
+    format!(
+        "write `{{specs: [FILE], mapping: {}}}` into {}",
+        one_line(&name),
+        quoted(&mapping.with_file_name(manifest::FILE))
+    )
+}
+
 fn no_document(input: &InputArguments) -> u8 {
+    let remedy = match search::nearest_mapping() {
+        Some(mapping) => format!(
+            "or, to make a project of {}, {}",
+            quoted(&mapping),
+            how_to_declare(&mapping)
+        ),
+        None => "after `gen init --spec <FILE>`, no command needs it".to_owned(),
+    };
     let problem = Problem {
         sentence: "no OpenAPI document is named, and no project in this folder or above names one"
             .to_owned(),
-        help: "pass `--spec <FILE>`; after `gen init --spec <FILE>`, no command needs it"
-            .to_owned(),
+        help: format!("pass `--spec <FILE>`; {remedy}"),
     };
     report::problem(&problem, input.format);
     USAGE

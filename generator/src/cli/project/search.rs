@@ -30,6 +30,13 @@ pub fn nearest() -> Result<Option<Project>, Problem> {
     Ok(None)
 }
 
+/// The nearest file with the usual name of a mapping.
+pub fn nearest_mapping() -> Option<PathBuf> {
+    let folders = upwards(Path::new("")).into_iter();
+    let mut paths = folders.flat_map(|folder| files::MAPPINGS.map(|name| folder.join(name)));
+    paths.find(|path| path.is_file())
+}
+
 pub fn is_nearest(project: &Project) -> bool {
     matches!(nearest(), Ok(Some(found)) if files::is_same(&found.root, &project.root))
 }
