@@ -7,6 +7,7 @@ use gen_model::model::{
     Attribute, Change, Equality, Fact, Kind, Operation, Part, PlanRule, Presence, Returned, Sent,
     Then, Validator, Whole,
 };
+use serde_json::Value as Json;
 use tfsdk_conventions::{fold, placeholder};
 
 const MOST_VALUES: usize = 12;
@@ -254,10 +255,21 @@ fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     } else if has_place && fold(&attribute.wire) != fold(name) {
         details.push(format!("at {}", word(&attribute.wire)));
     }
-    let [read, sent] = attribute.wire_forms();
+    let [read, sent] = attribute.wire_forms().map(|stored| stored.map(encoding));
     details.extend(sent.map(|encoding| format!("sent as {encoding}")));
     details.extend(read.map(|encoding| format!("read as {encoding}")));
     details
+}
+
+/// A table of values as the mapping writes it. The model stores a list of pairs.
+fn encoding(stored: &str) -> String {
+    let Ok(pairs) = serde_json::from_str::<Vec<(Json, Json)>>(stored) else {
+        return stored.to_owned();
+    };
+    let entries = pairs
+        .iter()
+        .map(|(configured, in_api)| format!("{configured}: {in_api}"));
+    format!("{{{}}}", Vec::from_iter(entries).join(", "))
 }
 
 /// Only those that can make an argument unusable, or that show what it means.

@@ -31,6 +31,7 @@ pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
     }
     for declared in &resource.waiting.waits {
         let mut decided = wait(declared);
+        decided.row.text = wait(&without_idle_update(resource, declared)).row.text;
         decided
             .row
             .add_details(further_occasions(managed, declared));
@@ -283,6 +284,17 @@ fn occasion(managed: Managed<'_>, then: &Then) -> String {
         (_, _, When::BeforeDelete) => "before the delete".to_owned(),
         (_, _, When::Delete) => "after the delete".to_owned(),
     }
+}
+
+/// An update that sends nothing is not awaited.
+fn without_idle_update(resource: &Resource, declared: &Wait) -> Wait {
+    let operations = &resource.operations;
+    let may_write = operations.update.is_some() || !operations.then.is_empty();
+    let mut wait = declared.clone();
+    if !may_write && wait.after != [LifeStep::Update] {
+        wait.after.retain(|step| *step != LifeStep::Update);
+    }
+    wait
 }
 
 /// Where the steps of a wait do not show when it applies. A switch is awaited like an update, also before a delete.

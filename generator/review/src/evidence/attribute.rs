@@ -259,7 +259,7 @@ fn is_unsupplied_key(
         && responses.all(|sighting| !sighting.body.exists())
 }
 
-fn is_optional(attribute: &Attribute) -> bool {
+pub fn is_optional(attribute: &Attribute) -> bool {
     matches!(
         attribute.presence,
         Presence::Optional | Presence::OptionalComputed

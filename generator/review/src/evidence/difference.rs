@@ -73,3 +73,42 @@ fn differing<K: Ord>(
         parts.join(",")
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+    use serde_json::json;
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+
+        #[test]
+        fn a_change_shows_and_its_surroundings_do_not(
+            levels in prop::collection::vec(any::<bool>(), 0..8),
+            common in "[aé\"…]{70,90}",
+        ) {
+            let [before, after] = ["old", "new"].map(|end| {
+                let mut value = json!(common.clone() + end);
+                for is_list in &levels {
+                    value = if *is_list { json!([common, value, 1]) } else { json!({"a": common, "b": value}) };
+                }
+                value.to_string()
+            });
+            let [old, new] = of(&before, &after);
+            prop_assert!(old.contains("old"));
+            prop_assert_eq!(&old.replace("old", "new"), &new);
+            prop_assert!(new.chars().count() <= CONTEXT + 5 + 8 * levels.len());
+        }
+
+        #[test]
+        fn the_results_are_equal_only_for_equal_values(
+            lists in prop::array::uniform2(prop::collection::vec("a{70}[bc]?", 0..4)),
+        ) {
+            let [before, after] = lists.map(|list| json!({"list": list}).to_string());
+            let [old, new] = of(&before, &after);
+            prop_assert_eq!(old == new, before == after);
+        }
+    }
+}

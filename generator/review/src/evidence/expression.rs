@@ -146,7 +146,7 @@ impl Trial<'_> {
     fn input(&self, key: &str) -> Option<Sample> {
         let (owner, direction) = key.rsplit_once('.').unwrap_or(("", key));
         match (owner.strip_prefix("attributes."), owner, direction) {
-            (Some(address), _, "from") => self.returned_value(address),
+            (Some(address), _, "from") => self.plausible_value(address),
             (Some(address), ..) => self.configured_value(address),
             (None, "", "from") => {
                 let read = self.operation("read")?;
@@ -171,6 +171,25 @@ impl Trial<'_> {
 
     fn operation(&self, step: &str) -> Option<&Operation> {
         self.calls.get(step).copied()
+    }
+
+    /// A made-up number that `from` turns into a fraction of an integer gives way to one that `to` sends.
+    fn plausible_value(&self, address: &str) -> Option<Sample> {
+        let returned = self.returned_value(address)?;
+        if returned.is_documented || self.attributes.find(address)?.kind != Kind::Integer {
+            return Some(returned);
+        }
+        let convert = |direction: &str| {
+            self.run(&format!("attributes.{address}.{direction}"), &returned)
+                .ok()
+        };
+        let number = convert("from").and_then(|read| read.json.parse::<f64>().ok());
+        if number.is_some_and(|number| number.fract() != 0.0)
+            && let Some(sent) = convert("to")
+        {
+            return Some(sent);
+        }
+        Some(returned)
     }
 
     /// The attribute's value in the read, after the expressions around it.

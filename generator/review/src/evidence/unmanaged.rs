@@ -1,12 +1,14 @@
 //! The document's text beside the rows of a data source, an action or an ephemeral resource.
 
-use super::attribute::{ARGUMENT_LIMIT, COMPUTED_LIMIT, Quotes, parameters};
+use super::attribute::{ARGUMENT_LIMIT, COMPUTED_LIMIT, Quotes, is_optional, parameters};
 use super::{Document, bodies, data_sources, envelope, expression, operation};
 use crate::decisions::{About, Decided, Definition, Unmanaged};
 use crate::fit::body::Body;
 use crate::row::{Label, Row};
 use gen_model::model::{Attribute, AttributeMap, Operation};
+use gen_model::source::Tree;
 use std::collections::BTreeSet;
+use tfsdk_conventions::secret;
 
 impl Document<'_> {
     pub fn unmanaged_rows(&self, unmanaged: Unmanaged<'_>, decided: Vec<Decided<'_>>) -> Vec<Row> {
@@ -27,7 +29,11 @@ impl Document<'_> {
                 }
                 (About::Task(path), _) => row = operation::of_task(self, row, path),
                 (About::Attribute(chain), _) => {
-                    self.quote(&mut row, &chain, &request, ARGUMENT_LIMIT, noun);
+                    let body = self.quote(&mut row, &chain, &request, ARGUMENT_LIMIT, noun);
+                    let mut default = body
+                        .schemas
+                        .iter()
+                        .find_map(|schema| schema.default.clone());
                     for parameter in parameters(self, [main], &row.subject) {
                         row.add_prose(
                             "",
@@ -35,10 +41,14 @@ impl Document<'_> {
                             ARGUMENT_LIMIT,
                             &[parameter.name.as_str(), noun],
                         );
+                        default = default.or_else(|| {
+                            self.api.schema(parameter.schema.as_ref()?).default.clone()
+                        });
                     }
+                    add_documented_default(&mut row, &chain, default);
                 }
                 (About::Result(chain), _) => {
-                    self.quote(&mut row, &chain, &response, COMPUTED_LIMIT, noun)
+                    self.quote(&mut row, &chain, &response, COMPUTED_LIMIT, noun);
                 }
                 (About::Expression(key), Definition::DataSource(source)) => {
                     expression::add_for_data_source(self, source, &key, &mut row);
@@ -100,8 +110,15 @@ impl Document<'_> {
         rows
     }
 
-    /// `root` has the top-level attributes.
-    fn quote(&self, row: &mut Row, chain: &[&Attribute], root: &Body, limit: usize, noun: &str) {
+    /// `root` has the top-level attributes. Returns the schemas that it has quoted.
+    fn quote(
+        &self,
+        row: &mut Row,
+        chain: &[&Attribute],
+        root: &Body,
+        limit: usize,
+        noun: &str,
+    ) -> Body {
         let (mut object, mut body) = (root.clone(), Body::default());
         for link in chain {
             body = if link.inline || link.whole {
@@ -119,6 +136,20 @@ impl Document<'_> {
         for schema in &body.schemas {
             quotes.add_schema(self.api, "", schema);
         }
+        body
+    }
+}
+
+/// What the server uses for an argument that is not set. Only a scalar that cannot be a secret is shown.
+fn add_documented_default(row: &mut Row, chain: &[&Attribute], default: Option<Tree>) {
+    let may_be_omitted = chain.last().copied().is_some_and(is_optional);
+    let is_secret = chain.iter().any(|link| link.sensitive || link.write_only)
+        || secret::is_conceivable(&row.subject);
+    if may_be_omitted
+        && !is_secret
+        && let Some(value @ (Tree::Boolean(_) | Tree::Number(_) | Tree::String(_))) = default
+    {
+        row.add_details([format!("documented default {}", value.in_order().to_json())]);
     }
 }
 

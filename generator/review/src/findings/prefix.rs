@@ -121,3 +121,40 @@ fn prefix(scheme: &str, value: &str) -> String {
         _ => format!("{scheme} "),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+
+    const WORDS: &str = r#"((Authorization:|Bearer|prefix|the word|["`“*]?[A-Za-zé-]{1,8}["`”.]?|&lt;key>|token=s3cr3t|[\x00-\x7f]{1,4})( |\n\n)){0,12}"#;
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+
+        #[test]
+        fn a_prefix_is_one_plain_word_and_never_part_of_a_key(description in WORDS) {
+            for prefix in demanded(&description, "Authorization") {
+                let (word, parameter) = prefix.split_once(' ').expect("a space");
+                prop_assert!((1..=LONGEST).contains(&word.len()));
+                prop_assert!(word.chars().all(|letter| letter.is_ascii_alphabetic() || letter == '-'));
+                prop_assert!(["", "token="].contains(&parameter));
+            }
+        }
+
+        #[test]
+        fn a_header_line_gives_its_prefix_unless_it_is_denied(
+            word in "[A-Z][a-z]{1,8}(-Key)?",
+            quote in "[`\"]?",
+            key in r"<key>|\{token\}|\$KEY|YOUR_KEY|9944b091",
+            rest in WORDS,
+        ) {
+            let line = format!("{quote}X-Auth: {word} {key}{quote}");
+            let found = demanded(&format!("Send {line}\n\n{rest}"), "x-auth");
+            prop_assert_eq!(found.first().cloned(), Some(word + " "));
+            let denied = demanded(&format!("Do not send {line}"), "x-auth");
+            prop_assert!(denied.is_empty());
+        }
+    }
+}

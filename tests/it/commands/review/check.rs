@@ -202,3 +202,30 @@ fn a_stored_record_with_the_model_stays_fresh() {
     project.write(RECORD, &std::fs::read_to_string(path).expect(path));
     assert_eq!(project.text("review --check"), "6 sheets reviewed\n");
 }
+
+#[test]
+fn rows_have_plausible_samples_steps_and_defaults() {
+    let project = yard();
+    apply(
+        &project,
+        &json!({"tray": {"update": "none", "attributes": {"lit": {"from": {"as": {"true": "on", "false": "off"}}}}}}),
+    );
+    project.write(
+        "openapi.yaml",
+        &edited(
+            DOCUMENT,
+            "times: {type: integer}",
+            "times: {type: integer, default: 2}",
+        ),
+    );
+    assert_has(
+        &project.text("review tray action.ring"),
+        &[
+            "the sample 60 gives 1\n",
+            "the sample 1 gives 60\n",
+            "after create: polls",
+            "true: \"on\"",
+            "documented default 2",
+        ],
+    );
+}
