@@ -1,10 +1,12 @@
 //! One run of `gen review`: finds what the user has named, and builds each sheet with its state and its questions.
 
 mod acceptance;
+mod lock;
 mod risks;
 mod unmanaged;
 
 pub use acceptance::Verdict;
+pub(crate) use lock::LOCK;
 
 use crate::behaviour::Behaviour;
 use crate::decisions::{self, Managed, Shapes, Unmanaged};
@@ -40,6 +42,7 @@ pub struct Review<'a> {
     document: Document<'a>,
     shapes: Shapes,
     behaviour: Behaviour<'a>,
+    locked: Option<lock::Locked<'a>>,
     record: &'a Record,
     /// The type names of the resources that have passed the live test as they are now.
     proven: &'a BTreeSet<String>,
@@ -68,6 +71,7 @@ impl<'a> Review<'a> {
             document: Document::new(&analysis.api, &analysis.model),
             shapes: Shapes::default(),
             behaviour: Behaviour::new(&analysis.model),
+            locked: None,
             record,
             proven,
         }
@@ -181,8 +185,9 @@ impl<'a> Review<'a> {
         detail: Detail,
     ) -> Vec<Sheet> {
         let asked = Asked::of(findings);
-        let mut sheets = Vec::new();
+        let mut sheets = Vec::<Sheet>::new();
         for subject in subjects {
+            let own = sheets.len();
             match subject {
                 Subject::Provider => {
                     sheets.extend(self.provider_sheets(findings, &asked, subjects, detail))
@@ -215,6 +220,11 @@ impl<'a> Review<'a> {
                         .operation_rows(&self.document.select(selector), detail);
                     sheets.push(Sheet::new(SheetKind::Operations, selector, rows, detail));
                 }
+            }
+            if let Some(row) = self.lock_row(subject)
+                && let Some(sheet) = sheets.get_mut(own)
+            {
+                sheet.rows.insert(0, row);
             }
         }
         sheets

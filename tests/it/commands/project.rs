@@ -288,3 +288,93 @@ fn the_skill_is_copied_for_the_assistants_with_folders_of_their_own() {
     assert_has(&run(&project, "", "skill", 0).err, &["did not write it"]);
     assert_eq!(project.read(&file(".claude")), "my own");
 }
+
+#[test]
+fn a_wrong_crate_does_not_bypass_the_generated_one() {
+    let project = locked_without_delete("provider --sdk 1");
+    project.write(
+        "gen.project.yaml",
+        "{specs: [openapi.yaml], mapping: mapping.yaml, crate: typo}",
+    );
+    let both = [
+        "`crate` names `typo`",
+        "`generated/terraform-provider-acme`",
+    ];
+    let review = run(&project, "", "review tray", 0);
+    assert!(!review.out.contains(DELETE));
+    assert_has(&review.err, &both);
+    assert_has(&run(&project, "", "provider --sdk 1", 1).err, &both);
+    assert!(!project.0.path().join("typo").exists());
+}
+
+#[test]
+fn a_command_says_why_it_uses_no_lock() {
+    let with_two = locked_without_delete("provider --sdk 1 --out first");
+    run(&with_two, "", "provider --sdk 1 --out second", 0);
+    let renamed = |command: &str| {
+        let project = locked_without_delete(command);
+        project.write("mapping.yaml", "provider: {name: other}");
+        (project, "its provider is not named `other`")
+    };
+    for (project, cause) in [
+        (with_two, "several, such as `first` and `second`"),
+        renamed("provider --sdk 1"),
+        renamed("install --mirror plugins"),
+    ] {
+        for (words, code) in [("review", 0), ("diff", 2)] {
+            assert_has(&run(&project, "", words, code).err, &[cause]);
+        }
+    }
+}
+
+#[test]
+fn sheets_and_the_check_say_that_the_locked_provider_is_behind() {
+    for command in ["provider --sdk 1", "install --mirror plugins"] {
+        let project = locked_without_delete(command);
+        project.write(
+            "mapping.yaml",
+            "resources: {tray: {at: /trays, delete: 'DELETE /trays/{id}'}}",
+        );
+        let note = "the locked provider lacks destroy";
+        assert_has(&project.text("review tray"), &[DELETE, note]);
+        project.text("review --accept --all");
+        assert_has(
+            &project.text("review provider tray"),
+            &["the sheets of tray", note],
+        );
+        let warning = "differs from these sheets: tray\n";
+        assert_has(&run(&project, "", "review --check", 0).err, &[warning]);
+
+        run(&project, "", command, 0);
+        assert!(!project.text("review provider tray").contains("locked"));
+        assert!(
+            !run(&project, "", "review --check", 0)
+                .err
+                .contains("differs")
+        );
+    }
+}
+
+#[test]
+fn an_existing_mapping_leads_to_the_project_file() {
+    let project = Project::new(DOCUMENT);
+    let folder = project.0.path();
+    std::fs::rename(folder.join("openapi.yaml"), folder.join("trays.yaml")).expect("a document");
+    project.write("mapping.yaml", RENAMING);
+    let advice = "`{specs: [FILE], mapping: mapping.yaml}` into `gen.project.yaml`";
+    for (words, code) in [("review", 2), ("init --spec trays.yaml", 1)] {
+        assert_has(&run(&project, "", words, code).err, &[advice]);
+    }
+    let manifest = "{specs: [trays.yaml], mapping: mapping.yaml}";
+    project.write("gen.project.yml", manifest);
+    assert_has(
+        &run(&project, "", "review", 1).err,
+        &["`gen.project.yml`", "rename"],
+    );
+    project.write("gen.project.yaml", manifest);
+    project.write(
+        "overrides.yml",
+        "resources: {acme_platter: {skip: no stock}}",
+    );
+    assert_has(&run(&project, "", "test", 0).out, &["1 skipped"]);
+}

@@ -111,6 +111,14 @@ impl<'a> Behaviour<'a> {
         parts
     }
 
+    /// By the type name of a resource, or the address of another type.
+    pub(crate) fn of_type(&self, address: &str) -> Option<Parts> {
+        match Managed::all(self.model).find(|managed| managed.type_name == address) {
+            Some(managed) => Some(self.of_resource(managed)),
+            None => Some(self.of_unmanaged(Unmanaged::find(self.model, address)?)),
+        }
+    }
+
     /// With the data sources on its sheet, as in `data.pets` and `data.pets attribute size`.
     pub(crate) fn of_resource(&self, managed: Managed<'a>) -> Parts {
         let attributes = self

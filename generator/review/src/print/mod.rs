@@ -35,6 +35,7 @@ pub fn text(sheets: &[Sheet]) -> String {
         if !is_accepted || sheet.detail == Detail::Full {
             lines.extend(outline::lines(sheet, &mut earlier));
         } else {
+            lines.extend(outline::lock_note(sheet));
             lines.extend(outline::resource_list(sheet));
         }
         lines.extend(questions(sheet).into_iter().map(Line::Own));
@@ -52,9 +53,8 @@ pub fn text(sheets: &[Sheet]) -> String {
     if printed.has_numbers {
         legend.push(NUMBERED);
     }
-    let htracking_evidence =
-        lines.iter().any(|line| matches!(line, Line::Quoted(_))) || legend.len() > 1;
-    match htracking_evidence {
+    let has_evidence = lines.iter().any(|line| matches!(line, Line::Quoted(_))) || legend.len() > 1;
+    match has_evidence {
         true => legend.join("\n") + "\n" + &printed.text,
         false => printed.text.trim_start().to_owned(),
     }

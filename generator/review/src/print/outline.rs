@@ -2,6 +2,7 @@
 
 use super::Line;
 use super::quotes::Passage;
+use crate::review::LOCK;
 use crate::row::{Detail, Label, Row, Weight};
 use crate::sheet::{Sheet, SheetKind};
 use crate::spelling::{first_words, quoted};
@@ -34,6 +35,15 @@ pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
         lines.extend(attribute_lines(sheet, attributes, earlier));
     }
     lines
+}
+
+/// The note that the locked provider differs, which an accepted sheet shows too.
+pub fn lock_note(sheet: &Sheet) -> Vec<Line> {
+    let notes = sheet
+        .rows
+        .iter()
+        .filter(|row| row.label == Label::Note && row.subject == LOCK);
+    group_lines(&Vec::from_iter(notes), sheet.detail)
 }
 
 /// What the provider's sheet still shows once it is accepted.

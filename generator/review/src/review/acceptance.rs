@@ -33,6 +33,8 @@ pub struct NotCovered {
     pub partly_accepted: Vec<String>,
     /// The sheets that pass only as they would be without the lock.
     pub lock: Vec<String>,
+    /// The sheets from which the locked provider differs until it is generated again.
+    pub not_regenerated: Vec<String>,
     pub hand_written_code: bool,
 }
 
@@ -90,6 +92,7 @@ impl Review<'_> {
         if let Some(named) = named {
             subjects.retain(|subject| named.contains(subject));
         }
+        verdict.not_covered.not_regenerated = self.not_regenerated(&subjects);
         for subject in subjects {
             let name = self.name(&subject);
             if self

@@ -3,6 +3,7 @@
 use super::{MOST_NAMES, listed};
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
+use crate::files::Problem;
 use gen_review::{Record, Review, Verdict};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -33,7 +34,20 @@ pub fn print(verdict: &Verdict, format: Format) -> u8 {
     for note in limits(verdict) {
         report::note(&note, format);
     }
+    warn_of_lock(&verdict.not_covered.not_regenerated, format);
     DONE
+}
+
+/// It is no failure, because a review usually precedes the regeneration.
+fn warn_of_lock(sheets: &[String], format: Format) {
+    if sheets.is_empty() {
+        return;
+    }
+    let warning = Problem {
+        sentence: format!("the provider that was last generated differs from these sheets: {}", listed(sheets)),
+        help: "run `gen provider` or `gen install` again; `gen review NAME…` and `gen diff` show the differences".to_owned(),
+    };
+    report::message("warning", &warning, format);
 }
 
 fn failure(verdict: &Verdict) -> String {
@@ -69,7 +83,7 @@ fn limits(verdict: &Verdict) -> Vec<String> {
     if !not_covered.partly_accepted.is_empty() {
         notes.push(format!(
             "accepted with gen 0.1.5: {}. For these, the check does not cover data sources, the lock, a removed resource, \
-             retries, state upgrades, `derived` and other settings without a row; accept them again to cover those",
+             404 and 410 in `gone`, retries, state upgrades, `derived` and other settings without a row; accept them again to cover those",
             listed(&not_covered.partly_accepted)
         ));
     }

@@ -88,7 +88,12 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     let _turn = arguments.accept.then(|| record_file::take_turn(&path));
     let record = record_file::read(&path)?.unwrap_or_default();
     let proven = proven(input, analysis);
-    let review = Review::new(analysis, &record, &proven);
+    let locked = if arguments.no_lock || arguments.accept {
+        None
+    } else {
+        project::locked_model(input, &analysis.model)
+    };
+    let review = Review::new(analysis, &record, &proven).with_lock(locked.as_ref());
     let subjects = subjects(arguments, &review)?;
     if arguments.accept || arguments.check {
         ensure_recorded_kinds(&subjects)?;

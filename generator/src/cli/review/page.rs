@@ -18,7 +18,8 @@ pub fn sheets(input: &InputArguments, analysis: &Analysis, findings: &Findings) 
         }
     };
     let proven = super::proven(input, analysis);
-    let review = Review::new(analysis, &record, &proven);
+    let locked = project::locked_model(input, &analysis.model);
+    let review = Review::new(analysis, &record, &proven).with_lock(locked.as_ref());
     let subjects = [
         vec![Subject::Provider],
         review.resources(),
