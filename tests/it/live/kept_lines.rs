@@ -287,3 +287,28 @@ fn the_rule_for_untested_types_can_be_pasted() {
         .write("mapping.yaml", &format!("{mapping}{rule}\n"));
     assert_eq!(shop.project.json("", 0)["passed"], 3);
 }
+
+#[test]
+fn a_list_may_keep_the_section_that_the_resource_flattens() {
+    let shop = Shop::start(|call| {
+        if let Some(lit) = call
+            .body
+            .as_object_mut()
+            .and_then(|body| body.remove("lit"))
+        {
+            call.body["setup"] = json!({"lit": lit});
+        } else if call.method == "POST" {
+            call.body["setup"] = json!({"lit": false});
+        }
+        call.usual()
+    });
+    shop.project.edit_document(|document| {
+        let components = &mut document["components"];
+        let mut request = components["schemas"]["Shelf"].clone();
+        request["properties"]["lit"] = json!({"type": "boolean"});
+        components["requestBodies"]["Shelf"]["content"]["application/json"]["schema"] = request;
+        components["schemas"]["Shelf"]["properties"]["setup"] =
+            json!({"type": "object", "properties": {"lit": {"type": "boolean"}}});
+    });
+    assert_eq!(shop.project.json("shelf --fix", 0)["passed"], 1);
+}

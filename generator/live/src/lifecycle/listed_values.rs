@@ -223,12 +223,12 @@ fn gaps_in(
         if is_unset || !attribute.is_readable() {
             continue;
         }
-        let counterpart = counterpart(name, attribute, declared);
+        let counterpart = counterpart(name, attribute, declared, object.shown);
         let value = Views {
             raw: raw_value(object.raw, attribute),
             decoded: &object.decoded[name],
             state: &object.state[name],
-            shown: counterpart.map_or(&Json::Null, |(own, _)| &object.shown[own]),
+            shown: counterpart.map_or(&Json::Null, |(shown, _)| shown),
         };
         let own_members = counterpart.and_then(|(_, own)| own.kind.object());
         if let Some((members, own_members)) = attribute.kind.object().zip(own_members)
@@ -243,17 +243,37 @@ fn gaps_in(
     gaps
 }
 
-/// The data source's attribute of this name, or else the one that holds its property, as `site` holds `site_id`.
-fn counterpart<'d>(
+/// The value in `shown` and the data source's attribute of this name, or else those that hold its property.
+fn counterpart<'d, 'j>(
     name: &str,
     attribute: &Attribute,
     declared: &'d AttributeMap,
-) -> Option<(&'d String, &'d Attribute)> {
-    let pointer = format!("{}/", body::as_pointer(&attribute.wire));
-    let holds_it =
-        |own: &Attribute| pointer.starts_with(&format!("{}/", body::as_pointer(&own.wire)));
-    let namesake = declared.iter().find(|(own, _)| own.as_str() == name);
-    namesake.or_else(|| declared.iter().find(|(_, own)| holds_it(own)))
+    shown: &'j Json,
+) -> Option<(&'j Json, &'d Attribute)> {
+    match declared.get(name) {
+        Some(namesake) => Some((&shown[name], namesake)),
+        None => holder(&body::as_pointer(&attribute.wire), declared, shown),
+    }
+}
+
+/// The innermost attribute that has the property at `pointer`: `setup.tier` for `/setup/tier`, and `tags` for `/tags/*/id`.
+fn holder<'d, 'j>(
+    pointer: &str,
+    declared: &'d AttributeMap,
+    shown: &'j Json,
+) -> Option<(&'j Json, &'d Attribute)> {
+    declared.iter().find_map(|(name, attribute)| {
+        let start = body::as_pointer(&attribute.wire);
+        let rest = pointer.strip_prefix(&*start)?;
+        if !rest.is_empty() && !rest.starts_with('/') {
+            return None;
+        }
+        let value = &shown[name];
+        match &attribute.kind {
+            Kind::Object(members) if !rest.is_empty() => holder(rest, members, value),
+            _ => Some((value, attribute)),
+        }
+    })
 }
 
 /// The attribute's property in `object`; for `/tags/*/id` the whole of `tags`.
