@@ -312,3 +312,15 @@ fn a_list_may_keep_the_section_that_the_resource_flattens() {
     });
     assert_eq!(shop.project.json("shelf --fix", 0)["passed"], 1);
 }
+
+#[test]
+fn a_moved_value_that_no_response_documents_reaches_the_list() {
+    let shop = Shop::start(on_sign);
+    shop.project.edit_document(|document| {
+        let components = &mut document["components"];
+        let mut request = components["schemas"]["Shelf"].clone();
+        request["properties"]["motto"] = json!({"type": "string"});
+        components["requestBodies"]["Shelf"]["content"]["application/json"]["schema"] = request;
+    });
+    assert_eq!(shop.project.json("shelf --fix", 0)["passed"], 1);
+}

@@ -264,7 +264,7 @@ fn holder<'d, 'j>(
 ) -> Option<(&'j Json, &'d Attribute)> {
     declared.iter().find_map(|(name, attribute)| {
         let start = body::as_pointer(&attribute.wire);
-        let rest = pointer.strip_prefix(&*start)?;
+        let rest = pointer.strip_prefix(start.as_str())?;
         if !rest.is_empty() && !rest.starts_with('/') {
             return None;
         }

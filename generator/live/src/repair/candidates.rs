@@ -225,7 +225,10 @@ impl Repair<'_, '_> {
     pub(super) fn needs_whole_lifecycle(&self, key: &Key) -> bool {
         // It takes two arguments for one update to erase the other.
         let has_erased = matches!(&self.best.outcome.cells[key], Cell::Failed(failure) if failure.cause == Cause::Overwritten);
-        has_erased || self.context.effort.is_quick
+        // A data source shows whether it has a value only if the object has that value.
+        let has_lost_value = matches!(key.0, Step::DataSource | Step::List)
+            && matches!(&self.best.outcome.cells[key], Cell::Failed(failure) if !failure.attribute.is_empty());
+        has_erased || has_lost_value || self.context.effort.is_quick
     }
 
     /// `key` if it is better in `trial`, or else another cell. A `default` or `clear` that leaves its own cell as it was must

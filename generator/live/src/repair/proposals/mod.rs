@@ -11,6 +11,7 @@ use crate::plan::{TestPlan, arguments};
 use crate::searches::uses;
 use crate::table::Table;
 use gen_lower::report::Analysis;
+use gen_model::model::{Attribute, Fact};
 use gen_search::{Family, Operation, tree};
 use serde_json::{Value as Json, json};
 
@@ -69,6 +70,9 @@ impl Proposals<'_> {
                 all.extend(self.removals(*step, path, failure))
             }
             Step::Update if failure.cause == Cause::Overwritten => all.extend(update_body_fixes()),
+            Step::DataSource | Step::List if failure.cause == Cause::NotRead => {
+                all.extend(self.undocumented_in(path))
+            }
             Step::Destroy | Step::Disappears => all.extend(self.signs_of_absence(failure)),
             _ => {}
         }
@@ -110,6 +114,32 @@ impl Proposals<'_> {
                 read.and(&["attributes", path, "default"], "server"),
             ],
         }
+    }
+
+    /// A data source follows a `from` to a property that its schema lacks only with `undocumented`. Its check passes only
+    /// with all values, so one fix has them all.
+    fn undocumented_in(&self, source: &str) -> Option<Fix> {
+        let declared = &self.analysis.model.data_sources.get(source)?.attributes;
+        let pointer = |attribute: &Attribute| body::as_pointer(&attribute.wire) + "/";
+        let mut fix = Fix {
+            entries: Vec::new(),
+            evidence: "the responses of its data sources have the value too".to_owned(),
+        };
+        for (name, attribute) in &self.test_plan.resource.attributes {
+            let is_followed = match declared.get(name) {
+                Some(namesake) => pointer(namesake) == pointer(attribute),
+                None => declared
+                    .values()
+                    .any(|holder| pointer(attribute).starts_with(&pointer(holder))),
+            };
+            if attribute.is(Fact::MappedFrom)
+                && !attribute.has_mapped("undocumented")
+                && !is_followed
+            {
+                fix = fix.and(&["attributes", name, "undocumented"], true);
+            }
+        }
+        (!fix.entries.is_empty()).then_some(fix)
     }
 
     /// Proposes an envelope if the `keys` of a value lead through the object's own name.
