@@ -112,9 +112,10 @@ pub fn replaces_by_header(managed: Managed<'_>, address: &str, attribute: &Attri
 }
 
 /// No plan has a write-only value, so its version stands for it.
-fn replacement_by_version(managed: Managed<'_>, address: &str) -> Option<String> {
+pub fn replacement_by_version(managed: Managed<'_>, address: &str) -> Option<String> {
     let version = managed.resource.versions.get(address)?;
-    let replaces = managed.resource.attributes.find(version)?.replaces;
+    let replaces =
+        managed.resource.attributes.find(version)?.replaces || !managed.can_update(address);
     replaces.then(|| format!("replaces through {version}"))
 }
 

@@ -92,7 +92,12 @@ fn read(managed: Managed<'_>) -> Decided<'_> {
 fn update(managed: Managed<'_>) -> Decided<'_> {
     let resource = managed.resource;
     let Some(call) = &resource.operations.update else {
+        let mut follow_ups = resource.operations.then.iter();
+        let has_writes =
+            follow_ups.any(|then| then.when.is_after_update() && then.supplied().is_empty());
+        let may_read = has_writes && resource.operations.read.is_some();
         return Row::new(Label::Update, "", "none")
+            .with_details(may_read.then(|| "a `then` request may read first".to_owned()))
             .deciding(Json::Null)
             .into();
     };

@@ -78,7 +78,7 @@ impl Argument<'_> {
     /// Only its version can show the removal, and only a stated `clear` sends it.
     fn removal_of_write_only(&self) -> Removal {
         let has_way = matches!(self.attribute.clear, Clear::Null | Clear::Empty);
-        if self.is_versioned() && has_way && !self.is_only_created() {
+        if self.is_versioned() && has_way && self.managed.can_update(self.address) {
             Removal::Updates
         } else {
             Removal::Keeps
@@ -167,7 +167,7 @@ impl Argument<'_> {
         let has_default = matches!(attribute.effective_reset(), Some(Reset::To(_)));
         let mut shared = self.managed.resource.owns_listed.iter();
         let keeps_others = shared.any(|name| name == self.address);
-        let is_cleared = self.removal() == Removal::Updates && !has_default && !keeps_others;
+        let is_cleared = self.removal() == Removal::Updates && !has_default;
         let is_null_while_unset = attribute.presence == Presence::Optional
             && attribute.default.is_none()
             && !attribute.write_only;
@@ -179,6 +179,7 @@ impl Argument<'_> {
             attribute.clear
         };
         let text = match clear {
+            _ if keeps_others => return None,
             Clear::AlwaysNull if is_null_while_unset => "null is sent while it is unset",
             _ if !is_cleared => return None,
             Clear::ByBody => return None,

@@ -1,6 +1,7 @@
 //! The rows that gather what the rows of the attributes state one by one: what replaces, and what is never read.
 
-use super::attribute_text::replaces_by_header;
+use super::attribute_text::{replacement_by_version, replaces_by_header};
+use super::writes::is_within;
 use super::{About, Decided, Managed};
 use crate::row::{Label, Row};
 use crate::spelling::first_words;
@@ -38,6 +39,12 @@ fn replacing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
             always.push(address);
         } else {
             sometimes.push(address);
+        }
+    }
+    for address in managed.resource.versions.keys() {
+        let is_named = always.iter().any(|outer| is_within(address, outer));
+        if !is_named && replacement_by_version(managed, address).is_some() {
+            sometimes.push(address.as_str());
         }
     }
     let effect = match managed.resource.on_destroy {

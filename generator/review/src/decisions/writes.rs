@@ -2,7 +2,7 @@
 
 use super::Managed;
 use gen_model::model::{
-    Attribute, Body, Fact, IfMatch, Method, OnConflict, OnDestroy, Operation, Presence, Then,
+    Attribute, Body, Fact, IfMatch, Method, OnConflict, OnDestroy, Operation, Presence, Sent, Then,
 };
 
 const READS: &str = "reads first";
@@ -84,6 +84,22 @@ impl<'a> Managed<'a> {
             let mut names = then.carried().into_iter().chain(then.edited());
             !then.when.is_of_deletion() && names.any(overlaps)
         })
+    }
+
+    /// Whether the update or a follow-up request can change the attribute at `address`.
+    pub(super) fn can_update(self, address: &'a str) -> bool {
+        let is_updated = |end: usize| {
+            let attribute = self.resource.attributes.find(&address[..end]);
+            attribute.is_some_and(|own| matches!(own.sent, Sent::Always | Sent::OnUpdate))
+        };
+        let ends = address.match_indices('.').map(|(end, _)| end);
+        let is_in_object = ends.chain([address.len()]).all(is_updated);
+        let is_in_update = self.resource.operations.update.iter().any(|update| {
+            let is_named = update.inputs().any(|input| is_within(address, input));
+            is_named || update.sends_object() && is_in_object
+        });
+        let mut follow_ups = self.follow_ups_with(address);
+        is_in_update || follow_ups.any(|then| then.when.is_after_update())
     }
 
     /// The update, if `call` is its operation, as the create of a singleton is too.

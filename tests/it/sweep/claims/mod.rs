@@ -76,6 +76,20 @@ fn a_sheet_states_what_its_provider_does() {
 }
 
 #[test]
+fn rare_combinations_are_stated_truly() {
+    for (seed, combination) in [
+        (771_000_156, "a write-only value that no update takes"),
+        (
+            771_000_164,
+            "a version inside an object with its own request",
+        ),
+        (771_000_801, "a shared collection whose default is null"),
+    ] {
+        assert_eq!(check(seed, false).unwrap().faults, [""; 0], "{combination}");
+    }
+}
+
+#[test]
 fn a_false_or_unknown_statement_fails() {
     let (sheet, history) = observe(Tray::VERSIONED.subject()).unwrap();
     assert_eq!(checks::judge(&sheet, &history).faults, [""; 0]);

@@ -12,6 +12,7 @@ pub(super) const REQUEST: &[Meaning] = &[
     ("sends %", sends),
     ("writes the parent back %", keeps_the_parent),
     ("reads first", reads_first),
+    ("a `then` request may read first", has_no_update),
     ("may read first", is_sent),
     ("as %", |claim| {
         each_request(claim, |sent| {

@@ -96,10 +96,12 @@ fn names_waits_of_destroy(claim: &Claim<'_>) -> Verdict {
 }
 
 fn writes_first(claim: &Claim<'_>) -> Verdict {
-    if claim
-        .row
-        .says(&["reads first", "reads first, %", "may read first"])
-    {
+    if claim.row.says(&[
+        "reads first",
+        "reads first, %",
+        "may read first",
+        "% may read first",
+    ]) {
         return None;
     }
     let steps = claim.history.occasions(&claim.row.label).into_iter();
