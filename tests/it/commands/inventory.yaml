@@ -12,11 +12,15 @@ paths:
               required: [name]
               properties:
                 id: {type: string, readOnly: true}
+                applies_to: {type: array, items: {type: string}}
                 content_types: {type: array, items: {type: string}}
                 custom_fields: {type: object}
+                settings: {type: object}
+                takes_vans: {type: boolean}
                 position: {type: integer}
                 ttl: {type: integer}
                 callback: {type: string}
+                cidr: {type: string}
                 colour: {type: string}
                 description: {type: string}
                 face: {type: string}
@@ -25,6 +29,7 @@ paths:
                 network: {type: string}
                 object_id: {type: string}
                 object_type: {type: string}
+                plan_id: {type: string}
                 rack_id: {type: string}
                 relationships: {type: string}
                 server_id: {type: string}
@@ -41,12 +46,22 @@ paths:
     get: {responses: *one}
     put: *write
     delete: {responses: {"204": {description: Deleted.}}}
+  /depots: *collection
+  /depots/{id}: *item
   /invoices: *collection
   /invoices/{id}: *item
+  /labels: *collection
+  /labels/{id}: *item
+  /makers: *collection
+  /makers/{id}: *item
   /manufacturers: *collection
   /manufacturers/{id}: *item
+  /networks: *collection
+  /networks/{id}: *item
   /notes: *collection
   /notes/{id}: *item
+  /plans: *collection
+  /plans/{id}: *item
   /service-accounts: *collection
   /service-accounts/{id}: *item
   /sites: *collection
@@ -55,5 +70,9 @@ paths:
   /statuses/{id}: *item
   /teams: *collection
   /teams/{id}: *item
+  /trucks: *collection
+  /trucks/{id}: *item
+  /vans: *collection
+  /vans/{id}: *item
   /zones: *collection
   /zones/{id}: *item
