@@ -12,7 +12,7 @@ blocks! {
         "to": Either(&[Text, Object(&WIRE)]) => "Its property path in requests, and its spelling there.";
         "extra": Flag => "Adds an attribute that the API does not have, for hooks and fixed bodies. It is an optional string by default.";
         "undocumented": Flag => "The API has the attribute, although the document omits it in some or all bodies. It is in requests and responses, unless `computed`, `read: never` or `replace: true` leaves some out, and its `type` holds whatever the document says. Default type: the document's, else `string`.";
-        "inferred": Words(&["keep", "undo"]) => "With `keep`, the other keys change only what they name. With `undo`, mentioning the attribute also turns off the conventions for it, such as its being computed. Default: `undo`, with a warning where that matters.";
+        "inferred": Words(&["keep", "undo"]) => "With `keep`, the other keys change only what they name. With `undo`, any entry for the attribute also turns off what `gen` infers by convention, such as that `updated_at` is computed. Default: `undo`, with a warning where that matters.";
         "version": Value::Name => "Adds a number attribute of this name that tracks changes of a write-only value.";
         "own": Words(&["all", "listed"]) => "With `listed`, elements that are not configured are left alone. Default: `all`.";
         "block": Words(&["single", "list", "set"]) => "In a resource, makes an object or a list of objects a nested block. An object in a `list` or `set` is its only element.";
@@ -29,12 +29,12 @@ blocks! {
         "hide": Flag => "Keeps a `const` out of the Terraform schema.";
         "sensitive": Flag => "Terraform hides the value. Removing it then keeps it on the server, unless `clear` is set. `false` confirms that it is not a secret.";
         "write_only": Flag => "Keeps the value out of plan and state (Terraform 1.11).";
-        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether a change replaces the object. With `false`, updates send it. Version 5 excepts an option that only the create takes, no read returns and that is no secret: a later change of that does nothing.";
+        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether a change replaces the object. With `false`, updates send it. In mapping version 5, a change is ignored instead if only the create accepts the argument, no read returns it, and it is not a secret.";
         "stable": Flag => "A computed value survives updates, so plans keep it.";
         "volatile": Flag => "A computed value may change with every update.";
         "read": Words(&["never", "always"]) => "With `never`, responses are ignored and the configured value stays. With `always`, they are read although the document lacks the property.";
         "clear": Words(&["send_null", "send_empty", "omit", "reset"]) => "What is sent when it is removed from the configuration. The first two make it optional and not computed. With `reset` it is optional and computed, and the server chooses again.";
-        "equal": Words(&["exact", "similar", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Semantic equality: which representations count as the same value. `similar` accepts without a warning what a write returns with a qualifier, as a slug or in another order. `exact` accepts none of that. With `subset`, a JSON or dynamic value may have further members on the server; for a map, use `own`. Default: by `format`.";
+        "equal": Words(&["exact", "similar", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Semantic equality: which representations count as the same value. With `similar`, there is no diff or warning if the server adds a prefix or suffix, makes a slug, or changes the order. `exact` accepts none of that. With `subset`, a JSON or dynamic value may have further members on the server; for a map, use `own`. Default: by `format`.";
         "order": Either(&[Words(&["keep", "ignore"]), Object(&ORDER)]) => "Whether the order of a list matters.";
         "type": Text => "A Terraform type such as `map(set(string))` or `object({name = string, size = optional(integer)})`, whose members are the API's properties. `list`, `set` and `map` alone keep the elements; `json` is a JSON string, and `dynamic` any value. `reference` sends the id of an object, and `reference(slug)` another of its properties.";
         "validate": Either(&[Value::False, Object(&VALIDATE)]) => "Validators of the configured value. `false` drops those from the document.";
@@ -48,8 +48,8 @@ blocks! {
     }
     WIRE: "Where the API has a value, and how it spells it." {
         "at": Text => "The property path.";
-        "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "The API's spelling, or its values by Terraform's: `{\"true\": Y, \"false\": N}`. `null` is an omitted property.";
-        "jq": Text => "A jq expression that converts the value; `type` is then Terraform's type. It gets null only if it begins with `. //`.";
+        "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "How the API spells the value, or a table from Terraform's values to the API's: `{\"true\": Y, \"false\": N}`. `null` is an omitted property.";
+        "jq": Text => "A jq expression that converts the value; `type` is then Terraform's type. It is skipped for a null value, unless it begins with `. //`.";
     }
     TRANSFORM ["jq"]: "A change of the API's JSON." {
         "jq": Text => "A jq expression with exactly one result, and without access to the environment, files or the clock. `$plan` and `$prior` are the resource's values by attribute name. In a request, `$current` is the object as a fresh read returns it.";

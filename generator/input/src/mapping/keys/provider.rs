@@ -25,7 +25,7 @@ blocks! {
         "ignore": TEXTS => "What to leave out: a resource name, `/path`, `METHOD /path` or `tag:NAME`. `*` matches within a name or segment, `**` any number of segments.";
         "overlays": TEXTS => "The same as `provider.overlays`.";
         "extensions": List(&Words(FAMILIES)) => "The families of vendor extensions to interpret. Default: none.";
-        "declined": Map(&List(&Either(&[Text, Map(&Text)]))) => "The offers of a regeneration, and the questions as `{ID: REASON}`, that are not reported again, by type name. Questions under `\"*\"` are dismissed for all resources. Each report has the line.";
+        "declined": Map(&List(&Either(&[Text, Map(&Text)]))) => "What `gen` should no longer report, by type name: changes that a regeneration has offered, and questions of the review as `{ID: REASON}`. Questions under `\"*\"` are dismissed for all resources. `gen` prints the line to add with each offer and question.";
         "lint": Object(&LINT) => "Findings that should warn or fail the run.";
     }
     PROVIDER: "The provider as a whole." {
@@ -53,9 +53,9 @@ blocks! {
     }
     BESIDE: "An old provider that runs beside the generated one. Paths are relative to this file." {
         "executable": Text => "Its executable for this machine, which `gen` runs to read the schema. Default: this machine's entry of `platforms`.";
-        "arguments": Map(&Either(&[Text, TEXTS])) => "For arguments of the generated provider, or entries such as `headers.X-Team`, where the value is: an old argument, `env:VARIABLE`, or a string with those in braces. Of a list, the first that is set. Default: the old argument of the same name and type; without one, the argument is added to the block.";
+        "arguments": Map(&Either(&[Text, TEXTS])) => "For arguments of the generated provider, or entries such as `headers.X-Team`, where the value is: an old argument, `env:VARIABLE`, or a string with those in braces. If you give a list, the first that is set is used. Default: the old argument of the same name and type; without one, the argument is added to the block.";
         "takes_over": TEXTS => "The data sources, ephemeral resources and actions that move to the generated provider: `data.acme_pet`, `ephemeral.acme_key`, `action.acme_ring`.";
-        "platforms": Map(&Either(&[Text, Object(&PLATFORM)])) => "What a crate's releases pack, by platform such as `linux_amd64`. A string is short for `file`. Default: `executable`, for this machine's platform.";
+        "platforms": Map(&Either(&[Text, Object(&PLATFORM)])) => "The old provider's executables to include in a release, by platform such as `linux_amd64`. A string is short for `file`. Default: `executable`, for this machine's platform.";
         "licence": Text => "Its licence file. Default: the files named `LICENSE*`, `LICENCE*`, `COPYING*` or `NOTICE*` beside each executable.";
     }
     PLATFORM ["file"]: "The old provider for one platform." {
@@ -82,11 +82,11 @@ blocks! {
     }
     PARAMETER: "A parameter or property that the provider block can set." {
         "default_env": Text => "Its environment variable. Default: `PROVIDER_PARAMETER`.";
-        "in": List(&Words(&["path", "query", "body", "header"])) => "Where requests have it. `[]` turns an inferred scope off. Default: `[path]`.";
+        "in": List(&Words(&["path", "query", "body", "header"])) => "Where in a request the provider block's value is used. `[]` removes a parameter that `gen` has added to the provider block by itself. Default: `[path]`.";
     }
     AUTH: "One authentication method." {
         "scheme": Text => "The security scheme that this entry replaces. Without it or `to`, the entry is one more way to get a bearer token.";
-        "flow": Words(&["client_credentials", "password", "refresh_token", "jwt_bearer", "token_exchange"]) => "The OAuth 2 flow. The last two send `oidc_token` as the grant, and not as a client assertion. Default: the one whose variables `env` names, else all of the scheme; a plain bearer token if the entry is named `token` or `env` is one name.";
+        "flow": Words(&["client_credentials", "password", "refresh_token", "jwt_bearer", "token_exchange"]) => "The OAuth 2 flow. The last two send `oidc_token` as the grant, and not as a client assertion. The default is the flow whose credentials are listed under `env`, or else all flows of the scheme. An entry that is named `token`, or whose `env` is a single variable, takes a plain bearer token.";
         "env": Either(&[Text, Map(&Text)]) => "The environment variable, or one each for `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `oidc_token`, `oidc_token_file`, `private_key` and `private_key_id`.";
         "scopes": TEXTS => "Scopes to request; `[]` leaves them to the server. Default for `client_credentials` and `password`: those of the operations used, except scopes that only other flows list.";
         "token_url": Text => "The token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl`; for `refresh_token`, the `refreshUrl` or `tokenUrl` of `authorizationCode` or `password`.";
@@ -134,12 +134,12 @@ blocks! {
         "unwrap": Text => "The property or JSON pointer around the object in every response that has it. Default: `auto`.";
         "undocumented": Flag => "Every response has the `unwrap` envelope although the document omits it.";
         "refresh": Words(&["read", "list"]) => "With `list`, every resource that can is refreshed from its list.";
-        "data_sources": Object(&DEFAULT_LOOKUPS) => "Lookups for every type that has their attributes.";
+        "data_sources": Object(&DEFAULT_LOOKUPS) => "Attributes by which data sources can search, for every type that has them.";
         "order": Object(&COLLECTIONS) => "What arrays become, unless an attribute has its own `order`.";
         "takes_over": Words(&["sdkv2", "framework"]) => "Accepts the states of a provider that was built with this library. Keep it once it is released.";
     }
     DEFAULT_LOOKUPS: "The data sources of all types." {
-        "one": Object(&ONE) => "Adds to the inferred lookups, unless a resource has its own `by`.";
+        "one": Object(&ONE) => "Further attributes by which every data source for one object can search, unless a resource has its own `by`.";
     }
     COLLECTIONS: "What arrays become. `ignore` is a list whose order does not matter." {
         "arrays": COLLECTION => "Arrays without `uniqueItems`. Default: `list`.";

@@ -15,7 +15,7 @@ blocks! {
         "update": OPERATION => "The operation that updates it.";
         "delete": OPERATION => "The operation that deletes it.";
         "list": OPERATION => "The operation that lists all objects.";
-        "refresh": Words(&["read", "list"]) => "With `list`, the reads of a Terraform run share the list, whose elements must equal the reads. Default: `read`.";
+        "refresh": Words(&["read", "list"]) => "With `list`, a Terraform run refreshes all objects from one list instead of reading each. The list must return the same values as a read. Default: `read`.";
         "skip": List(&Words(&["update", "delete"])) => "Operations not to use.";
         "then": List(&Either(&[Text, Object(&THEN)])) => "Follow-up requests, in order.";
         "members": Map(&Object(&MEMBERS)) => "Collections whose elements are added, changed and removed by one request each, by attribute name.";
@@ -62,7 +62,7 @@ blocks! {
         "of": Text => "The operation that reads the parent.";
         "write": Text => "The operation that writes the parent.";
         "at": Text => "The property path of the elements in the parent.";
-        "key": Text => "The property that identifies an element; for a map or a list of strings or integers, the attribute for the key.";
+        "key": Text => "The property that identifies an element; for a map, or a list of strings or integers, the name of the argument that holds the map key or the value.";
     }
     ETAG ["field"]: "A version inside the object." {
         "field": Text => "The attribute whose last value each update sends back.";
@@ -86,7 +86,7 @@ blocks! {
         "many": Either(&[Value::False, Object(&MANY)]) => "The data source for all objects.";
     }
     ONE: "The data source for one object." {
-        "by": TEXTS => "The scalars and maps of labels to find it by. Users give its id, or any of these together. Default: its id or `name`.";
+        "by": TEXTS => "The attributes to search by, each a scalar or a map such as `labels`. Users give its id, or any of these together. Default: its id or `name`.";
     }
     MANY: "The data source for all objects." {
         "filters": TEXTS => "The optional query parameters to keep. Default: all.";
