@@ -273,3 +273,99 @@ fn the_type_and_the_id_of_a_generic_reference_change_together() {
         shop.assert_untouched();
     }
 }
+
+/// Documents a collection of objects that have a name and these optional ids.
+fn add_collection(shop: &Shop, path: &str, ids: &[&str]) {
+    let mut schema = json!({"type": "object", "required": ["name"], "properties": {
+        "id": {"type": "integer", "readOnly": true}, "name": {"type": "string"},
+    }});
+    for name in ids {
+        schema["properties"][*name] = json!({"type": "integer"});
+    }
+    let body = json!({"description": "One.", "content": {"application/json": {"schema": schema}}});
+    shop.project.edit_document(|document| {
+        let paths = &mut document["paths"];
+        paths[path] = json!({"post": {"requestBody": body, "responses": {"201": body}}});
+        paths[format!("{path}/{{id}}")] = json!({
+            "parameters": [{"name": "id", "in": "path", "required": true, "schema": {"type": "integer"}}],
+            "get": {"responses": {"200": body}},
+            "delete": {"responses": {"204": {"description": "Deleted."}}},
+        });
+    });
+}
+
+/// A van and its ramp must have the same shelf and the same depot.
+fn with_ramp_of_same_owner(call: &mut Call) -> Response {
+    if call.path.starts_with("/vans") && matches!(call.method, "POST" | "PATCH") {
+        let stored = call.objects.get(call.path).cloned().unwrap_or_default();
+        let value = |name: &str| call.body.get(name).unwrap_or(&stored[name]).clone();
+        let ramp = call.objects.get(&format!("/ramps/{}", value("ramp_id")));
+        let owners = ["shelf_id", "depot_id"];
+        if !ramp.is_some_and(|ramp| owners.iter().all(|name| ramp[*name] == value(name))) {
+            return (400, json!({"message": "they do not belong together"}));
+        }
+    }
+    call.usual()
+}
+
+#[test]
+fn a_reference_moves_with_the_owner_of_its_target() {
+    for (words, rule) in [
+        ("van --fix", ""),
+        ("van", "{match: 'van:shelf_id', needs: [ramp_id]}"),
+    ] {
+        let properties = "shelf_id: {type: integer}, ramp_id: {type: integer}";
+        let shop = vans(
+            properties,
+            &["shelf_id", "ramp_id"],
+            with_ramp_of_same_owner,
+        );
+        add_collection(&shop, "/ramps", &["shelf_id"]);
+        let overrides = format!(
+            "fixtures: [shelf, ramp]\nrules: [{{match: 'ramp:shelf_id', always: true}}, {rule}]"
+        );
+        let report = shop.project.overridden(words, &overrides, 0);
+        let checks = &report["resources"]["shop_van"]["arguments"]["shelf_id"];
+        assert_eq!(checks["update"], "proven", "{report}");
+        shop.assert_untouched();
+    }
+}
+
+#[test]
+fn an_owner_of_another_type_displaces_the_first_also_in_the_dependent() {
+    let id = "{type: integer, nullable: true}";
+    let properties = format!("shelf_id: {id}, depot_id: {id}, ramp_id: {{type: integer}}");
+    let shop = vans(&properties, &["ramp_id"], with_ramp_of_same_owner);
+    add_collection(&shop, "/ramps", &["shelf_id", "depot_id"]);
+    add_collection(&shop, "/depots", &[]);
+    let mapping =
+        "version: 5\nresources: {van: {relations: [{exactly_one: [shelf_id, depot_id]}]}}";
+    shop.project.write("mapping.yaml", mapping);
+    let overrides = "fixtures: [shelf, depot, ramp]\nrules:\n\
+        - {match: '{van,ramp}:shelf_id', always: true}\n\
+        - {match: 'van:shelf_id', needs: [ramp_id]}";
+    assert_passes(&shop, overrides, "depot_id");
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_namesake_does_not_stand_in_for_an_ignored_target() {
+    let shop = vans(&format!("secret_depot: {LINK}"), &[], resolving);
+    add_collection(&shop, "/depots", &[]);
+    add_collection(&shop, "/secret-depots", &[]);
+    shop.project
+        .write("mapping.yaml", "version: 4\nignore: ['/secret-depots/**']");
+    let text = printed(&shop.project.output("van --dry-run", 0));
+    assert!(text.contains("reference: RESOURCE}"), "{text}");
+    assert!(!text.contains("fixtures: ["), "{text}");
+}
+
+#[test]
+fn a_dry_run_has_one_list_of_fixtures() {
+    let properties = "shelf_id: {type: integer}, depot_id: {type: integer}";
+    let shop = vans(properties, &["shelf_id"], resolving);
+    add_collection(&shop, "/depots", &[]);
+    let text = printed(&shop.project.output("van --fix --dry-run", 0));
+    let lists = Vec::from_iter(text.lines().filter(|line| line.starts_with("fixtures:")));
+    assert_eq!(lists, ["fixtures: [depot, shelf]"]);
+}

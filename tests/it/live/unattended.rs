@@ -158,3 +158,23 @@ fn an_action_takes_no_argument_or_starts_a_job_or_is_stated() {
         );
     }
 }
+
+#[test]
+fn a_bulk_write_is_neither_announced_nor_tried_when_the_single_one_fails() {
+    let shop = Shop::start(without_patch);
+    shop.project.edit_document(|document| {
+        let schema = json!({"type": "array", "items": {"type": "object", "properties": {
+            "id": {"type": "integer"}, "description": {"type": "string"},
+        }}});
+        for method in ["put", "patch", "delete"] {
+            document["paths"]["/shelves"][method] = json!({
+                "requestBody": {"content": {"application/json": {"schema": schema}}},
+                "responses": {"204": {"description": "Done."}},
+            });
+        }
+    });
+    let mut calls = announced(&shop, "shelf --fix");
+    calls.retain(|call| call.ends_with(" /shelves"));
+    assert_eq!(calls, ["POST /shelves", "GET /shelves"]);
+    announced_writes(&shop, "shelf --quick --fix");
+}

@@ -21,7 +21,14 @@ impl Experiment<'_> {
             return None;
         }
         let is_updated = |other: &str| self.test_plan.is_updated(other);
-        for companions in self.suggested_companions(path, error, is_updated) {
+        let mut needs = self.fixture.dependents(path);
+        needs.retain(|other| self.test_plan.is_updated(other));
+        let mut suggested = self.suggested_companions(path, error, is_updated);
+        if !needs.is_empty() {
+            let excludes = Vec::new();
+            suggested.insert(0, Companions { needs, excludes });
+        }
+        for companions in suggested {
             self.note_companions(path, companions);
             let write = self.update(&self.variant(), path, value).await;
             match self.tracer(path, value).in_update(&write) {

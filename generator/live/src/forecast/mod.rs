@@ -5,7 +5,7 @@ mod guesses;
 mod mistakes;
 mod text;
 
-pub use text::{rule_line, type_pattern, values_for};
+pub use text::{SKIP_VARIANT, rule_line, type_pattern, values_for};
 
 use crate::body;
 use crate::options::{Options, Selection};
@@ -236,8 +236,7 @@ fn lacks(planner: &Planner, sampler: &Sampler) -> Vec<(String, Lack)> {
             continue;
         }
         let root = body::root(&row);
-        let rivals = conflicting_attributes(&test_plan.resource.attributes, root);
-        if rivals.iter().any(|rival| !config[rival].is_null()) {
+        if is_other_variant(test_plan, &config, root) {
             lacks.push((root.to_owned(), Lack::Variant));
         } else if !has_sample(&row) {
             // An object of which no member has a value takes one rule.
@@ -254,6 +253,16 @@ fn lacks(planner: &Planner, sampler: &Sampler) -> Vec<(String, Lack)> {
     }
     lacks.dedup();
     lacks
+}
+
+/// Whether the top-level argument conflicts with one in `config` that it does not displace.
+pub fn is_other_variant(test_plan: &TestPlan, config: &Json, name: &str) -> bool {
+    let companions = test_plan.rules.get(name).map(|rule| rule.companions());
+    let excluded = companions.unwrap_or_default().excludes;
+    let rivals = conflicting_attributes(&test_plan.resource.attributes, name);
+    rivals
+        .iter()
+        .any(|rival| !config[rival].is_null() && !excluded.contains(rival))
 }
 
 /// What an argument without a sample needs, if anything.

@@ -5,6 +5,8 @@ use gen_lower::report::one_line;
 use gen_model::model::{Attribute, Kind};
 use std::collections::BTreeSet;
 
+pub const SKIP_VARIANT: &str = "skip: another run tests this variant";
+
 const MOST_SHOWN: usize = 10;
 const LONGEST_DESCRIPTION: usize = 120;
 
@@ -37,9 +39,13 @@ impl Forecast {
 
     /// An overrides file with the fixtures that references lack, and one commented rule for each other cause.
     pub fn overrides(&self) -> String {
+        self.overrides_with(&self.fixtures)
+    }
+
+    fn overrides_with(&self, fixtures: &BTreeSet<String>) -> String {
         let mut text = HEAD.to_owned();
-        if !self.fixtures.is_empty() {
-            let names = Vec::from_iter(self.fixtures.iter().map(String::as_str)).join(", ");
+        if !fixtures.is_empty() {
+            let names = Vec::from_iter(fixtures.iter().map(String::as_str)).join(", ");
             text += "\n# References need objects of these types, which the run then creates without testing them.\n";
             text += &format!("fixtures: [{names}]\n\n");
         }
@@ -62,14 +68,13 @@ impl Forecast {
     /// For a dry run: what the overrides still lack, and the guesses that a reader can check before the server does.
     pub fn preview(&self) -> String {
         let mut text = String::new();
-        if !self.parents.is_empty() {
+        if !self.causes.is_empty() || !self.skipped.is_empty() {
+            text += "\nNot every resource can pass yet. Add to the overrides:\n";
+            text += &self.overrides_with(&(&self.fixtures | &self.parents));
+        } else if !self.parents.is_empty() {
             let names = Vec::from_iter(self.parents.iter().map(String::as_str)).join(", ");
             text += "\n`--fix` also tests the types that the named ones need. To only create them, add to the overrides:\n";
             text += &format!("fixtures: [{names}]\n");
-        }
-        if !self.causes.is_empty() || !self.skipped.is_empty() {
-            text += "\nNot every resource can pass yet. Add to the overrides:\n";
-            text += &self.overrides();
         }
         text + &self.guesses.text()
     }
@@ -107,7 +112,7 @@ impl Cause {
             Lack::Existing { target, .. } => &format!("skip: the test cannot create {target}"),
             Lack::Target(_) => "reference: RESOURCE",
             Lack::Value | Lack::SecondValue | Lack::Scope(_) => self.values,
-            Lack::Variant => "skip: another run tests this variant",
+            Lack::Variant => SKIP_VARIANT,
             Lack::Removal => "accept: {remove: REASON}",
         };
         Some(rule_line(&types, &self.path, source))

@@ -162,7 +162,8 @@ impl Lifecycle<'_> {
         let root = body::root(path);
         let mut rivals =
             conflicting_attributes(&self.test_plan.resource.attributes, root).into_iter();
-        let rival = rivals.find(|name| !self.base[name].is_null())?;
+        let excluded = self.fixture.companions(path).excludes;
+        let rival = rivals.find(|name| !self.base[name].is_null() && !excluded.contains(name))?;
         Some(format!(
             "it conflicts with `{rival}`; to test it in another run, give `{root}` a value under `create` in the overrides"
         ))

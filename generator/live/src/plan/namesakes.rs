@@ -3,7 +3,7 @@
 
 use gen_emit::view::Evidence;
 use gen_model::model::{Fact, Kind, Provider, Resource};
-use gen_model::naming::singular;
+use gen_model::naming::{fold, plural, singular};
 use tfsdk_conventions::id;
 
 /// Whether the argument at `address` of the type `owner` may hold the number of another type than `target`.
@@ -34,6 +34,42 @@ pub fn is_ambiguous(
             let is_guess = evidence == Evidence::Name && chosen.foreign > 0;
             is_closer || is_guess && name.ends_with(&noun) && rival.shared >= chosen.shared
         })
+    })
+}
+
+/// Whether a collection that the provider omits fits the argument better than `target` does, as an ignored
+/// `/secret-groups` fits `secret_group_id` better than `/groups`.
+pub fn means_omitted_type(
+    model: &Provider,
+    (owner, address): (&str, &str),
+    target: &str,
+    evidence: Evidence,
+) -> bool {
+    if evidence == Evidence::Schema || target == owner {
+        return false;
+    }
+    let noun = noun(address);
+    let collection = fold(&plural(&noun));
+    let [own_path, target_path] =
+        [owner, target].map(|name| model.resources[name].operations.create.path.as_str());
+    let is_named = |path: &str| {
+        let last = path.trim_end_matches('/').rsplit('/').next();
+        last.is_some_and(|last| fold(last) == collection)
+    };
+    let nearness = |path: &str| {
+        let segments = path.split('/').zip(own_path.split('/'));
+        segments.take_while(|(theirs, own)| theirs == own).count()
+    };
+    let is_guess = evidence == Evidence::Name
+        && !is_named(target_path)
+        && target != format!("{}_{noun}", model.name);
+    let mut creates = model
+        .skipped
+        .iter()
+        .filter_map(|skipped| skipped.subject.strip_prefix("POST "));
+    creates.any(|path| {
+        let is_rival = !path.contains('{') && !path.starts_with(own_path) && is_named(path);
+        is_rival && (is_guess || nearness(path) > nearness(target_path))
     })
 }
 

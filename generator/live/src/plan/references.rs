@@ -164,8 +164,14 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
         }
         let address = key_address(&path, attribute);
         let is_in_path = fills(&operations.create, &path);
-        let reference = finder
-            .find(type_name, &address)
+        let candidate = finder.find(type_name, &address);
+        if let Some(((target, _), evidence)) = candidate
+            && !is_in_path
+            && namesakes::means_omitted_type(model, (type_name, &address), target, evidence)
+        {
+            continue;
+        }
+        let reference = candidate
             .filter(|&(target, evidence)| {
                 is_in_path
                     || !namesakes::is_ambiguous(model, (type_name, &address), target, evidence)

@@ -3,7 +3,9 @@
 use super::ResourceReport;
 use super::resource::Writer;
 use crate::body;
-use crate::forecast::{rule_line, type_pattern, values_for};
+use crate::forecast::{
+    SKIP_VARIANT, is_other_variant, rule_line, type_pattern, values_for, with_sampler,
+};
 use crate::outcome::{Cell, Step};
 use crate::plan::{Planner, TestPlan};
 use std::collections::{BTreeMap, BTreeSet};
@@ -81,7 +83,10 @@ impl Writer<'_> {
         };
         let takes_no_second_value =
             test_plan.replaces(&path) && outcome.is_proven(Step::Create, &path);
-        let keys = if open.iter().any(lacks_value) && !takes_no_second_value {
+        let config = with_sampler(test_plan, |sampler| sampler.configuration()).unwrap_or_default();
+        let keys = if is_other_variant(test_plan, &config, body::root(&path)) {
+            SKIP_VARIANT.to_owned()
+        } else if open.iter().any(lacks_value) && !takes_no_second_value {
             self.source_keys(test_plan, &path)
         } else {
             let checks = Vec::from_iter(open.iter().map(|step| format!("{step}: REASON")));

@@ -332,7 +332,13 @@ fn faults(
 /// Lists the arguments that were not verified, in one line for each reason, unless `causes` has them.
 fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
     let mut by_reason = BTreeMap::<&str, Vec<String>>::new();
+    let mut left_out = Vec::new();
     for (path, reason) in &resource.unverified {
+        // A property that the mapping ignores has no checks, and does not keep the type from passing.
+        if !resource.arguments.contains_key(path) {
+            left_out.push(format!("left out: `{path}`: {reason}"));
+            continue;
+        }
         let checks = resource.arguments.get(path).into_iter().flatten();
         let open = checks
             .clone()
@@ -362,7 +368,7 @@ fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
     let lines = by_reason
         .iter()
         .map(|(reason, names)| format!("not verified: {}: {reason}", names.join(", ")));
-    lines.collect()
+    lines.chain(left_out).collect()
 }
 
 fn commented(line: &str, evidence: &str) -> String {

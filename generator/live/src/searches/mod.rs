@@ -2,6 +2,7 @@
 //! is a create with the nearby operations that may read, update or delete its objects.
 
 mod actions;
+mod bulk;
 
 pub(crate) use actions::Names;
 
@@ -33,8 +34,8 @@ const SETTINGS: [&str; 8] = [
 pub struct Searches {
     /// The operations near each create, by type name.
     families: BTreeMap<String, Family>,
-    /// The indexes of each family's candidate updates that are never sent.
-    actions: BTreeMap<String, BTreeSet<usize>>,
+    /// The indexes of each family's candidate writes that are never sent: actions and bulk writes.
+    withheld: BTreeMap<String, BTreeSet<usize>>,
     /// The types that may be searched when their lifecycle has failed.
     searchable: BTreeSet<String>,
     /// The types that are searched before their first lifecycle, until that search has ended.
@@ -57,7 +58,7 @@ impl Searches {
     pub(crate) fn plan_for_format_1(analysis: Analysis, rebuild: &Rebuild) -> (Self, Analysis) {
         let families = families(&analysis, Family::is_complete);
         let (mut searches, analysis) = Self::plan_families(families, analysis, rebuild, false);
-        searches.actions.clear();
+        searches.withheld.clear();
         (searches, analysis)
     }
 
@@ -154,9 +155,10 @@ impl Searches {
                         .collect(),
                 );
             }
-            let mut actions = actions::actions(analysis, &family);
-            actions.retain(|index| !uses(analysis, resource, *index));
-            self.actions.insert(name.clone(), actions);
+            let mut withheld = actions::actions(analysis, &family);
+            withheld.extend(bulk::writes(&analysis.api, &family));
+            withheld.retain(|index| !uses(analysis, resource, *index));
+            self.withheld.insert(name.clone(), withheld);
             self.families.insert(name.clone(), family);
         }
     }
@@ -176,15 +178,15 @@ impl Searches {
     /// The operations that the run may try for the resource.
     pub fn family(&self, type_name: &str) -> Option<Family> {
         let mut family = self.families.get(type_name)?.clone();
-        if let Some(actions) = self.actions.get(type_name) {
-            family
-                .updates
-                .retain(|update| !actions.contains(&update.index));
+        if let Some(withheld) = self.withheld.get(type_name) {
+            for writes in [&mut family.updates, &mut family.deletes] {
+                writes.retain(|write| !withheld.contains(&write.index));
+            }
         }
         Some(family)
     }
 
-    /// The family with its actions, which the log of an earlier release may have.
+    /// The family with its withheld writes, which the log of an earlier release may have.
     pub(crate) fn logged_family(&self, type_name: &str) -> Option<&Family> {
         self.families.get(type_name)
     }
@@ -419,7 +421,8 @@ pub(crate) fn writes_at<'a>(
             Method::Post => last.is_empty() || SETTINGS.contains(&last),
             Method::Get | Method::Delete => false,
         });
-        is_update && one.body().is_some() && may_try(analysis, one)
+        let is_bulk = last == Some("") && bulk::is_bulk(&analysis.api, one);
+        is_update && !is_bulk && one.body().is_some() && may_try(analysis, one)
     })
 }
 

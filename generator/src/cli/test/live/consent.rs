@@ -13,6 +13,7 @@ use std::collections::BTreeMap;
 
 const LAST_LINES: &str = "
 Writes go only to objects of the run, and to a singleton that you name.
+An alternative is tried only where the operations above it fall short. No bulk write is tried beside one for a single object.
 Further `GET` requests may read data sources, lookups, pages, tasks and parts of an object.
 To keep an operation out, list it under `ignore` in the mapping.
 ";
