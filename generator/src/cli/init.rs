@@ -12,7 +12,7 @@ use crate::provider_schema::{self, ProviderSchema};
 use crate::report::{Analysis, one_line};
 use crate::source::{SourceFile, Sources, stream_name};
 use crate::{Inputs, naming};
-use gen_review::findings::Findings;
+use gen_review::findings::{Findings, of_provider};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -394,6 +394,9 @@ fn print_result(
             path.display(),
         ));
     }
+    let mut questions = findings.entries();
+    questions.retain(|entry| !entry.is_candidate);
+    questions.extend(of_provider(analysis));
     report::out(&format!(
         "{}: {}, {} commented out, {}\nnext: gen review{options}\n\
          `gen guide` shows how to correct the mapping; yaml-language-server completes it from {SCHEMA_FILE}\n\
@@ -401,13 +404,6 @@ fn print_result(
         path.display(),
         report::count(model.resources.len(), "resource"),
         report::count(model.candidates.len(), "candidate"),
-        report::count(
-            findings
-                .entries()
-                .iter()
-                .filter(|entry| !entry.is_candidate)
-                .count(),
-            "question"
-        ),
+        report::count(questions.len(), "question"),
     ));
 }

@@ -102,7 +102,8 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
 #[test]
 fn a_draft_counts_its_questions_and_leaves_them_to_the_review() {
     let project = project(&unawaited());
-    assert_has(&project.text("init"), &["1 question\nnext: gen review"]);
+    // The second is the provider's, which has no credential.
+    assert_has(&project.text("init"), &["2 questions\nnext: gen review"]);
     assert!(project.read("mapping.yaml").ends_with("  kiln: /kilns\n"));
     let question = &project.json("coverage")["questions"][0];
     for line in [&question["repair"][0], &question["dismissal"]] {

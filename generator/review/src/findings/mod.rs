@@ -18,7 +18,8 @@ mod repairs;
 
 pub use doubts::would_orphan;
 pub use entry::Entry;
-pub(crate) use provider::entries as of_provider;
+#[doc(hidden)]
+pub use provider::entries as of_provider;
 
 use crate::audit::{ALL, Audit};
 use crate::decisions::{Definition, Unmanaged};
