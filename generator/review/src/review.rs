@@ -6,7 +6,6 @@ mod risks;
 mod unmanaged;
 
 pub use acceptance::Verdict;
-pub(crate) use lock::LOCK;
 
 use crate::behaviour::Behaviour;
 use crate::decisions::{self, Managed, Shapes, Unmanaged};

@@ -5,6 +5,9 @@ use gen_lower::report::one_line;
 use serde::Serialize;
 use serde_json::Value as Json;
 
+/// The subject of the note that the locked provider differs from the sheet.
+pub const LOCK: &str = "lock";
+
 /// How much a sheet shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {

@@ -2,8 +2,7 @@
 
 use super::Line;
 use super::quotes::Passage;
-use crate::review::LOCK;
-use crate::row::{Detail, Label, Row, Weight};
+use crate::row::{Detail, LOCK, Label, Row, Weight};
 use crate::sheet::{Sheet, SheetKind};
 use crate::spelling::{first_words, quoted};
 use std::collections::{HashMap, HashSet};

@@ -3,13 +3,11 @@
 use super::{Review, Subject};
 use crate::behaviour::{Behaviour, Parts};
 use crate::decisions::{Managed, Unmanaged};
-use crate::row::{Label, Row};
+use crate::row::{LOCK, Label, Row};
 use crate::spelling::first_words;
 use gen_model::model::Provider;
 use std::collections::BTreeSet;
 
-/// The subject of the note.
-pub(crate) const LOCK: &str = "lock";
 const MOST_NAMES: usize = 10;
 
 pub(super) struct Locked<'a> {

@@ -208,7 +208,7 @@ fn rows_have_plausible_samples_steps_and_defaults() {
     let project = yard();
     apply(
         &project,
-        &json!({"tray": {"update": "none", "attributes": {"lit": {"from": {"as": {"true": "on", "false": "off"}}}}}}),
+        &json!({"tray": {"skip": ["update"], "attributes": {"lit": {"from": {"as": {"true": "on", "false": "off"}}}}}}),
     );
     project.write(
         "openapi.yaml",
