@@ -96,7 +96,9 @@ async fn a_reset_sends_only_what_is_otherwise() {
     let already = front.object(&[("id", "k".into()), ("mode", "off".into())]);
     assert!(front.delete(&already).await.is_empty());
     let reset = r#"PATCH /kettles/k {"note":null,"mode":"off"}"#;
-    assert_eq!(mock.lines(), ["GET /kettles/k", reset, "GET /kettles/k"]);
+    // The reset is compared by a read on each side. The second destroy only reads.
+    let read = "GET /kettles/k";
+    assert_eq!(mock.lines(), [read, reset, read, read]);
 }
 
 #[tokio::test]
