@@ -13,7 +13,7 @@ use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, project, proofs, report};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_review::{Detail, Review, Subject};
+use gen_review::{Detail, Review, Sheet, SheetKind, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -118,10 +118,24 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     };
     let sheets = review.sheets(&subjects, detail);
     match input.format {
-        Format::Json => report::json(&json!({ "sheets": sheets })),
+        Format::Json => print_json(&sheets, arguments),
         Format::Text | Format::Markdown | Format::Html => report::out(&gen_review::text(&sheets)),
     }
     Ok(DONE)
+}
+
+/// Programs expect `--all` to add only resources to `sheets`, so the other types have a list of their own.
+fn print_json(sheets: &[Sheet], arguments: &Arguments) {
+    if !arguments.all {
+        return report::json(&json!({ "sheets": sheets }));
+    }
+    let (others, sheets): (Vec<&Sheet>, Vec<&Sheet>) = sheets.iter().partition(|sheet| {
+        matches!(
+            sheet.kind,
+            SheetKind::DataSource | SheetKind::Action | SheetKind::Ephemeral
+        )
+    });
+    report::json(&json!({"sheets": sheets, "other_types": others}));
 }
 
 fn proven(input: &InputArguments, analysis: &Analysis) -> BTreeSet<String> {

@@ -183,3 +183,16 @@ fn the_coverage_page_has_the_state_of_each_sheet() {
         assert_eq!(sheet.expect(name)["state"], state, "{name}");
     }
 }
+
+#[test]
+fn the_json_of_all_sheets_keeps_other_types_apart_from_resources() {
+    let printed = project(KILNS, MAPPING).text("review --all --format json");
+    let all: Value = serde_json::from_str(&printed).expect("JSON");
+    let count = |list: &str, kind: &str| {
+        let sheets = all[list].as_array().expect("a list");
+        sheets.iter().filter(|sheet| sheet["kind"] == kind).count()
+    };
+    assert_eq!(count("sheets", "resource"), 1);
+    assert_eq!(count("sheets", "action"), 0);
+    assert_eq!(count("other_types", "action"), 1);
+}
