@@ -46,6 +46,14 @@ pub struct Sheet {
 }
 
 impl Sheet {
+    /// Whether it describes a data source, an action or an ephemeral resource.
+    pub fn is_unmanaged(&self) -> bool {
+        matches!(
+            self.kind,
+            SheetKind::DataSource | SheetKind::Action | SheetKind::EphemeralResource
+        )
+    }
+
     pub(crate) fn new(kind: SheetKind, name: &str, rows: Vec<Row>, detail: Detail) -> Self {
         Self {
             name: one_line(name),

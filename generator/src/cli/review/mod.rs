@@ -13,7 +13,7 @@ use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, project, proofs, report};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_review::{Detail, Review, Sheet, SheetKind, Subject};
+use gen_review::{Detail, Review, Sheet, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -129,12 +129,8 @@ fn print_json(sheets: &[Sheet], arguments: &Arguments) {
     if !arguments.all {
         return report::json(&json!({ "sheets": sheets }));
     }
-    let (others, sheets): (Vec<&Sheet>, Vec<&Sheet>) = sheets.iter().partition(|sheet| {
-        matches!(
-            sheet.kind,
-            SheetKind::DataSource | SheetKind::Action | SheetKind::Ephemeral
-        )
-    });
+    let (others, sheets): (Vec<&Sheet>, Vec<&Sheet>) =
+        sheets.iter().partition(|sheet| sheet.is_unmanaged());
     report::json(&json!({"sheets": sheets, "other_types": others}));
 }
 
