@@ -256,7 +256,12 @@ pub(crate) fn of(
     }
     // The references themselves may be among the other properties.
     (finder.found).sort_by_key(|one| matches!(one.reason, Reason::Reference(_)));
-    finder.found.into_iter().flat_map(masked::split).collect()
+    // The key in the rest of a former reference could undo the change.
+    let split = |property: Kept| match property.expands_changed(attributes, content) {
+        true => vec![property],
+        false => masked::split(property),
+    };
+    finder.found.into_iter().flat_map(split).collect()
 }
 
 /// Whether a write can change the attribute, although its main request lacks it.
