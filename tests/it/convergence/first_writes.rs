@@ -85,3 +85,42 @@ async fn the_first_write_of_a_singleton_has_its_version_and_names_what_it_erases
         assert_eq!(api.store().count, 1);
     }
 }
+
+#[tokio::test]
+async fn the_first_write_of_a_singleton_names_the_unread_secret_of_an_object_that_it_replaces() {
+    let mail = json!({"type": "object", "properties": {"host": text(), "password": {"type": "string", "writeOnly": true}}});
+    let body = content(&json!({"type": "object", "properties": {"name": text(), "mail": mail}}));
+    for (method, host, config, is_named) in [
+        ("patch", "a", json!({"mail": {"host": "b"}}), true),
+        ("put", "a", json!({"name": "b"}), true),
+        ("patch", "a", json!({"name": "b"}), false),
+        ("patch", "", json!({"mail": {"host": "b"}}), false),
+        (
+            "patch",
+            "a",
+            json!({"mail": {"host": "b", "password": "ours"}}),
+            false,
+        ),
+    ] {
+        let mut document = singleton(method);
+        document["paths"] = json!({"/widgets/w1": {
+            "get": {"responses": {"200": body}}, method: {"requestBody": body, "responses": {"200": body}},
+        }});
+        let mut api = api(
+            &document,
+            "resources: {widget: {at: /widgets/w1}}",
+            Store::respond,
+        )
+        .await;
+        api.store().respond(
+            "POST /widgets",
+            &json!({"name": "a", "mail": {"host": host}}),
+        );
+        let warning = api.apply(&config).await;
+        assert_eq!(
+            warning.contains("`mail.password`"),
+            is_named,
+            "{method} {config}: {warning}"
+        );
+    }
+}

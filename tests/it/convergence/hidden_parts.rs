@@ -202,8 +202,15 @@ async fn a_number_behind_a_map_of_strings_stays_a_number() {
 }
 
 #[tokio::test]
-async fn the_hidden_element_of_a_removed_list_is_named() {
-    let [mapping, ..] = at_each_level(".", r#". - ["x"]"#);
+async fn the_hidden_element_of_a_removed_list_stays_or_is_named() {
+    let [of_attribute, mapping, _] = at_each_level(".", r#"(. // []) - ["x"]"#);
+    for method in ["put", "patch"] {
+        let document = document(method, json!({"it": list_of("string")}));
+        let mut api = api(&document, &of_attribute, Store::respond).await;
+        assert_eq!(edit(&mut api, &json!([["a"], ["a", "x"], null])).await, "");
+        api.converges(&json!({"name": "c"})).await;
+        assert_eq!(api.first()["it"], json!(["x"]), "{method}");
+    }
     let document = document("put", json!({"it": list_of("string")}));
     let mut api = api(&document, &mapping, Store::respond).await;
     let warning = edit(&mut api, &json!([["a"], ["a", "x"], null])).await;
@@ -260,4 +267,38 @@ async fn the_conversion_shows_the_separator_of_a_filtered_list() {
         values,
     )
     .await;
+}
+
+#[tokio::test]
+async fn hidden_elements_keep_their_neighbours_also_if_they_repeat() {
+    let list = |letters: &str| Vec::from_iter(letters.chars().map(String::from));
+    for values in [
+        ["a", "ax", "bac", "bacx"],
+        ["ab", "xaxb", "cadbe", "xcadxbe"],
+        ["abc", "abxc", "bc", "bxc"],
+    ] {
+        check(
+            list_of("string"),
+            [".", r#". - ["x"]"#],
+            json!(values.map(list)),
+        )
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn the_unread_secret_of_a_hidden_element_is_named() {
+    for mapping in at_each_level(TO_PAIRS, "map(select(.secured | not)) | from_entries") {
+        for value in [Json::Null, json!("shown")] {
+            let document = document("put", json!({"it": map_of("string")}));
+            let mut api = api(&document, &mapping, Store::respond).await;
+            let stored = json!([{"name": "a", "value": "1"}, {"name": "b", "value": value, "secured": true}]);
+            let warning = edit(&mut api, &json!([{"a": "1"}, stored, {"a": "2"}])).await;
+            assert_eq!(
+                warning.contains("`it/*/value`"),
+                value.is_null(),
+                "{mapping}: {warning}"
+            );
+        }
+    }
 }

@@ -235,6 +235,10 @@ async fn a_secret_is_sent_back_unless_it_is_a_placeholder() {
     for (shown, is_sent) in [
         ("sk-...a1b2", false),
         ("xxxxxxxx", false),
+        ("xxxxxxxx1234", false),
+        ("{SHA}9DDw69fwqzVvbeSwWBEk5ZuyrS0=", false),
+        ("pbkdf2_sha256$600$salt$9DDw69fwqzVv", false),
+        ("marsha$9DDw69fwqzVvbe", true),
         ("[FILTERED]", false),
         ("$encrypted$", false),
         ("hunter2", true),
@@ -378,4 +382,28 @@ async fn a_read_that_is_older_than_the_state_is_repeated() {
         assert_eq!(api.first()["size"], 50);
         assert_eq!(api.first()["theme"], "new");
     }
+}
+
+#[tokio::test]
+async fn hidden_elements_do_not_come_from_an_older_read() {
+    let properties = json!({"tags": {"type": "array", "items": text()}, "revision": {"type": "integer", "readOnly": true}});
+    let mapping = mapping(r#"{attributes: {tags: {to: {jq: '.'}, from: {jq: '. - ["x"]'}}}}"#);
+    let mut api = api(
+        &document("patch", properties),
+        &mapping,
+        |store, line, body| match store.widgets.remove("stale") {
+            Some(stale) => (200, stale),
+            None => store.editing(line, body, |widget| widget["revision"] = json!(2)),
+        },
+    )
+    .await;
+    api.converges(&json!({"name": "a", "tags": ["a"]})).await;
+    api.set("tags", json!(["a", "x"]));
+    let stale = json!({"id": "w1", "name": "a", "tags": ["a"], "revision": 1});
+    let warning = race(&mut api, &json!({"name": "a", "tags": ["b"]}), |api| {
+        api.store().widgets.insert("stale".to_owned(), stale);
+    })
+    .await;
+    assert_eq!(warning, "");
+    assert_eq!(api.first()["tags"], json!(["b", "x"]));
 }

@@ -110,3 +110,60 @@ async fn stars_in_plain_text_go_back_with_a_warning() {
     );
     assert!(warning.contains("stars for `footer`"), "{warning}");
 }
+
+#[tokio::test]
+async fn a_secret_that_reads_differently_after_it_was_sent_back_is_named() {
+    for after in ["5f4dcc3b", "696d29e0"] {
+        let mut api = api(&document("put", json!({})), "", move |store, line, body| {
+            store.editing(line, body, |widget| {
+                if body.get("password").is_some() {
+                    widget["password"] = json!(after);
+                }
+            })
+        })
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        api.set("password", json!("5f4dcc3b"));
+        let warning = api.apply(&json!({"name": "b"})).await;
+        assert_eq!(
+            warning.contains("had `password` as the API"),
+            after != "5f4dcc3b",
+            "{warning}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn the_response_shows_that_the_looks_of_a_siblings_value_have_misled() {
+    let text = json!({"type": "string"});
+    let rule = json!({"type": "object", "required": ["name"], "properties": {"name": text, "filler": text, "password": text}});
+    let document = document("put", json!({"rules": {"type": "array", "items": rule}}));
+    let mapping = "version: 5\nresources: {widget: {attributes: {rules: {ignore: true}}}, \
+        rule: {element: {of: 'GET /widgets/{id}', write: 'PUT /widgets/{id}', at: rules, key: name}}}";
+    for (name, before, after, is_named) in [
+        ("filler", "[REDACTED]", ["*****", "ours"], true),
+        ("filler", "[REDACTED]", ["[REDACTED]", "ours"], false),
+        ("password", "is set", ["is set", "is set"], true),
+        ("password", "theirs", ["theirs", "ours"], false),
+    ] {
+        let mut api = api(&document, mapping, move |store, line, body| {
+            store.editing(line, body, |widget| {
+                if line.starts_with("PUT") {
+                    widget["rules"] =
+                        json!([{"name": "x", name: after[0]}, {"name": "y", name: after[1]}]);
+                }
+            })
+        })
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        api.set("rules", json!([{"name": "x", name: before}]));
+        let config = json!({"widget_id": "w1", "name": "y", name: "ours"});
+        let plan = api.core.plan("acme_rule.r", config.clone()).await.unwrap();
+        let warning = text_of(&api.core.apply_plan(&plan, config).await.unwrap());
+        assert_eq!(
+            warning.contains(&format!("`rules/x/{name}`")),
+            is_named,
+            "{before}: {warning}"
+        );
+    }
+}

@@ -190,6 +190,7 @@ impl Exchange<'_> {
         }
         let body = payload.json();
         self.note_starred(&body, decision.content().config);
+        self.note_echoed(operation, decision.content(), &body);
         if !evidence.restored.borrow().is_empty() {
             self.mask_undeclared_secrets(&body);
         }
@@ -255,7 +256,7 @@ impl Exchange<'_> {
     }
 }
 
-fn has_string(value: &Value, text: &str) -> bool {
+pub(super) fn has_string(value: &Value, text: &str) -> bool {
     match value.undynamic() {
         Value::String(own) => own == text,
         Value::Object(all) | Value::Map(all) => all.values().any(|inner| has_string(inner, text)),

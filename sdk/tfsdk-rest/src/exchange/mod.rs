@@ -8,6 +8,7 @@ mod absence;
 pub(crate) mod capture;
 mod conditional;
 mod confirming;
+mod echoed_secrets;
 pub(crate) mod elements;
 pub(crate) mod etag;
 pub(crate) mod further_reads;

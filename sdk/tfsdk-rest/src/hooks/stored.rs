@@ -4,7 +4,7 @@
 use super::expression::Expression;
 use super::transforms::{Direction, Transforms};
 use super::{Evidence, Json};
-use crate::declaration::{Attribute, Equality, Kind, Presence, Wire};
+use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Wire};
 use crate::value::changes::value_changed;
 use crate::value::pairing::Pairing;
 use crate::value::secrets::may_be_secret;
@@ -267,8 +267,11 @@ impl Finder<'_> {
     fn with_hidden_parts(&self, attribute: &Attribute, value: &Occurrence<'_>) -> Option<Json> {
         let (to, from) = self.expressions(attribute, &value.address)?;
         let (from, stored) = (from?, &value.reads.first()?.raw);
-        if value.sent.is_null() || stored.is_null() || !from.is_pure_function() {
+        if stored.is_null() || !from.is_pure_function() {
             return None;
+        }
+        if value.sent.is_null() {
+            return self.only_hidden_elements(attribute, value, [to, from]);
         }
         self.transforms.restored_value(
             self.evidence,
@@ -276,6 +279,37 @@ impl Finder<'_> {
             [to, from],
             [stored, value.sent],
         )
+    }
+
+    /// What remains of a collection that the plan removes; `None` if its `from` hides no element.
+    fn only_hidden_elements(
+        &self,
+        attribute: &Attribute,
+        value: &Occurrence<'_>,
+        [to, from]: [Expression; 2],
+    ) -> Option<Json> {
+        let is_removed = value.plan.is_null() && !value.prior.is_null();
+        if !is_removed || attribute.clear == Clear::Omit {
+            return None;
+        }
+        let stored = &value.reads.first()?.raw;
+        let empty = match attribute.kind {
+            Kind::Map(_) => Json::object(),
+            Kind::List(_) | Kind::Set(_) => Json::Array(Vec::new()),
+            _ => return None,
+        };
+        let cleared = to.apply(&empty, self.transforms.variables()).ok()?;
+        // The settings in an object around the collection go with it.
+        if cleared.as_object().is_some_and(|all| !all.is_empty()) {
+            return None;
+        }
+        let remains = self.transforms.restored_value(
+            self.evidence,
+            &attribute.kind,
+            [to, from],
+            [stored, &empty],
+        )?;
+        (remains != cleared).then_some(remains)
     }
 
     /// The stored form of such a value has the mask too, where the gate would not recognise it.

@@ -1,5 +1,6 @@
 //! Reads the object for an expression that names `$current`, before each attempt of a write.
 
+use super::update::keeping::Awaited;
 use super::{RestResource, write::Write};
 use crate::exchange::{Reply, further_reads};
 use crate::failure::Failure;
@@ -33,7 +34,8 @@ impl RestResource {
         if !self.missing_identity(write.arguments).is_empty() {
             return Ok(None);
         }
-        let Some((value, captured)) = self.read_caught_up(write).await? else {
+        let Some((value, captured)) = Box::pin(self.read_fresh(write, Awaited::Revision)).await?
+        else {
             return Ok(None);
         };
         exchange.mask_secrets_of(&value);

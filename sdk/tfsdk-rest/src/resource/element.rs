@@ -86,6 +86,7 @@ impl RestResource {
                 }
                 if let Some(after) = after {
                     let mut paths = masks.overwritten(&shown, after);
+                    paths.extend(self.masks_sent_back(write, (read, element), [&before, after]));
                     paths.retain(|path| self.is_in_foreign_element(path, write.arguments));
                     erased.extend(paths);
                 }
@@ -245,6 +246,32 @@ impl RestResource {
             self.note_changes_of_others(write, &stored);
         }
         Ok(Masks::of(attributes, write.decision.content(), &stored))
+    }
+
+    /// If the secret of a new element reads back as something else, those that were `sent` for its siblings were no values
+    /// either, whatever they look like. Returns their paths.
+    fn masks_sent_back(
+        &self,
+        write: Write<'_>,
+        (read, element): (&'static Operation, &Element),
+        [sent, returned]: [&Json; 2],
+    ) -> Vec<String> {
+        if write.decision.phase != Phase::Create || write.exchange.transforms.is_some() {
+            return Vec::new();
+        }
+        let attributes = self.declaration.attributes;
+        let keys = find::criteria(attributes, read, write.arguments).unwrap_or_default();
+        let is_own = |json: &&Json| !keys.is_empty() && keys.iter().all(|key| key.is_in(json));
+        let Some(own) = elements_of(returned, element).find(is_own) else {
+            return Vec::new();
+        };
+        let written = Content::unchanged(write.decision.content().config);
+        let masks = Masks::of(
+            attributes,
+            written,
+            &decode_quietly(&Kind::Object(attributes), own),
+        );
+        masks.erased(sent, &masks.strip(sent))
     }
 
     /// Applies `intent` to the element in `parent`, which is `shown` without its masks.

@@ -12,6 +12,8 @@ pub(crate) struct SentBack {
     pub refused: BTreeSet<String>,
     /// The plain attributes that went back with stars, which could be masks.
     pub starred: BTreeSet<String>,
+    /// The names and values of the unconfigured secrets that the main body has as they were read.
+    pub secrets: BTreeSet<(String, String)>,
     /// Whether a body has replaced the whole object.
     pub has_full_body: bool,
     /// By method and path, the names of all properties in the last body.

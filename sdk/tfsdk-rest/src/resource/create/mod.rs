@@ -13,6 +13,7 @@ mod other_type;
 mod response;
 mod send;
 mod singleton;
+mod unread_secrets;
 
 use super::RestResource;
 use super::settle::{Enforced, Written};
@@ -23,6 +24,7 @@ use crate::exchange::ledger::{Entry, Outcome};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
+use crate::resource::write::Write;
 use crate::wire::request::{Content, Decision};
 use conflict::{Adoption, Before};
 use identify::NewObject;
@@ -102,6 +104,8 @@ impl RestResource {
         else {
             return Ok(());
         };
+        let write = Write::new(&exchange, create, request.plan, decision);
+        self.warn_of_unread_secrets(write, &mut response.diagnostics);
         let adaptations = exchange.take_adaptations();
         exchange.ledger().add(Entry {
             operation: create,

@@ -16,6 +16,15 @@ use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
+/// What a read must show before a body is built from it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::resource) enum Awaited {
+    /// A timestamp or revision that is not older than the state's.
+    Revision,
+    /// That, and each of the `members`.
+    Members,
+}
+
 impl RestResource {
     /// If `write` could erase unmanaged properties, reads and returns the object, and records what to send back.
     pub(in crate::resource) async fn read_before_write(
@@ -102,7 +111,7 @@ impl RestResource {
         if !replaces_any || !can_send_back || is_read {
             return Ok(None);
         }
-        let found = Box::pin(self.read_with_elements(write)).await?;
+        let found = Box::pin(self.read_fresh(write, Awaited::Members)).await?;
         Ok(found.map(|(current, captured)| {
             self.note_changes_of_others(write, &current);
             let json = self.without_secrets_of_elements(write, captured.json);
@@ -114,17 +123,18 @@ impl RestResource {
         }))
     }
 
-    /// Like `read_caught_up`, and again for as long as reads may lag if the object is older than the state or lacks one
-    /// of the `members`.
-    async fn read_with_elements(
+    /// Like `read_caught_up`, and again for as long as reads may lag if the object lacks what is `awaited`.
+    pub(in crate::resource) async fn read_fresh(
         &self,
         write: Write<'_>,
+        awaited: Awaited,
     ) -> Result<Option<(Value, Captured)>, Failure> {
         let mut retries = self.read_retries(write.exchange);
         loop {
             let found = self.read_caught_up(write).await?;
             let lags = (found.as_ref()).is_some_and(|(current, _)| {
-                self.lacks_elements(write, current) || self.predates_state(write.exchange, current)
+                awaited == Awaited::Members && self.lacks_elements(write, current)
+                    || self.predates_state(write.exchange, current)
             });
             if !lags || !retries.pause().await {
                 return Ok(found);
@@ -271,6 +281,7 @@ impl RestResource {
     ) {
         let content = decision.content();
         exchange.warn_of_starred(diagnostics);
+        exchange.warn_of_rehashed(diagnostics);
         let mut erased = exchange.pre_read().take_withheld();
         let mut secrets = exchange.omitted_secrets().take_paths();
         let mut masked = exchange.omitted_secrets().take_masked();

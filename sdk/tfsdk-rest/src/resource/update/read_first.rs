@@ -1,6 +1,7 @@
 //! Reads the object before an update: to send back the properties that the update would erase, and to distinguish the
 //! changes that someone else has made since the plan from those that the server makes in the update.
 
+use super::keeping::Awaited;
 use crate::convergence::Theirs;
 use crate::declaration::{Attribute, Body, IfMatch, Kind};
 use crate::exchange::{Exchange, further_reads};
@@ -40,13 +41,20 @@ impl RestResource {
         Some(read.value.clone())
     }
 
-    /// Reads the object only as evidence, unless that has been tried or `write` will do it.
+    /// Reads the object as evidence and for what a `from` hides, unless that has been tried or `write` will do it.
     pub(in crate::resource) async fn read_baseline(&self, write: Write<'_>) {
         let was_tried = write.exchange.pre_read().was_tried();
-        if !was_tried
-            && !self.reads_with_each_attempt(write)
-            && let Ok(Some((current, _))) = self.read_caught_up(write).await
-        {
+        if was_tried || self.reads_with_each_attempt(write) {
+            return;
+        }
+        let feeds_body = write
+            .exchange
+            .may_lose_hidden_parts(write.operation, write.decision);
+        let found = match feeds_body {
+            true => Box::pin(self.read_fresh(write, Awaited::Revision)).await,
+            false => self.read_caught_up(write).await,
+        };
+        if let Ok(Some((current, _))) = found {
             write.exchange.mask_secrets_of(&current);
             self.note_changes_of_others(write, &current);
         }

@@ -4,6 +4,7 @@
 //! The conversion is opaque. A difference is hidden if making it in the stored value leaves the converted value as it is.
 
 mod identity;
+mod position;
 mod separators;
 #[cfg(test)]
 mod tests;
@@ -175,7 +176,7 @@ impl Merge<'_> {
         place: &Place,
     ) -> Json {
         let (mut merged, mut restored) = (new.to_vec(), Vec::new());
-        let partners = partners(stored, new, trial);
+        let mut partners = partners(stored, new, trial);
         let added = (0..new.len()).filter(|at| !partners.contains(&Some(*at)));
         let added = Vec::from_iter(added.take(MOST_ITEMS).map(|at| &new[at]));
         let lookalike = |old: &Json| {
@@ -183,6 +184,7 @@ impl Merge<'_> {
                 .iter()
                 .position(|other| may_be_same([old, *other], trial))
         };
+        let is_shown_once = |old: &Json| is_merged_duplicate(stored, old, trial);
         for (index, partner) in partners.iter().copied().enumerate() {
             let old = &stored[index];
             let trial = |value: Option<&Json>| trial(Some(&with_element(stored, index, value)));
@@ -195,11 +197,10 @@ impl Merge<'_> {
                     merged[at] = self.value([old, &new[at]], &trial, place);
                 }
                 None if old.as_str().is_some_and(|text| text.trim().is_empty()) => {}
-                // `unique` hides the removal of either duplicate, but not of both.
-                None if stored.iter().filter(|other| *other == old).count() > 1 => {}
+                None if is_shown_once(old) => {}
                 None if is_hidden(&trial, old, None) => {
                     if self.is_undone(Change::ElementRemoved, &place, [old, &Json::Null]) {
-                        restored.push((index, old.clone()));
+                        restored.push(index);
                     }
                 }
                 None => {
@@ -220,11 +221,9 @@ impl Merge<'_> {
             )
         {
             merged = reordered;
+            partners = position::sorted(&partners);
         }
-        for (index, element) in restored {
-            merged.insert(index.min(merged.len()), element);
-        }
-        Json::Array(merged)
+        Json::Array(position::with_hidden(merged, stored, &partners, &restored))
     }
 
     /// `None` unless the strings contain documents or lists.
@@ -275,6 +274,24 @@ impl Merge<'_> {
 
 fn is_hidden<T: PartialEq>(trial: &Trial<'_, T>, stored: &Json, new: Option<&Json>) -> bool {
     trial(new).is_some_and(|converted| trial(Some(stored)) == Some(converted))
+}
+
+/// `unique` hides the removal of either duplicate, but unlike a filter, not that of both.
+fn is_merged_duplicate<T: PartialEq>(
+    stored: &[Json],
+    element: &Json,
+    trial: &Trial<'_, T>,
+) -> bool {
+    if stored.len() > MOST_ITEMS {
+        return false;
+    }
+    let others = Vec::from_iter(stored.iter().filter(|other| *other != element).cloned());
+    others.len() + 1 < stored.len()
+        && !is_hidden(
+            trial,
+            &Json::Array(stored.to_vec()),
+            Some(&Json::Array(others)),
+        )
 }
 
 /// `elements` with those that have stored `partners` in the order of these. The others keep their positions.

@@ -35,6 +35,7 @@ proptest! {
     #[test]
     fn an_appended_element_changes_no_other(mut stored in prop::collection::vec(0_i64..300, 0..6), added in 0_i64..5) {
         stored.insert(0, -1);
+stored.insert(0, -1);
         let mut planned = minutes(&Json::from(stored.clone())).unwrap();
         planned.push(added);
         let result = numbers(&merged(&stored, &planned));

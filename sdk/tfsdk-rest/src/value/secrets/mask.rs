@@ -34,9 +34,29 @@ pub(crate) fn is_mask(text: &str) -> bool {
     is_word(text) || is_cut || pieces(text).len() > 1
 }
 
-/// Whether `text` looks like a password hash in the modular crypt format.
+/// Whether `text` looks like a password hash that names its scheme, as `$2b$…`, `{SSHA}…` and `pbkdf2_sha256$…` do.
 pub(crate) fn is_hash(text: &str) -> bool {
-    text.starts_with('$') && text.matches('$').count() > 2
+    const SCHEMES: &str = "argon bcrypt crypt md pbkdf pkcs scram scrypt sha smd ssha";
+    const SHORTEST_DIGEST: usize = 13;
+    let parts = match text.strip_prefix('{') {
+        Some(rest) => rest.split_once('}'),
+        None => text.split_once('$'),
+    };
+    let has_scheme = parts.is_some_and(|(scheme, digest)| {
+        let name = String::from_iter(scheme.chars().take_while(char::is_ascii_alphabetic));
+        is_listed(&name.to_ascii_lowercase(), SCHEMES)
+            && digest.len() >= SHORTEST_DIGEST
+            && !digest.contains([' ', '{'])
+    });
+    has_scheme || text.starts_with('$') && text.matches('$').count() > 2
+}
+
+/// Whether `text` has a run of fillers and little else, as `xxxxxxxx1234` does.
+pub(crate) fn is_crossed_out(text: &str) -> bool {
+    const MOST_SHOWN: usize = 16;
+    ["xxxx", "XXXX", "####"].into_iter().any(|run| {
+        text.contains(run) && text.chars().filter(|sign| !run.contains(*sign)).count() <= MOST_SHOWN
+    })
 }
 
 /// Whether `text`, which a read has for a secret, is not that secret.
@@ -60,6 +80,7 @@ pub(crate) fn stands_in(name: &str, text: &str) -> bool {
         || is_secret_name(name)
             && (is_stand_in(text)
                 || is_enclosed
+                || is_crossed_out(without_scheme(text))
                 || text.len() >= 3 && abbreviates(without_scheme(text), ""))
 }
 

@@ -156,7 +156,7 @@ fn masks_in_pairs(read: &Json) -> Properties {
 fn is_mask(attributes: &[Attribute], name: &str, text: &str) -> bool {
     // `REDACTED` or `xxxxxx`. A word in lower case may be a poor password.
     let is_word = text.contains(|letter: char| letter.is_lowercase() && letter != 'x');
-    let is_filler = !is_word && mask::abbreviates(text, "");
+    let is_filler = !is_word && mask::abbreviates(text, "") || mask::is_crossed_out(text);
     // `$encrypted$`, but no path, template or JSON.
     let is_marker = text.starts_with(['$', '_', '<', '#'])
         && mask::stands_in("password", text)

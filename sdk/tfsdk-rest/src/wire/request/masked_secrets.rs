@@ -145,7 +145,8 @@ impl Masks {
             .filter(|(one, _)| std::ptr::eq(*one, owner));
         let is_unread = owner.write_only || !owner.returned;
         let presumed = is_unread && (self.is_foreign || may_be_secret(owner));
-        let looks_hidden = || mask::is_stand_in(text) || mask::stands_in(name, text);
+        let looks_hidden =
+            || mask::is_stand_in(text) || mask::is_crossed_out(text) || mask::stands_in(name, text);
         let is_hidden = known.map(|(_, is_hidden)| *is_hidden).min();
         mask::covers(text, "") || is_hidden.unwrap_or_else(|| presumed || looks_hidden())
     }
@@ -241,6 +242,7 @@ fn collect_erased(
             _ if one.as_str() == Some("") => {}
             [None, None | Some(Json::Null), _] => names.push(path),
             [None, Some(now), _] if now.as_str() == Some("") => names.push(path),
+            [None, Some(now), None] if is_other_mask([one, now]) => names.push(path),
             [None, Some(_), Some(_)] if loss == Loss::Unmasked => names.push(path),
             [Some(shown), Some(after), Some(left)] if shown != one => {
                 collect_erased([one, shown, after, left], &(path + "/"), loss, names)
@@ -248,6 +250,13 @@ fn collect_erased(
             _ => {}
         }
     }
+}
+
+/// A server masks a property in one way. If `[REDACTED]` has become `*****`, both were values.
+fn is_other_mask(values: [&Json; 2]) -> bool {
+    let [before, after] = values.map(|json| json.as_str().unwrap_or_default());
+    let are_masks = mask::stands_in("", before) && mask::stands_in("", after);
+    are_masks && before.contains('*') != after.contains('*')
 }
 
 /// The position of `element` in the `later` array, and its key. An edit, or the server, may have changed its other values.
