@@ -27,7 +27,7 @@ impl RestResource {
             let is_configured = !at(write.decision.content().config, &secret).is_null();
             if !is_shown && !is_configured && self.replaces_object_around(write, &chain) {
                 diagnostics.warning(
-                    format!("The update may have erased a secret: `{secret}`"),
+                    format!("The first write may have erased a secret: `{secret}`"),
                     format!(
                         "The request replaced the existing object that has `{secret}`, which no read returns. If it was \
                          set, check it in the API, or configure it."
