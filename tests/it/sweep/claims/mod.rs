@@ -78,6 +78,7 @@ fn a_sheet_states_what_its_provider_does() {
 #[test]
 fn rare_combinations_are_stated_truly() {
     for (seed, combination) in [
+        (771_000_016, "an update mask for a removed false flag"),
         (771_000_156, "a write-only value that no update takes"),
         (
             771_000_164,

@@ -145,7 +145,10 @@ impl RestResource {
         } = self.with_servers_values(write, &memory);
         let plan = completed.content().plan;
         let removal = self.removal(update, &memory, content.prior);
-        let first = completed.clearing(removal.first(plan));
+        let mut first = completed.clearing(removal.first(plan));
+        if update.mask.is_some() {
+            keep_changes(&completed, &mut first);
+        }
         if memory.has_values() {
             let documented = self
                 .removal(update, &Memory::default(), content.prior)
@@ -280,6 +283,16 @@ impl RestResource {
             update,
             memory,
             prior,
+        }
+    }
+}
+
+/// Sends a removed argument also if it had the value that clears it, such as `false`. The update mask could otherwise be
+/// empty, which some APIs take to mean every property.
+fn keep_changes(planned: &Decision, attempt: &mut Decision) {
+    for attribute in planned.changes() {
+        if !attempt.effect(attribute).is_change() {
+            attempt.resend(attribute.name);
         }
     }
 }
