@@ -9,8 +9,8 @@ use crate::value::embedded;
 use crate::value::secrets::mask;
 use crate::wire::request::Content;
 use std::collections::BTreeSet;
-use tfsdk::Diagnostics;
 use tfsdk::value::json::Json;
+use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::{fold, is_listed};
 
 impl Exchange<'_> {
@@ -49,7 +49,7 @@ impl Exchange<'_> {
                 lacking.retain(|name| !has(element, name));
                 let is_unplanned = || {
                     let key = mask::subject(element, "value");
-                    key != "value" && !has_string(content.plan, key)
+                    key != "value" && !is_planned_key(content.plan, key)
                 };
                 if !lacking.is_empty() && is_unplanned() && contains(read, element) {
                     paths.extend(lacking.iter().map(|name| format!("{list}/*/{name}")));
@@ -113,6 +113,12 @@ fn is_secret_pair(element: &Json, siblings_have_values: bool) -> bool {
         properties.any(|(name, _)| name != "value" && fold(name).contains("value"));
     let signs = [is_marked, is_named, siblings_have_values];
     !refers_to_value && signs.into_iter().filter(|sign| *sign).count() >= 2
+}
+
+/// The name of the object itself may equal `key` by chance.
+fn is_planned_key(plan: &Value, key: &str) -> bool {
+    let mut attributes = plan.as_object().into_iter().flatten();
+    attributes.any(|(_, value)| value.as_str().is_none() && has_string(value, key))
 }
 
 fn has(object: &Json, name: &str) -> bool {

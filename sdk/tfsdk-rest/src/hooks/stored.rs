@@ -281,23 +281,25 @@ impl Finder<'_> {
         )
     }
 
-    /// What remains of a collection that the plan removes; `None` if its `from` hides no element.
+    /// What remains of a collection that the plan removes, or that reads as empty; `None` if its `from` hides no element.
     fn only_hidden_elements(
         &self,
         attribute: &Attribute,
         value: &Occurrence<'_>,
         [to, from]: [Expression; 2],
     ) -> Option<Json> {
-        let is_removed = value.plan.is_null() && !value.prior.is_null();
-        if !is_removed || attribute.clear == Clear::Omit {
-            return None;
-        }
-        let stored = &value.reads.first()?.raw;
+        let read = value.reads.first()?;
+        let stored = &read.raw;
         let empty = match attribute.kind {
             Kind::Map(_) => Json::object(),
             Kind::List(_) | Kind::Set(_) => Json::Array(Vec::new()),
             _ => return None,
         };
+        let is_removed =
+            value.plan.is_null() && !value.prior.is_null() && attribute.clear != Clear::Omit;
+        if !is_removed && read.converted != empty {
+            return None;
+        }
         let cleared = to.apply(&empty, self.transforms.variables()).ok()?;
         // The settings in an object around the collection go with it.
         if cleared.as_object().is_some_and(|all| !all.is_empty()) {
