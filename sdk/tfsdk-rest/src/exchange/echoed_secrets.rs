@@ -77,7 +77,7 @@ impl Exchange<'_> {
                 "The request had `{name}` as the API had returned it, and now the API returns another value. If the API \
                  returns a hash or a mask, that has replaced the secret: set it again."
             ))
-            .for_maintainer("if reads do not return the secret itself, set `read: never` for it in the mapping.");
+            .for_maintainer("if reads do not return the secret itself, mark it as never read in the mapping.");
             diagnostics.warning(
                 format!("The update may have overwritten a secret: `{name}`"),
                 failure.to_string(),
