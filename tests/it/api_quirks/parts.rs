@@ -80,7 +80,9 @@ async fn an_entry_is_waited_for_and_protected() -> Result<(), Failure> {
         core.apply(address, config).await?;
         assert_eq!(core.state(address).expect("a state").get("/state"), "open");
         core.destroy(address).await?;
-        assert_eq!(api.take().pop().expect("a write").1, others);
+        let mut calls = api.take();
+        assert_eq!(calls.pop().expect("a read").0, "GET /beds/1");
+        assert_eq!(calls.pop().expect("a write").1, others);
         core.shut_down().await?;
     }
     Ok(())

@@ -5,8 +5,10 @@ use fake_api::FakeApi;
 use serde_json::json;
 use tfsdk_testing::{Action, Failure, Refreshed};
 
-fn last(api: &FakeApi) -> (String, serde_json::Value) {
-    let call = api.requests().pop().expect("a call");
+fn last_write(api: &FakeApi) -> (String, serde_json::Value) {
+    let mut calls = api.requests();
+    calls.retain(|call| !call.line.starts_with("GET"));
+    let call = calls.pop().expect("a write");
     (call.line.clone(), call.decoded())
 }
 
@@ -71,7 +73,7 @@ async fn a_tap_is_reset() -> Result<(), Failure> {
     let line = "PATCH /taps/1?update_mask=open&update_mask=sign".to_owned();
     // The document requires `beer` in each PATCH; the mask leaves it out of the change.
     let reset = json!({"beer": "Ale", "open": false, "sign": null});
-    assert_eq!(last(&api), (line, reset));
+    assert_eq!(last_write(&api), (line, reset));
     assert!(api.object("/taps/1").is_some());
     core.shut_down().await
 }
