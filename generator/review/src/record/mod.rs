@@ -187,9 +187,7 @@ impl Record {
                 .iter()
                 .flatten()
                 .map(|row| serde_json::to_string(row).unwrap_or_default());
-            String::from_iter(
-                rows.map(|row| format!("{indent}- {}\n", gen_model::source::visible_json(&row))),
-            )
+            String::from_iter(rows.map(|row| format!("{indent}- {}\n", flow_yaml(&row))))
         };
         let mut text = format!(
             "{HEADER}\nformat: {FORMAT}\n\nprovider:\n{}\nresources:\n",
@@ -200,6 +198,19 @@ impl Record {
         }
         text
     }
+}
+
+/// One line of JSON with its invisible characters escaped as YAML does it, which has no surrogate pairs.
+fn flow_yaml(json: &str) -> String {
+    let mut yaml = String::with_capacity(json.len());
+    for character in json.chars() {
+        if gen_model::source::is_invisible(character) {
+            yaml.push_str(&format!("\\U{:08X}", u32::from(character)));
+        } else {
+            yaml.push(character);
+        }
+    }
+    yaml
 }
 
 #[cfg(test)]
