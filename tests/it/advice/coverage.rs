@@ -89,6 +89,12 @@ fn the_generator_spells_no_line_by_hand() {
         ("stainless/config.rs", "`create: post /pets`"),
         ("replay/nesting.rs", "`kind: json`"),
     ];
+    // These show `gen.project.yaml`, which is not a mapping but shares the key `specs`.
+    const OF_PROJECT_FILE: &[(&str, &str)] = &[
+        ("project/manifest.rs", "{specs: "),
+        ("project/mod.rs", "{specs: "),
+        ("project/search.rs", "{specs: "),
+    ];
     // The reasons of mapping version 5, which models store, end with the line that undoes their rule.
     const UNDOING: &[(&str, &str)] = &[
         (
@@ -139,6 +145,7 @@ fn the_generator_spells_no_line_by_hand() {
             QUOTED
                 .iter()
                 .chain(UNDOING)
+                .chain(OF_PROJECT_FILE)
                 .any(|(file, part)| path.ends_with(file) && line.contains(part))
         };
         let code = text

@@ -76,9 +76,9 @@ fn no_credential(analysis: &Analysis) -> Option<Question> {
     } else {
         "it uses none of the document's security schemes"
     };
+    let example = Suggestion::at([NAME, "auth", "token"]).set("to", "bearer");
     let message = format!(
-        "the provider sends no credential, because {cause}; if the API needs one, state it, as in \
-         `provider: {{auth: {{token: {{to: bearer}}}}}}`"
+        "the provider sends no credential, because {cause}; if the API needs one, state it, as in {example}"
     );
     Some(question(analysis, "credential.none".to_owned(), message))
 }
