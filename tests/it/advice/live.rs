@@ -162,11 +162,14 @@ fn an_argument_that_is_read_from_another_property_stays_an_argument() {
     );
     let behaviour = |call: &mut Call| {
         let (status, mut body) = call.usual();
-        if let Some(text) = body
-            .as_object_mut()
-            .and_then(|all| all.remove("description"))
-        {
-            body["summary"] = text;
+        let shelves = match &mut body {
+            Json::Array(shelves) => shelves.as_mut_slice(),
+            shelf => std::slice::from_mut(shelf),
+        };
+        for shelf in shelves.iter_mut().filter_map(Json::as_object_mut) {
+            if let Some(text) = shelf.remove("description") {
+                shelf.insert("summary".to_owned(), text);
+            }
         }
         (status, body)
     };

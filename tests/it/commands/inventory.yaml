@@ -22,7 +22,9 @@ paths:
                 callback: {type: string}
                 cidr: {type: string}
                 colour: {type: string}
+                depot_id: {type: string}
                 description: {type: string}
+                escort_id: {type: string}
                 face: {type: string}
                 legacy: {type: string}
                 name: {type: string}
@@ -31,6 +33,7 @@ paths:
                 object_type: {type: string}
                 plan_id: {type: string}
                 rack_id: {type: string}
+                ramp_id: {type: string}
                 relationships: {type: string}
                 server_id: {type: string}
                 site_id: {type: string}
@@ -62,6 +65,8 @@ paths:
   /notes/{id}: *item
   /plans: *collection
   /plans/{id}: *item
+  /ramps: *collection
+  /ramps/{id}: *item
   /service-accounts: *collection
   /service-accounts/{id}: *item
   /sites: *collection

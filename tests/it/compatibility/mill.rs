@@ -117,7 +117,11 @@ fn the_dismissals_still_name_the_findings() {
     let project = project("mill");
     let findings = || {
         let arguments = "coverage --spec openapi.yaml --format json";
-        let report: Json = succeed(project.path(), arguments).parse().expect("JSON");
+        let output = gen_in(project.path(), arguments)
+            .output()
+            .expect("gen runs");
+        assert!(output.status.success(), "{output:?}");
+        let report: Json = serde_json::from_slice(&output.stdout).expect("JSON");
         report["findings"].as_array().map_or(0, Vec::len)
     };
     assert_eq!(findings(), 0);
