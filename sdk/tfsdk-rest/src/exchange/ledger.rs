@@ -94,6 +94,8 @@ pub(crate) struct Ledger {
     lost: BTreeSet<String>,
     /// The generated secrets for which the response to a write had the mask of another value.
     outdated_secrets: BTreeSet<String>,
+    /// Whether a read of the parent has lacked the element that a write removed.
+    is_removal_confirmed: bool,
 }
 
 impl Exchange<'_> {
@@ -161,6 +163,14 @@ impl Ledger {
 
     pub(crate) fn take_side_effects(&mut self) -> BTreeSet<String> {
         std::mem::take(&mut self.side_effects)
+    }
+
+    pub(crate) fn confirm_removal(&mut self) {
+        self.is_removal_confirmed = true;
+    }
+
+    pub(crate) fn is_removal_confirmed(&self) -> bool {
+        self.is_removal_confirmed
     }
 
     pub(crate) fn add_lost(&mut self, addresses: impl IntoIterator<Item = String>) {

@@ -89,14 +89,20 @@ impl RestResource {
         if let Some(after) = after {
             let paths = self.losses_of_parent(parent, &after);
             write.exchange.ledger().add_side_effects(paths);
+            if parent.is_removal_shown_by(&after) {
+                write.exchange.ledger().confirm_removal();
+            }
         }
     }
 
-    /// Whether the response to the removal of an element has the collection, and that lacks the element.
+    /// Whether the response to the removal of an element, or the read after it, shows the collection without the element.
     pub(in crate::resource) fn shows_removal(&self, write: Write<'_>, accepted: &Accepted) -> bool {
         let Some(element) = self.declaration.binding.element else {
             return false;
         };
+        if write.exchange.ledger().is_removal_confirmed() {
+            return true;
+        }
         let mut json = parse_quietly(&accepted.response.body).unwrap_or_default();
         let Some(parent) = json.pointer_mut(&pointer::of(element.parent)) else {
             return false;
@@ -176,6 +182,15 @@ impl RestResource {
 }
 
 impl ParentWrite<'_> {
+    /// Whether the write removes an element that `after` lacks.
+    fn is_removal_shown_by(&self, after: &Json) -> bool {
+        let [before, intended, after] =
+            [self.before, self.intended, after].map(|object| self.by_key(object));
+        before
+            .keys()
+            .any(|key| !intended.contains_key(key) && !after.contains_key(key))
+    }
+
     /// The elements of `parent`. Those of others may share a key, or have none.
     fn by_key<'j>(&self, parent: &'j Json) -> BTreeMap<String, Vec<&'j Json>> {
         let collection = parent
