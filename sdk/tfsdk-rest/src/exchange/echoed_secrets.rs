@@ -19,7 +19,14 @@ impl Exchange<'_> {
         let Some(read) = self.pre_read().latest() else {
             return;
         };
-        let unread = self.unread_in_elements(content, [read.raw(), body]);
+        let mut unread = self.unread_in_elements(content, [read.raw(), body]);
+        // That read lacks the elements which the `from` of its operation hides.
+        let original = self.transforms.and_then(|_| self.pre_read().original());
+        if let Some(original) = original
+            && original.json != *read.raw()
+        {
+            unread.extend(self.unread_in_elements(content, [&original.json, body]));
+        }
         self.omitted_secrets().add_paths(unread);
         if self.is_main(operation) && self.transforms.is_none() {
             let mut echoed = &plain_secrets(body) & &plain_secrets(read.raw());
