@@ -39,7 +39,7 @@ pub(super) fn matches(input: &Val, source: &Val, flags: &Val) -> ValR<Val> {
         character: 0,
     };
     let all = pattern.find(text).map(|found| {
-        let groups = found.groups.into_iter().zip(&pattern.names);
+        let groups = found.groups.into_iter().zip(found.names.iter());
         let captures = Val::from_iter(groups.map(|(range, name)| {
             cursor.describe(
                 range,
@@ -61,16 +61,16 @@ pub(super) fn cut(input: &Val, source: &Val, flags: &Val) -> ValR<Val> {
             text.get(start..found.range.start).unwrap_or_default(),
         ));
         start = found.range.end;
-        named_groups(&pattern, found, text)
+        named_groups(found, text)
     }));
     gaps.push(Val::string(&text[start..]));
     Ok(Val::from_iter([Val::from_iter(gaps), groups]))
 }
 
 /// Of several groups with one name, one that took part in the match counts.
-fn named_groups(pattern: &Pattern, found: Match, text: &str) -> Val {
+fn named_groups(found: Match, text: &str) -> Val {
     let mut members = indexmap::IndexMap::new();
-    for (name, range) in pattern.names.iter().zip(found.groups) {
+    for (name, range) in found.names.iter().zip(found.groups) {
         let member = name.as_deref().map(|name| members.entry(name).or_default());
         if let Some((member, range)) = member.zip(range) {
             *member = Val::string(&text[range]);

@@ -1,6 +1,8 @@
 //! Compiles and runs regular expressions. `fancy-regex` matches them, after `dialect` has translated jq's syntax.
+//! `ecma` takes those that this refuses.
 
 mod dialect;
+mod ecma;
 
 use crate::budget;
 use dialect::Options;
@@ -19,17 +21,24 @@ const LARGEST_AUTOMATON: usize = 32 << 20;
 /// For a search that backtracks without reading its text, which the budget does not see.
 const MOST_BACKTRACKS: usize = 50_000_000;
 
+/// The name of each group.
+type Names = Arc<[Option<String>]>;
+
 /// The bytes of a whole match, and of each group that took part in it.
 pub(crate) struct Match {
     pub range: Range<usize>,
     pub groups: Vec<Option<Range<usize>>>,
+    pub names: Names,
 }
 
 pub(crate) struct Pattern {
-    regex: Regex,
+    matcher: Matcher,
     is_global: bool,
-    /// For each group.
-    pub names: Vec<Option<String>>,
+}
+
+enum Matcher {
+    Jq(Box<Regex>, Names),
+    Ecma(Box<regress::Regex>),
 }
 
 pub(crate) fn are_flags(letters: &str) -> bool {
@@ -62,7 +71,7 @@ impl Pattern {
     }
 
     fn build(source: &str, flags: &str, has_final_newline: bool) -> Result<Self, String> {
-        let attempt = |has_atomic_classes, size_limit| {
+        let attempt = |has_atomic_classes, size_limit| -> Result<Matcher, String> {
             let options = Options {
                 is_extended: flags.contains('x'),
                 has_final_newline,
@@ -79,37 +88,55 @@ impl Pattern {
                 .backtrack_limit(MOST_BACKTRACKS)
                 .build()
                 .map_err(describe)?;
-            Ok(Self {
-                regex,
-                is_global: flags.contains('g'),
-                names: translation.names,
-            })
+            Ok(Matcher::Jq(Box::new(regex), translation.names.into()))
         };
-        attempt(false, USUAL_AUTOMATON)
+        let translated = attempt(false, USUAL_AUTOMATON)
             .or_else(|_| attempt(true, USUAL_AUTOMATON))
-            .or_else(|_| attempt(false, LARGEST_AUTOMATON))
-    }
-
-    /// The first match, or all with the flag `g`. As in jq, an empty match may directly follow another match.
-    pub(crate) fn find(&self, text: &str) -> impl Iterator<Item = Match> {
-        let mut next = Some(0);
-        std::iter::from_fn(move || {
-            let metered = MeteredText(text);
-            let outcome = self.regex.captures_from_pos(&metered, next.take()?);
-            let captures = outcome.unwrap_or_else(|_| budget::stop(budget::TOO_MUCH_WORK))?;
-            let range = captures.get(0)?;
-            if self.is_global && range.is_empty() {
-                next = (range.end < text.len()).then(|| text.advance_position(range.end));
-            } else if self.is_global {
-                next = Some(range.end);
-            }
-            let groups = (1..=self.names.len()).map(|group| captures.get(group));
-            Some(Match {
-                range,
-                groups: groups.collect(),
-            })
+            .or_else(|_| attempt(false, LARGEST_AUTOMATON));
+        let matcher = match translated {
+            Ok(matcher) => matcher,
+            Err(problem) => Matcher::Ecma(Box::new(ecma::compile(source, flags).ok_or(problem)?)),
+        };
+        Ok(Self {
+            matcher,
+            is_global: flags.contains('g'),
         })
     }
+
+    /// The first match, or all with the flag `g`.
+    pub(crate) fn find<'a>(&'a self, text: &'a str) -> Box<dyn Iterator<Item = Match> + 'a> {
+        let most = if self.is_global { usize::MAX } else { 1 };
+        match &self.matcher {
+            Matcher::Jq(regex, names) => Box::new(find_all(regex, names, text).take(most)),
+            Matcher::Ecma(regex) => Box::new(regex.find_iter(text).take(most).map(ecma::convert)),
+        }
+    }
+}
+
+/// As in jq, an empty match may directly follow another match.
+fn find_all<'a>(
+    regex: &'a Regex,
+    names: &'a Names,
+    text: &'a str,
+) -> impl Iterator<Item = Match> + 'a {
+    let mut next = Some(0);
+    std::iter::from_fn(move || {
+        let metered = MeteredText(text);
+        let outcome = regex.captures_from_pos(&metered, next.take()?);
+        let captures = outcome.unwrap_or_else(|_| budget::stop(budget::TOO_MUCH_WORK))?;
+        let range = captures.get(0)?;
+        if range.is_empty() {
+            next = (range.end < text.len()).then(|| text.advance_position(range.end));
+        } else {
+            next = Some(range.end);
+        }
+        let groups = (1..=names.len()).map(|group| captures.get(group));
+        Some(Match {
+            range,
+            groups: groups.collect(),
+            names: Arc::clone(names),
+        })
+    })
 }
 
 /// Without a position, which would be one in the translation.

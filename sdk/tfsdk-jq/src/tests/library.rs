@@ -89,6 +89,8 @@ const RELEASED: &str = r#"
 "ab" ; [test("^(?=x)?a", "^(?!a)*a", "^(?=a){2}ab", "^(?=x)+a", "^(?:)*a", "^(?:(?=a))+a", "^(?:a|b)+$", "b(?:$)?")] => [true,true,true,false,true,true,true,true]
 "a\n8x" ; [test("(a)\\12\\8\\x", "\\k<n>(?<n>a)", "\\k<n>", "\\1", "^a{1,99999999999}")] => [true,true,false,false,true]
 "{a}" ; [test("^{a}$"), test("^.{1,65535}$"), (def test(f): f; test("("))] => [true,true,"("]
+"Xyp x] u{zz} o{ c p{Nope}" ; [match("\\X", "\\y", "\\p", "[[:x:]]", "\\u{zz}", "\\o{", "[\\c]", "\\p{Nope}") | .string] => ["X","y","p","x]","u{zz}","o{","c","p{Nope}"]
+"yä ya Yb" ; [capture("(\\y)(?<n>\\w)"), gsub("\\y(?<n>\\w)"; .n; "i"), sub("\\y"; "")] => [{"n":"a"},"yä a b","ä ya Yb"]
 "#;
 
 #[test]
@@ -106,9 +108,9 @@ fn invalid_literals_are_refused_before_any_run() {
     for (source, words) in [
         (r#"test("(")"#, "regular expression `(`"),
         (r#"map(gsub("[a"; ""))"#, "not closed"),
-        (r#""\(scan("\\X"))""#, "not supported"),
-        (r#"split("\\p{Nope}"; null)"#, "Unicode property"),
-        (r#"test("[[:nope:]]")"#, "no class"),
+        (r#""\(scan("\\X"; "x"))""#, "not supported"),
+        (r#"split("(?i)\\p{Nope}"; null)"#, "Unicode property"),
+        (r#"test("[[:nope:]]"; "x")"#, "no class"),
         (r#"sub(.a; ""; "l")"#, "`l` as flags"),
         (r#"strftime("%Q")"#, "specifier"),
     ] {
@@ -172,6 +174,14 @@ proptest! {
     fn no_pattern_breaks_the_interpreter(source in r"(\\|\[:|:\]|\(\?|[\[\](){}^$*,<=äQKpcx1#-]){0,8}") {
         let outcome = run(r#". as $source | "ä1\n" | gsub($source; "-")"#, &json::quoted(&source));
         prop_assert_ne!(outcome, Err("the interpreter has failed".to_owned()));
+    }
+
+    #[test]
+    fn every_pattern_of_ecma_262_is_accepted(source in r"(\\[XyYpPuocxkgQ1]|\[:|:\]|\(\?<=|[\[\](){}^$*,<>az1-]){0,6}") {
+        if regress::Regex::new(&source).is_ok() {
+            let expression = format!("test({})", json::quoted(&source));
+            prop_assert!(Program::compile(&expression).is_ok());
+        }
     }
 
     #[test]
