@@ -407,3 +407,29 @@ async fn hidden_elements_do_not_come_from_an_older_read() {
     assert_eq!(warning, "");
     assert_eq!(api.first()["tags"], json!(["b", "x"]));
 }
+
+#[tokio::test]
+async fn a_body_from_a_read_that_stays_older_than_the_state_is_reported() {
+    let properties = json!({"tags": {"type": "array", "items": text()}, "revision": {"type": "integer", "readOnly": true}});
+    for (method, entry, is_built_from_read) in [
+        ("put", "{}", true),
+        ("put", "{update: {body: echo}}", true),
+        ("patch", "{attributes: {tags: {own: listed}}}", true),
+        ("patch", "{}", false),
+    ] {
+        let document = document(method, properties.clone());
+        let mut api = api(&document, &mapping(entry), |store, line, body| {
+            store.editing(line, body, |widget| widget["revision"] = json!(2))
+        })
+        .await;
+        api.converges(&json!({"name": "a", "tags": ["a"]})).await;
+        let config = json!({"name": "a", "tags": ["b"]});
+        let warning = race(&mut api, &config, |api| api.set("revision", json!(1))).await;
+        assert_eq!(
+            warning.contains("older revision"),
+            is_built_from_read,
+            "{method} {entry}: {warning}"
+        );
+        assert_eq!(api.first()["tags"], json!(["b"]));
+    }
+}

@@ -124,7 +124,10 @@ impl RestResource {
                 return Ok(None);
             };
             let captured = reader.into_captured();
-            if !self.predates_state(exchange, &current.value) || !retries.pause().await {
+            if !self
+                .awaits_newer_read(exchange, &current.value, &mut retries)
+                .await
+            {
                 break (current, captured);
             }
         };

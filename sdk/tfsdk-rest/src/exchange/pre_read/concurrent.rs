@@ -18,6 +18,8 @@ pub(crate) struct ConcurrentChanges {
     is_guarded: bool,
     /// Whether the read has failed before a request that replaces more than the plan changes.
     is_unread: bool,
+    /// Whether a body was built from a read that is older than the prior state.
+    is_outdated: bool,
     /// The attributes that were read only just before their own requests, as those under `members` are.
     late_reads: BTreeMap<&'static str, Value>,
     /// Whether the object after the writes has been compared with that before them.
@@ -70,6 +72,14 @@ impl ConcurrentChanges {
 
     pub(crate) fn is_unread(&self) -> bool {
         self.is_unread
+    }
+
+    pub(crate) fn mark_outdated(&mut self) {
+        self.is_outdated = true;
+    }
+
+    pub(crate) fn is_outdated(&self) -> bool {
+        self.is_outdated
     }
 
     pub(crate) fn mark_reported(&mut self) {

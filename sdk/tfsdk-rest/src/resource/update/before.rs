@@ -1,7 +1,7 @@
 //! What is known of an object just before the writes of one RPC. All conclusions about who has changed a value rest on it.
 
 use crate::declaration::{Attribute, Equality};
-use crate::exchange::{Exchange, further_reads};
+use crate::exchange::{Exchange, Retries, further_reads};
 use crate::resource::RestResource;
 use crate::value::changes::value_changed;
 use crate::value::{changed, member, put, time};
@@ -55,6 +55,23 @@ impl RestResource {
     ) -> bool {
         let prior = exchange.concurrent_changes().prior().clone();
         has_earlier_stamp(self.declaration.attributes, [read, &prior])
+    }
+
+    /// Pauses if `read`, from which a body is to be built, predates the state. Returns whether to read again.
+    pub(in crate::resource) async fn awaits_newer_read(
+        &self,
+        exchange: &Exchange<'_>,
+        read: &Value,
+        retries: &mut Retries<'_>,
+    ) -> bool {
+        if !self.predates_state(exchange, read) {
+            return false;
+        }
+        let has_paused = retries.pause().await;
+        if !has_paused {
+            exchange.concurrent_changes().mark_outdated();
+        }
+        has_paused
     }
 
     /// The object from the reads before the writes, and the arguments that they had.

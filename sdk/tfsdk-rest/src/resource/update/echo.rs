@@ -49,7 +49,10 @@ impl RestResource {
             };
             let current = self.object_to_echo(exchange, read, &accepted)?;
             let stored = response::decode(attributes, &current, "").value;
-            if !self.predates_state(exchange, &stored) || !retries.pause().await {
+            if !self
+                .awaits_newer_read(exchange, &stored, &mut retries)
+                .await
+            {
                 break current;
             }
         };

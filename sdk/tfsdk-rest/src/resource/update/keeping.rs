@@ -132,11 +132,17 @@ impl RestResource {
         let mut retries = self.read_retries(write.exchange);
         loop {
             let found = self.read_caught_up(write).await?;
-            let lags = (found.as_ref()).is_some_and(|(current, _)| {
-                awaited == Awaited::Members && self.lacks_elements(write, current)
-                    || self.predates_state(write.exchange, current)
-            });
-            if !lags || !retries.pause().await {
+            let Some((current, _)) = &found else {
+                return Ok(None);
+            };
+            if self
+                .awaits_newer_read(write.exchange, current, &mut retries)
+                .await
+            {
+                continue;
+            }
+            let lacks_members = awaited == Awaited::Members && self.lacks_elements(write, current);
+            if !lacks_members || !retries.pause().await {
                 return Ok(found);
             }
         }

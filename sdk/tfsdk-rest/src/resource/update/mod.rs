@@ -120,6 +120,7 @@ impl RestResource {
         if !exchange.concurrent_changes().is_reported() {
             self.warn_of_overwritten(exchange, content, &mut response.diagnostics);
         }
+        self.warn_of_outdated_read(exchange, &mut response.diagnostics);
         self.warn_of_resent_secrets(exchange, decision, &mut response.diagnostics);
         let Err(failure) = outcome else {
             return Ok(());

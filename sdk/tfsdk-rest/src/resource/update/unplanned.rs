@@ -5,6 +5,7 @@ use crate::convergence::unplanned::{self, Converted, Sides, Unplanned};
 use crate::convergence::{observations, unconfigured};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Entry;
+use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
 use crate::value::{member, places, projection};
@@ -230,6 +231,31 @@ impl RestResource {
                 format!("{} could not be read before it was written", self.declaration.type_name),
                 "The read before the write failed, so the request may have erased values that the plan did not show. \
                  Check the object in the API.",
+            );
+        }
+    }
+
+    /// No comparison shows what such an update has reverted, because the reads before and after it agree.
+    pub(super) fn warn_of_outdated_read(
+        &self,
+        exchange: &Exchange<'_>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let has_written = exchange.ledger().has_written();
+        let is_outdated = exchange.concurrent_changes().is_outdated();
+        if has_written && is_outdated {
+            let failure = Failure::new(
+                "Before the update, the API kept returning an older revision of the object than the state has. The \
+                 request was built from that revision, so it may have reverted recent changes to values that \
+                 Terraform does not manage. Check the object in the API.",
+            )
+            .for_maintainer("give reads more time with `consistency.read_retry` in the mapping.");
+            diagnostics.warning(
+                format!(
+                    "{} was updated from an outdated read",
+                    self.declaration.type_name
+                ),
+                failure.to_string(),
             );
         }
     }
