@@ -27,6 +27,7 @@ mod member_values;
 mod mismatches;
 mod needed_parameters;
 mod new_references;
+mod nulls;
 mod observed;
 mod origins;
 mod others;

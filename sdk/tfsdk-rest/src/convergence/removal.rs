@@ -195,13 +195,7 @@ impl Removal<'_> {
 
         match (first, attribute.kind) {
             // Null was sent first, so the `true` that remains may be the server's default.
-            (None, Kind::Boolean)
-                if is_nullable
-                    && (is_often_on(attribute)
-                        || attribute.presence == Presence::OptionalComputed) =>
-            {
-                None
-            }
+            (None, _) if is_flag_cleared_only_by_null(attribute) => None,
             // Not for lists: where null is allowed, an empty list means something else.
             (None, Kind::String | Kind::Boolean | Kind::Map(_) | Kind::Json) if is_nullable => {
                 empty(attribute, peers.other)
@@ -309,6 +303,14 @@ fn clearing_others(attribute: &Attribute, mut default: Value, prior: &Value) -> 
 fn last_resort_value(attribute: &Attribute, prior: &Value) -> Option<Value> {
     let applies = attribute.clear == Clear::ByBody && attribute.returned;
     applies.then(|| empty(attribute, prior).unwrap_or_else(|| prior.clone()))
+}
+
+/// Whether `attribute` is a nullable flag whose default may be true, so that its removal never sends false.
+pub(super) fn is_flag_cleared_only_by_null(attribute: &Attribute) -> bool {
+    matches!(attribute.kind, Kind::Boolean)
+        && attribute.clear == Clear::Null
+        && attribute.is_reset()
+        && (is_often_on(attribute) || attribute.presence == Presence::OptionalComputed)
 }
 
 /// Whether one of the requests of a removal has the empty value.

@@ -5,6 +5,7 @@ use super::Comparison;
 use super::node::{Keys, Node, Role};
 use super::rules::is_derived_link;
 use crate::convergence::memory::Fact;
+use crate::convergence::removal::is_flag_cleared_only_by_null;
 use crate::declaration::{Equality, Kind, Presence};
 use crate::value::{Resemblance, elements, is_zero};
 use std::collections::BTreeMap;
@@ -127,10 +128,18 @@ impl Comparison<'_> {
     /// Marks drift that the server may have caused itself, so that the next write accepts it if it cannot be removed.
     pub(super) fn learn_unexplained(&mut self, node: &Node<'_>) {
         if let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning())
-            && self.may_be_added_by_server(node, keys)
+            && (self.may_be_added_by_server(node, keys) || self.may_be_true_by_default(node, keys))
         {
             self.result.learned.mark(&keys.new, Fact::Unexplained);
         }
+    }
+
+    /// Whether a removed flag has stayed true after null was sent, and its default is unknown.
+    fn may_be_true_by_default(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        let has_stayed = node.expected.is_null() && *node.stored == Value::Bool(true);
+        let is_default_known =
+            self.memory.has(&keys.old, Fact::Default) || node.attribute.server_default().is_some();
+        has_stayed && !is_default_known && is_flag_cleared_only_by_null(node.attribute)
     }
 
     /// Marks a configured map entry that first came from an import or a refresh: it may still be the server's own.
