@@ -4,7 +4,8 @@ set -euo pipefail
 
 usage='usage: bash scripts/release.sh COMMAND VERSION [ARGUMENT]
 
-  install [VERSION]         build for this machine, and copy to where terraform init and tofu init look
+  try [VERSION]             build without optimisation, and copy to where terraform init and tofu init look
+  install [VERSION]         the same with an optimised build, which takes several times as long
   dry-run VERSION [BINARY]  build for this machine (or take BINARY), package, and fill dist/mirror
   build VERSION OS_ARCH     compile into dist/VERSION/bin; linux, darwin or windows, amd64 or arm64
   sbom VERSION OS_ARCH      write a CycloneDX list of the dependencies into dist/VERSION/sbom
@@ -85,10 +86,11 @@ fi
 
 crate=$(cd "$(dirname "$0")/.." && pwd)
 script=$(cd "$(dirname "$0")" && pwd)/${0##*/}
-if [[ $* == install ]]; then
+stated_version=${2:-}
+if [[ $* == install || $* == try ]]; then
   need cargo
   version=$(cd "$crate" && cargo tree --depth 0 | awk 'NR == 1 { print $2 }')
-  set -- install "$version"
+  set -- "$1" "$version"
 fi
 [[ $# -ge 2 ]] || fail "$usage"
 version=${2#v}
@@ -314,13 +316,13 @@ mirror() {
   printf 'To install %s %s:\n  TF_CLI_CONFIG_FILE=%q terraform init\n' "$address" "$version" "$mirror.tfrc"
 }
 
-# Fills the implied local mirror, which needs no CLI configuration. PROVIDER_PROFILE names another Cargo profile.
+# install_locally PROFILE. Fills the implied local mirror, which needs no CLI configuration.
 install_locally() {
   local binary folder host platform suffix='' plugins=$HOME/.terraform.d/plugins
   platform=$(host_platform)
   if [[ $platform == windows_* ]]; then suffix=.exe plugins=$APPDATA/terraform.d/plugins; fi
   cd "$crate"
-  binary=$(PROVIDER_VERSION=$version cargo build --profile "${PROVIDER_PROFILE:-release}" \
+  binary=$(cargo build --profile "$1" \
     --message-format json-render-diagnostics | sed -n 's/.*"executable":"\([^"]*terraform-provider-[^"/\\]*\)".*/\1/p')
   for host in $hosts; do
     folder=$plugins/$host/$namespace/$name/$version/$platform
@@ -332,8 +334,17 @@ install_locally() {
   printf 'If a configuration used an earlier build, first remove the provider from its .terraform.lock.hcl.\n'
 }
 
+try_locally() {
+  # `cargo test` builds without this variable, and Cargo compiles the crate again whenever it changes.
+  unset PROVIDER_VERSION
+  if [[ -n $stated_version ]]; then export PROVIDER_VERSION=$version; fi
+  install_locally dev
+  printf 'This build is not optimised. For daily use, run this script with install instead of try.\n'
+}
+
 case $1 in
-  install) install_locally ;;
+  try) try_locally ;;
+  install) PROVIDER_VERSION=$version install_locally "${PROVIDER_PROFILE:-release}" ;;
   dry-run) dry_run "${3:-}" ;;
   build) build "${3:-}" ;;
   sbom) sbom "${3:-}" ;;

@@ -288,7 +288,7 @@ fn next_steps(model: &Provider, folder: &Path, stubs: &[String]) -> String {
         (folder != ".", &*format!("cd {folder}")),
         (!stubs.is_empty(), &*format!("$EDITOR {}  # add your code to each stub", stubs.join(" "))),
         (model.tests, "cargo test                         # test each resource against a mock of the API"),
-        (true, "bash scripts/release.sh install    # build the provider for `terraform init` on this machine"),
+        (true, "bash scripts/release.sh try        # build the provider, unoptimised, for `terraform init` on this machine"),
         (model.docs, "cat examples/provider/provider.tf  # the start of a configuration"),
     ]
     .map(|(applies, step)| applies.then(|| format!("  {step}\n")));

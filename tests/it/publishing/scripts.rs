@@ -288,3 +288,29 @@ fn linters_accept_scripts_and_workflows() {
         repository.shell(&format!("{linter} {files}"), 0);
     }
 }
+
+#[test]
+fn try_installs_the_build_of_the_tests_and_install_an_optimised_one() {
+    // The binary holds the profile and the version that cargo was given.
+    let cargo = r#"
+        cargo() {
+            if [[ $1 == tree ]]; then echo 'terraform-provider-prefect v0.1.0'; return; fi
+            echo "$3 ${PROVIDER_VERSION:-unset}" >terraform-provider-prefect
+            echo '{"executable":"terraform-provider-prefect"}'
+        }
+        export -f cargo"#;
+    let repository = Repository::new(MAPPING);
+    for (profile, arguments, version, built) in [
+        ("", "try", "0.1.0", "dev unset\n"),
+        ("", "try v1.2.3", "1.2.3", "dev 1.2.3\n"),
+        ("", "install", "0.1.0", "release 0.1.0\n"),
+        ("dist", "install 1.2.3", "1.2.3", "dist 1.2.3\n"),
+    ] {
+        let script = format!(
+            "{cargo}
+            HOME=$PWD PROVIDER_PROFILE={profile} bash scripts/release.sh {arguments} >log
+            cat .terraform.d/plugins/registry.terraform.io/acme/prefect/{version}/*/*_v{version}"
+        );
+        assert_eq!(repository.shell(&script, 0), built, "{arguments}");
+    }
+}

@@ -174,7 +174,7 @@ fn unpack_gen(prefix: &Path) -> PathBuf {
 /// Installs the build of `cargo test` below `home`.
 fn install_provider(folder: &Path, home: &Path) {
     let script = r#"CARGO_HOME=${CARGO_HOME:-~/.cargo} RUSTUP_HOME=${RUSTUP_HOME:-~/.rustup} HOME=$0 \
-        PROVIDER_PROFILE=dev bash scripts/release.sh install"#;
+        bash scripts/release.sh try"#;
     let mut bash = Command::new("bash");
     for (name, value) in build::standalone_cargo(folder).get_envs() {
         match value {

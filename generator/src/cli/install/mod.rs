@@ -227,7 +227,7 @@ fn refuse_hand_written(model: &Provider) -> Result<(), Problem> {
             "an installed provider cannot run hand-written Rust, and the mapping names {}",
             code.join(", ")
         ),
-        help: "write the crate with `gen provider` and run its `scripts/release.sh install`, or remove `hooks` and \
+        help: "write the crate with `gen provider` and run its `scripts/release.sh try`, or remove `hooks` and \
             `custom` from the mapping; nothing was installed"
             .to_owned(),
     })
