@@ -119,8 +119,10 @@ fn omit_request_defaults(operation: &mut Map<String, Json>) {
     if !is_raw && operation.get("media_type") == Some(&json!("application/json")) {
         operation.remove("media_type");
     }
-    // Stated responses replace the default ones, so only both together are the default.
-    if let Some(responses) = operation.get_mut("gone") {
+    // Stated responses replace the default ones, so only both together are the default. That of a `GET` cannot be
+    // stated, since it also has a 400 or 422 that names the object as missing.
+    let is_get = operation["method"] == "GET";
+    if !is_get && let Some(responses) = operation.get_mut("gone") {
         respell("gone", responses);
         if *responses == json!([{"status": 404}, {"status": 410}]) {
             operation.remove("gone");

@@ -2,7 +2,7 @@
 //!
 //! A new field of the model is therefore covered without a change here, and leaves records valid while it has its
 //! default, which the model omits. This file divides the model into named parts, and `attributes` adds a part for each
-//! attribute. `canonical` and `expression` give equal behaviour one spelling, and `fields` prepares it for the record.
+//! attribute. `canonical`, `expression` and `table` give equal behaviour one spelling, and `fields` prepares it for the record.
 //!
 //! Records store the result, so a change of a name or a spelling in this folder makes them stale.
 
@@ -10,6 +10,7 @@ mod attributes;
 mod canonical;
 mod expression;
 mod fields;
+mod table;
 
 pub use fields::{Fields, is_digest};
 

@@ -229,3 +229,37 @@ fn rows_have_plausible_samples_steps_and_defaults() {
         ],
     );
 }
+
+/// A 400 that names the object as missing then no longer means gone.
+#[test]
+fn stating_404_and_410_is_a_change_except_for_a_released_record() {
+    let project = accepted();
+    apply(&project, &json!({"tray": {"gone": [404, 410]}}));
+    assert_has(&check(&project, 1), &["gone: (default) ->"]);
+    project.write(RECORD, RECORD_OF_0_1_5);
+    check(&project, 0);
+}
+
+#[test]
+fn the_order_of_a_table_counts_only_if_a_value_matches_two_rows() {
+    let project = Project::new(DOCUMENT);
+    for (side, before, after, code) in [
+        ("from", "a: X, b: null", "b: null, a: X", 0),
+        ("from", "a: '1.1', b: '1.10'", "b: '1.10', a: '1.1'", 0),
+        ("to", "a: 1, b: '1'", "b: '1', a: 1", 0),
+        ("from", "a: 1, b: '1'", "b: '1', a: 1", 1),
+        ("from", "a: true, b: 'true'", "b: 'true', a: true", 1),
+        ("to", "a: X, b: Z", "a: Z, b: X", 1),
+    ] {
+        let write_table = |rows: &str| {
+            let name = format!("name: {{{side}: {{as: {{{rows}}}}}}}");
+            let mapping = format!("resources:\n  tray:\n    attributes:\n      {name}\n");
+            project.write("mapping.yaml", &mapping);
+        };
+        write_table(before);
+        project.text("review --accept --all");
+        write_table(after);
+        let has_changed = check(&project, code).contains("changed since the review");
+        assert_eq!(has_changed, code == 1, "{side}: {after}");
+    }
+}

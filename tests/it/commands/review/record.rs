@@ -165,7 +165,7 @@ fn a_harmless_edit_changes_nothing() {
     }
     project.write("openapi.yaml", DEPOTS);
     let mappings = [
-        "# A comment.\nversion: 5\nresources: {depot: {at: /depots, gone: [404, 410], delete: \"DELETE /depots/{id}\"}}\n",
+        "# A comment.\nversion: 5\nresources: {depot: {at: /depots, delete: \"DELETE /depots/{id}\"}}\n",
         "version: 5\nresources: {van: {on_destroy: forget}, depot: {description: Ours.}}\n",
         "version: 5\nprovider: {name: other}\nignore: [van, \"POST /depots/{id}/resize\"]\n",
     ];

@@ -17,6 +17,7 @@
 - {tray: {schema_version: 1, upgrades: {"0": {drop: [old]}}}, shows: "state.upgrades.0.stated.0.drop"}
 - {tray: {gone: [404]}, shows: gone}
 - {tray: {gone: [410]}, shows: gone}
+- {tray: {gone: [410, 404]}, shows: gone}
 - {tray: {moved_from: [pot]}, shows: state.moved_from}
 - {tray: {attributes: {left: {block: single}}}, shows: state.blocks.left}
 - {tray: {attributes: {lit: {default: false}}}, shows: "default.boolean: (default) -> false"}
@@ -39,7 +40,7 @@
 - {tray: {description: Ours., docs: {note: Mind it.}, attributes: {name: {description: Ours., example: basil}}}}
 - {tray: {attributes: {right.shape: {description: As seen from below.}}}}
 - {tray: {attributes: {name: {required: true, replace: false, from: /name, to: name}}}}
-- {tray: {import: "{id}", identity: [id], on_destroy: delete, gone: [410, 404]}}
+- {tray: {import: "{id}", identity: [id], on_destroy: delete}}
 - {tray: {update: {call: "PATCH /trays/{trayId}", body: changed}}}
 - {tray: {wait: {done: [ready, dry]}}}
 - {tray: {attributes: {minutes: {to: {jq: "# To seconds.\n.*60  # \"Sixty\"\n"}}}}}
