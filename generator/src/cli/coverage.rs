@@ -7,7 +7,7 @@ use crate::model::{Confidence, Doubt};
 use crate::render::coverage_page_with_sheets;
 use crate::report::{Coverage, one_line};
 use crate::view::{PageFinding, review_pages};
-use gen_review::findings::{Entry, Findings};
+use gen_review::findings::{Entry, Findings, of_provider};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -30,6 +30,8 @@ struct WithPages {
     pages: Vec<PageFinding>,
     findings: Vec<Entry>,
     questions: Vec<Entry>,
+    /// These are apart, because programs expect each of `questions` to name a resource.
+    provider_questions: Vec<Entry>,
 }
 
 pub fn run(Arguments { input }: &Arguments) -> u8 {
@@ -50,6 +52,8 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
         report::note(&note, input.format);
     }
     let questions = found.entries();
+    let provider_questions = of_provider(&analysis);
+    let all_questions = [provider_questions.as_slice(), questions.as_slice()].concat();
     let coverage = Coverage::new(&analysis, &sink);
     let model = &analysis.model;
     let mut own = match examples::all(model, &project::crate_folder(input, model)) {
@@ -65,17 +69,18 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
     match input.format {
         Format::Text => {
             report::out(&coverage.text_with_pages(input.verbose, lines));
-            report::out(&findings::section(&questions, input.verbose));
+            report::out(&findings::section(&all_questions, input.verbose));
         }
         Format::Markdown => {
             report::out(&coverage.markdown_with_pages(input.verbose, lines));
-            report::out(&findings::markdown(&questions, input.verbose));
+            report::out(&findings::markdown(&all_questions, input.verbose));
         }
         Format::Json => report::json(&WithPages {
             coverage,
             pages,
             findings: found.audited(),
             questions,
+            provider_questions,
         }),
         Format::Html => match coverage_page_with_sheets(
             &with_findings(coverage, &found),

@@ -1,6 +1,7 @@
 //! A question as reports show it, once for all resources that share it.
 
 use super::lines::{self, Repairs};
+use super::provider;
 use super::question::{Question, Topic};
 use crate::audit::Kind;
 use crate::report::one_line;
@@ -14,7 +15,7 @@ const SHOWN: usize = 6;
 pub struct Entry {
     /// The kind, and perhaps an attribute: `secret.shown/md5`.
     pub id: String,
-    /// Type names.
+    /// Type names; empty for a question about the provider.
     pub resources: Vec<String>,
     /// That of the first resource.
     pub message: String,
@@ -79,7 +80,11 @@ impl Entry {
             rows.push(("not for", names(&self.unrepaired)));
         }
         rows.push(("dismiss", self.dismissal.clone()));
-        let headline = format!("{}: {} [{}]", self.resources[0], self.message, self.id);
+        let subject = self
+            .resources
+            .first()
+            .map_or(provider::NAME, String::as_str);
+        let headline = format!("{subject}: {} [{}]", self.message, self.id);
         let rows = rows
             .iter()
             .map(|(label, text)| format!("  {label:<8}  {}", one_line(text)));

@@ -11,7 +11,7 @@ use tfsdk_conventions::suggestion::Suggestion;
 use tfsdk_conventions::{fold, secret};
 
 /// Their name under `declined`.
-const NAME: &str = "provider";
+pub const NAME: &str = "provider";
 
 pub fn questions(analysis: &Analysis) -> Vec<Question> {
     // The hook may add or change any credential.

@@ -115,3 +115,22 @@ fn a_provider_without_a_credential_is_asked_about_until_the_mapping_answers() {
     let notes = kilns.output("coverage", 0).stderr;
     assert!(!String::from_utf8_lossy(&notes).contains("`declined`"));
 }
+
+#[test]
+fn coverage_lists_the_questions_about_credentials_until_they_are_dismissed() {
+    for kilns in [
+        project(KILNS, MAPPING),
+        with_scheme("It uses the Bearer scheme."),
+    ] {
+        let asked = questions(&kilns, "provider", "credential.");
+        let coverage = kilns.json("coverage");
+        assert_eq!(coverage["provider_questions"], json!(asked));
+        assert!(!coverage["questions"].to_string().contains("credential."));
+        let headline = format!("provider: {}", text(&asked[0]["message"]));
+        for command in ["coverage", "coverage --format markdown"] {
+            assert_has(&kilns.text(command), &[&headline]);
+        }
+        add_line(&kilns, &asked[0]["dismissal"]);
+        assert_eq!(kilns.json("coverage")["provider_questions"], json!([]));
+    }
+}
