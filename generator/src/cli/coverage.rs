@@ -1,6 +1,7 @@
 //! `gen coverage`: reports which operations of the document are used, ignored and unused, which pages need a review, and the open questions.
 
 use super::arguments::{Format, InputArguments, formats};
+use super::input::Described;
 use super::{DONE, WRONG, findings, input, project, report};
 use crate::examples;
 use crate::model::{Confidence, Doubt};
@@ -37,10 +38,15 @@ struct WithPages {
 pub fn run(Arguments { input }: &Arguments) -> u8 {
     // The page has the sheets of `gen review`.
     let analysed = match input.format {
-        Format::Html => input::analyse_locked(input, crate::analyse),
-        _ => input::analyse(input),
+        Format::Html => input::analyse_locked(input, crate::analyse, &|_| true),
+        _ => input::analyse(input).map(Described::new),
     };
-    let Some((analysis, sink)) = analysed else {
+    let Some(Described {
+        analysis,
+        sink,
+        passes_strict,
+    }) = analysed
+    else {
         return WRONG;
     };
     let found = Findings::new(&analysis);
@@ -90,7 +96,7 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
             Err(problem) => return report::problem(&problem, input.format),
         },
     }
-    report::enforce_strict(input, report::is_complete(&sink, &analysis.model), DONE)
+    report::enforce_strict(input, passes_strict, DONE)
 }
 
 /// The page lists a resource's questions in place of its doubts. It has its own list of likely secrets.

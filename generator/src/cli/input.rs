@@ -1,9 +1,13 @@
 //! Turns a command's input options into a model: opens the files, runs the pipeline, and prints its diagnostics.
 
+mod locked;
+
+pub use locked::{Described, analyse_locked};
+
 use super::arguments::InputArguments;
 use super::beside::OldProvider;
 use super::progress::Progress;
-use super::project::{self, Locks};
+use super::project;
 use super::report;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped};
 use crate::evolve::Lock;
@@ -13,7 +17,6 @@ use crate::report::Analysis;
 use crate::source::{Limits, Remote, STDIN, Sources, stream_name};
 use crate::{Inputs, mapping, naming, view};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
 
 /// The model that the input gives.
 pub struct Understood {
@@ -211,42 +214,6 @@ pub fn analyse_silently(input: &InputArguments, analyse: Analyse) -> Option<Anal
     }
     let (sources, inputs) = open(input, project::mapping(input), &mut Vec::new())?;
     attempt(input, sources, &inputs, analyse).analysis.ok()
-}
-
-/// Like [`analyse_by`], under the project's lock unless `--lock` names another.
-pub fn analyse_locked(input: &InputArguments, analyse: Analyse) -> Option<(Analysis, Sink)> {
-    if input.lock.is_some() {
-        return analyse_by(input, analyse);
-    }
-    let (sources, unlocked) = open(input, project::mapping(input), &mut Vec::new())?;
-    let found = Arc::new(OnceLock::new());
-    let lock = Locks::of(input).into_lock(found.clone()).previewed();
-    let inputs = Inputs {
-        lock: in_project(lock, input),
-        ..unlocked.clone()
-    };
-    let outcome = attempt(input, sources.clone(), &inputs, analyse);
-    if let Ok(analysis) = &outcome.analysis {
-        project::mention_missed_lock(input, &analysis.model);
-    }
-    let Some(path) = found.get() else {
-        return outcome.report_unlocked(input);
-    };
-    // A command line that names its inputs must not fail because of a file that it does not name.
-    if outcome.analysis.is_err() && input.project.is_none() {
-        let analysed = attempt(input, sources, &unlocked, analyse).report(input)?;
-        let path = report::shell_word(path);
-        let warning = Problem {
-            sentence: format!(
-                "this is not the locked provider, because the lock `{path}` causes errors"
-            ),
-            help: format!("`--lock {path}` prints them"),
-        };
-        report::message("warning", &warning, input.format);
-        return Some(analysed);
-    }
-    project::announce_file("lock", path, input);
-    outcome.report(input)
 }
 
 /// A run of the pipeline whose diagnostics are not printed yet.

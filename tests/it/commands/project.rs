@@ -378,3 +378,44 @@ fn an_existing_mapping_leads_to_the_project_file() {
     );
     assert_has(&run(&project, "", "test", 0).out, &["1 skipped"]);
 }
+
+#[test]
+fn an_unknown_subject_is_a_usage_error_unless_the_command_line_names_a_file() {
+    let project = drafted();
+    for subject in ["nothing", "tray.nothing", "gone --requests"] {
+        run(&project, "", &format!("explain {subject}"), 2);
+        project.output(&format!("explain {subject}"), 1);
+    }
+    run(&project, "", "explain nothing --mapping mapping.yaml", 1);
+}
+
+#[test]
+fn a_lock_that_is_not_named_does_not_fail_strict_with_spec() {
+    let project = locked_without_delete("provider --sdk 1.0.0 --out crate");
+    for words in ["review tray", "explain tray", "coverage --format html"] {
+        let strict = format!("{words} --strict");
+        assert_eq!(project.text(&strict), project.text(words));
+        project.output(&format!("{strict} --lock crate"), 1);
+        run(&project, "", &strict, 1);
+    }
+}
+
+#[test]
+fn a_name_that_only_the_lock_lacks_is_found_with_spec() {
+    let project = Project::new(DOCUMENT);
+    project.write("mapping.yaml", RENAMING);
+    project.text("provider --sdk 1.0.0");
+    project.write("mapping.yaml", "{}");
+    run(&project, "", "review tray", 1);
+    for words in [
+        "review tray",
+        "explain tray.name",
+        "review --accept tray",
+        "review --check tray",
+    ] {
+        let printed = run(&project, "", &format!("{words} --spec openapi.yaml"), 0);
+        assert_has(&printed.err, &["this is not the locked provider"]);
+    }
+    project.text("review platter");
+    project.output("review nothing", 1);
+}

@@ -7,7 +7,8 @@ mod requests;
 mod topics;
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, findings, input, project, report};
+use super::input::Described;
+use super::{DONE, USAGE, WRONG, findings, input, project, report};
 use crate::files::Problem;
 use crate::mapping::KeyHelp;
 use crate::report::{Analysis, Explanation, one_line};
@@ -65,8 +66,10 @@ pub fn run(mut arguments: Arguments) -> Result<u8, clap::Error> {
             return Err(needs_document(&subject));
         }
     }
+    // Without a file on the command line, an unknown subject has one exit code inside and outside a project.
+    let code_if_unknown = if input.has_files() { WRONG } else { USAGE };
     Ok(match project::complete(&mut arguments.input) {
-        Ok(()) => explain_type(&subject, &arguments),
+        Ok(()) => explain_type(&subject, &arguments, code_if_unknown),
         Err(code) => code,
     })
 }
@@ -120,13 +123,20 @@ fn explain_key_or_question(subject: &str, format: Format) -> bool {
     !meanings.is_empty() || question.is_some()
 }
 
-fn explain_type(subject: &str, arguments: &Arguments) -> u8 {
+fn explain_type(subject: &str, arguments: &Arguments, code_if_unknown: u8) -> u8 {
     let input = &arguments.input;
-    let analysed = match arguments.no_lock {
-        true => input::analyse(input),
-        false => input::analyse_locked(input, crate::analyse),
+    let analysed = if arguments.no_lock {
+        input::analyse(input).map(Described::new)
+    } else {
+        let has_subject = |analysis: &Analysis| crate::report::explain(analysis, subject).is_ok();
+        input::analyse_locked(input, crate::analyse, &has_subject)
     };
-    let Some((analysis, sink)) = analysed else {
+    let Some(Described {
+        analysis,
+        passes_strict,
+        ..
+    }) = analysed
+    else {
         return WRONG;
     };
     match crate::report::explain(&analysis, subject) {
@@ -157,10 +167,11 @@ fn explain_type(subject: &str, arguments: &Arguments) -> u8 {
                 sentence: unknown.message,
                 help,
             };
-            return report::problem(&problem, input.format);
+            report::problem(&problem, input.format);
+            return code_if_unknown;
         }
     }
-    report::enforce_strict(input, report::is_complete(&sink, &analysis.model), DONE)
+    report::enforce_strict(input, passes_strict, DONE)
 }
 
 #[derive(serde::Serialize)]

@@ -10,10 +10,11 @@ pub use counts::{Counts, Reviews};
 pub use page::sheets;
 
 use super::arguments::{Format, InputArguments};
+use super::input::Described;
 use super::{DONE, WRONG, input, project, proofs, report};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_review::{Detail, Review, Sheet, Subject};
+use gen_review::{Detail, Record, Review, Sheet, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -66,20 +67,31 @@ pub struct Arguments {
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    let analysed = match arguments.no_lock {
-        true => input::analyse_by(input, gen_lower::analyse_draft),
-        false => input::analyse_locked(input, gen_lower::analyse_draft),
+    let analysed = if arguments.no_lock {
+        input::analyse_by(input, gen_lower::analyse_draft).map(Described::new)
+    } else {
+        let has_subjects = |analysis: &Analysis| has_all(analysis, &arguments.names);
+        input::analyse_locked(input, gen_lower::analyse_draft, &has_subjects)
     };
-    let Some((analysis, sink)) = analysed else {
+    let Some(Described {
+        analysis,
+        sink,
+        passes_strict,
+    }) = analysed
+    else {
         return WRONG;
     };
     report::mapping_warnings(&sink, &analysis.api.sources, input);
     match review(arguments, &analysis) {
-        Ok(code) => {
-            report::enforce_strict(input, report::is_complete(&sink, &analysis.model), code)
-        }
+        Ok(code) => report::enforce_strict(input, passes_strict, code),
         Err(problem) => report::problem(&problem, input.format),
     }
+}
+
+fn has_all(analysis: &Analysis, names: &[String]) -> bool {
+    let (record, proven) = (Record::default(), BTreeSet::new());
+    let review = Review::new(analysis, &record, &proven);
+    names.iter().all(|name| review.find(name).is_ok())
 }
 
 fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
