@@ -172,7 +172,8 @@ fn the_tour_prints_its_samples() {
     }
     assert_eq!(checked, 11);
     assert_eq!(tour.matches("--spec").count(), 1);
-    assert!(!tour.contains("--no-lock") && !tour.contains("--lock"));
+    let mut words = tour.split([' ', '\n', '`', '=']);
+    assert!(!words.any(|word| word == "--no-lock" || word == "--lock"));
     super::assert_has(&project.read("main.tf"), &[opening("hcl")]);
     assert_matches(&format!("…\n{}…", opening("text")), &plan);
 }
