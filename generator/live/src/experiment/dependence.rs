@@ -5,7 +5,7 @@ use super::Experiment;
 use crate::plan::{choices, conflicting_attributes};
 use crate::table::blame::named_arguments;
 use crate::{body, derive};
-use gen_model::model::Presence;
+use gen_model::model::{Kind, Presence};
 use serde_json::Value as Json;
 
 /// Each default costs an object.
@@ -93,9 +93,29 @@ impl Experiment<'_> {
         if !needed.is_empty() {
             self.compare_defaults(needed).await;
         }
+        preferable.retain(|(path, _)| !self.may_follow_untried_argument(path));
         for default in preferable.into_iter().take(MOST_DEFAULTS) {
             self.compare_defaults(vec![default]).await;
         }
+    }
+
+    /// Whether the value has parts, which a server often builds from another argument, and some argument has had no
+    /// second value. Weights by label are `{}` only until there are labels.
+    fn may_follow_untried_argument(&self, path: &str) -> bool {
+        let has_parts = self.test_plan.attribute(path).is_some_and(|attribute| {
+            matches!(attribute.kind, Kind::Json | Kind::Dynamic | Kind::List(_) | Kind::Set(_))
+        });
+        let is_untried = |row: &String| !body::is_related(row, path) && !self.has_varied(row);
+        has_parts && self.test_plan.rows().iter().any(is_untried)
+    }
+
+    /// Whether the server has accepted two values of the argument. A key differs in each object or names its parent.
+    fn has_varied(&self, row: &str) -> bool {
+        let is_unique = body::mentions(body::get(self.table.first_config(), row), &self.table.token);
+        let is_updated = self.table.arguments.iter().any(|(path, argument)| {
+            body::is_related(path, row) && argument.update.iter().any(|write| write.reads().is_some())
+        });
+        is_unique || is_updated || self.test_plan.is_key(row)
     }
 
     /// Creates an object with other values for all arguments but `defaults`, and records whether those have stayed.
