@@ -45,7 +45,7 @@ mod table;
 mod walk;
 
 pub use draft::{Draft, Files, OVERLAY, Rebuild};
-pub use forecast::Forecast;
+pub use forecast::{Forecast, InvalidValues};
 pub use log::Log;
 pub use options::{Options, Selection};
 pub use report::{Comparison, Record, Report};

@@ -89,3 +89,29 @@ fn a_dry_run_shows_what_is_missing_and_what_is_guessed_also_for_fixtures() {
     }
     assert!(shop.api.take().is_empty());
 }
+
+#[test]
+fn an_invalid_value_stops_only_a_run_that_it_is_sure_to_fail() {
+    let invalid = "{match: 'van:seats', values: [12]}";
+    let accepted = "{match: 'van:seats', values: [12], accept: {create: big, update: big}}";
+    let of_target = "{match: 'shelf:admin', always: true, values: [perhaps]}";
+    let needing_target = format!("{of_target}, {{match: 'van:shelf_id', always: true}}");
+    for (flags, rules, code) in [
+        ("", invalid, 1),
+        ("--fix", invalid, 1),
+        ("--record --dry-run", invalid, 1),
+        ("", needing_target.as_str(), 1),
+        ("--record", invalid, 0),
+        ("--quick", invalid, 0),
+        ("", accepted, 0),
+        ("", of_target, 0),
+        ("", "{match: 'van:seats', values: [2, 12]}", 0),
+    ] {
+        let properties = "seats: {type: integer, maximum: 9, nullable: true}, shelf_id: {type: integer}";
+        let shop = vans(properties, &[], |call| call.usual());
+        shop.project.write("values.yaml", &format!("fixtures: [shelf]\nrules: [{rules}]"));
+        let text = printed(&shop.project.output(&format!("van -y --overrides values.yaml {flags}"), code));
+        assert!(text.contains("has invalid values"), "{flags} {rules}: {text}");
+        assert_eq!(shop.api.take().is_empty(), code == 1, "{flags} {rules}");
+    }
+}

@@ -2,6 +2,7 @@
 //!
 //! Each value is validated alone, in a provider whose arguments are all optional. That provider is never configured.
 
+use super::certainty::{Use, fails_with_invalid_update, indispensable_types};
 use super::with_sampler;
 use crate::body;
 use crate::options::{Options, Selection};
@@ -21,53 +22,73 @@ struct Block {
     keyword: &'static str,
     type_name: String,
     config: Json,
-    /// Whether a part of it will come from another object, so that only its type can be checked.
+    /// Whether only the run decides a part of it, so that only its type can be checked.
     is_partly_unknown: bool,
     is_secret: bool,
+    usage: Use,
+}
+
+/// The values in the overrides that cannot work.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct InvalidValues {
+    /// Each names its argument and its type.
+    pub messages: BTreeSet<String>,
+    /// Whether some resource is sure to fail because of them.
+    pub fails_run: bool,
 }
 
 struct Checker<'m> {
     model: &'m Provider,
     blocks: Vec<Block>,
-    mistakes: BTreeSet<String>,
+    mistakes: InvalidValues,
 }
 
 impl Options {
-    /// The values in the overrides that the selected tests would use, and that cannot work. Each names its argument and
-    /// its type. No request is sent.
-    pub fn invalid_values(&self, analysis: &Analysis, selection: &Selection) -> Vec<String> {
+    /// Checks the values in the overrides that the selected tests may use. No request is sent.
+    pub fn invalid_values(&self, analysis: &Analysis, selection: &Selection, is_quick: bool) -> InvalidValues {
         let planner = self.planner(analysis);
         let mut checker = Checker {
             model: &analysis.model,
             blocks: Vec::new(),
-            mistakes: BTreeSet::new(),
+            mistakes: InvalidValues::default(),
         };
-        for type_name in
-            BTreeSet::from_iter(selection.tests.iter().flat_map(|(_, created)| created))
-        {
-            let is_tested = selection
-                .tests
-                .iter()
-                .any(|(tested, _)| tested == type_name);
-            if let Some(test_plan) = planner.test_plan(type_name) {
-                checker.add_type(&planner, &test_plan, is_tested);
+        let indispensable = indispensable_types(&planner, selection);
+        let created = BTreeSet::from_iter(selection.tests.iter().flat_map(|(_, created)| created));
+        for test_plan in created.into_iter().filter_map(|name| planner.test_plan(name)) {
+            let type_name = &test_plan.type_name;
+            let usage = Use::certain_if(indispensable.contains(type_name));
+            let mut values = Vec::from_iter(values_of(&test_plan, "create").map(|(path, value)| (path, value, usage)));
+            if selection.tests.iter().any(|(tested, _)| tested == type_name) {
+                values.extend(self.later_values(&test_plan, is_quick));
             }
+            checker.add_type(&planner, &test_plan, values);
         }
-        let invalid = validate(checker.model, &checker.blocks);
-        checker.mistakes.extend(invalid);
-        checker
-            .mistakes
-            .iter()
-            .map(|mistake| one_line(mistake))
-            .collect()
+        for (message, usage) in validate(checker.model, &checker.blocks) {
+            checker.mistakes.messages.insert(one_line(&message));
+            checker.mistakes.fails_run |= usage == Use::Certain;
+        }
+        checker.mistakes
+    }
+
+    /// The values for updates and for drift, by argument.
+    fn later_values<'p>(&self, test_plan: &'p TestPlan, is_quick: bool) -> Vec<(&'p String, &'p Json, Use)> {
+        let mut values = Vec::new();
+        for (path, value) in values_of(test_plan, "update") {
+            let is_certain = !is_quick && fails_with_invalid_update(test_plan, path, self.most_arguments());
+            values.push((path, value, Use::certain_if(is_certain)));
+        }
+        for (path, rule) in &test_plan.rules {
+            values.extend(rule.values.iter().take(2).map(|value| (path, value, Use::Possible)));
+        }
+        values
     }
 }
 
 impl Checker<'_> {
-    fn add_type(&mut self, planner: &Planner, test_plan: &TestPlan, is_tested: bool) {
+    fn add_type(&mut self, planner: &Planner, test_plan: &TestPlan, values: Vec<(&String, &Json, Use)>) {
         let stated = planner.rules.by_argument(self.model, &test_plan.type_name);
-        for (path, value) in used_values(test_plan, is_tested) {
-            let subject = format!("`{path}` of `{}`", test_plan.type_name);
+        for (path, value, usage) in values {
             let (applied, stated) = (test_plan.rules.get(path), stated.get(path));
             // The planner makes rules of its own, as from the mapping's examples.
             let is_planners = applied.is_some_and(|rule| rule.has_source())
@@ -79,7 +100,7 @@ impl Checker<'_> {
             {
                 self.add_lookups(&source, &rule.values);
             } else if !is_planners && !value.is_null() {
-                self.add_value(test_plan, subject, path, value);
+                self.add_value(test_plan, path, value, usage);
             }
         }
     }
@@ -92,10 +113,13 @@ impl Checker<'_> {
             config: search.clone(),
             is_partly_unknown: false,
             is_secret: false,
+            usage: Use::Certain,
         }));
     }
 
-    fn add_value(&mut self, test_plan: &TestPlan, subject: String, path: &str, value: &Json) {
+    fn add_value(&mut self, test_plan: &TestPlan, path: &str, value: &Json, usage: Use) {
+        let subject = format!("`{path}` of `{}`", test_plan.type_name);
+        let differs_by_run = placeholders(&value.to_string()).any(|name| ["sink", "unique_number"].contains(&name));
         let text = with_sampler(test_plan, |sampler| sampler.expand(value)).to_string();
         let filled = self.fill_placeholders(&subject, &text);
         // The test gives a reference the shape of its argument.
@@ -114,8 +138,9 @@ impl Checker<'_> {
             keyword: "resource",
             type_name: test_plan.type_name.clone(),
             config,
-            is_partly_unknown: filled != text,
+            is_partly_unknown: filled != text || differs_by_run,
             is_secret: root.is_some_and(has_secret),
+            usage,
         });
     }
 
@@ -129,9 +154,8 @@ impl Checker<'_> {
             };
             if !target.attributes.contains_key(body::root(key)) {
                 let near = suggestion(target.attributes.keys(), key);
-                self.mistakes.insert(format!(
-                    "{subject}: `{type_name}` has no attribute `{key}`{near}"
-                ));
+                let message = format!("{subject}: `{type_name}` has no attribute `{key}`{near}");
+                self.mistakes.messages.insert(one_line(&message));
             }
             filled = filled.replace(&format!("{{{placeholder}}}"), "1");
         }
@@ -143,17 +167,9 @@ fn has_secret(attribute: &Attribute) -> bool {
     attribute.sensitive || attribute.write_only || attribute.kind.members().any(has_secret)
 }
 
-/// The overrides' values by argument. A type that is not tested gets only those of its create.
-fn used_values(test_plan: &TestPlan, is_tested: bool) -> Vec<(&String, &Json)> {
-    let of_step = |step: &str| test_plan.overrides[step].as_object().into_iter().flatten();
-    let mut values = Vec::from_iter(of_step("create"));
-    if is_tested {
-        values.extend(of_step("update"));
-        for (path, rule) in &test_plan.rules {
-            values.extend(rule.values.iter().take(2).map(|value| (path, value)));
-        }
-    }
-    values
+/// The overrides' values for `create` or `update`, by argument.
+fn values_of<'p>(test_plan: &'p TestPlan, step: &str) -> impl Iterator<Item = (&'p String, &'p Json)> + use<'p> {
+    test_plan.overrides[step].as_object().into_iter().flatten()
 }
 
 /// The part of the provider that `blocks` need, in which each argument is valid without the others.
@@ -195,7 +211,7 @@ fn make_optional(attributes: &mut AttributeMap) {
 }
 
 /// A provider that cannot start gives no mistakes here: the run itself reports why.
-fn validate(model: &Provider, blocks: &[Block]) -> Vec<String> {
+fn validate(model: &Provider, blocks: &[Block]) -> Vec<(String, Use)> {
     if blocks.is_empty() {
         return Vec::new();
     }
@@ -217,7 +233,7 @@ fn validate(model: &Provider, blocks: &[Block]) -> Vec<String> {
     mistakes.ok().flatten().unwrap_or_default()
 }
 
-async fn ask_provider(provider: RestProvider, blocks: &[&Block]) -> Option<Vec<String>> {
+async fn ask_provider(provider: RestProvider, blocks: &[&Block]) -> Option<Vec<(String, Use)>> {
     let mut core = Core::direct(tfsdk::serve::service(provider)).await.ok()?;
     let mut mistakes = Vec::new();
     for block in blocks {
@@ -237,7 +253,7 @@ async fn ask_provider(provider: RestProvider, blocks: &[&Block]) -> Option<Vec<S
         } else {
             why.as_str()
         };
-        mistakes.push(format!("{}: {why}", block.subject));
+        mistakes.push((format!("{}: {why}", block.subject), block.usage));
     }
     Some(mistakes)
 }

@@ -1,10 +1,12 @@
 //! Finds, without a server, the arguments that the live test will not be able to try. `text` prints them, also as a draft
 //! of the overrides file. `guesses` lists the values that a server may refuse, and `mistakes` checks the user's own.
 
+mod certainty;
 mod guesses;
 mod mistakes;
 mod text;
 
+pub use mistakes::InvalidValues;
 pub use text::{SKIP_VARIANT, rule_line, type_pattern, values_for};
 
 use crate::body;

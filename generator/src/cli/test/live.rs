@@ -312,7 +312,7 @@ fn select(
     record.add_fixtures(&mut options.overrides, &analysis.model);
     record.mention_stale(&analysis.model);
     let selection = record.narrow(options.select(analysis, arguments.live.fix));
-    let invalid = options.invalid_values(analysis, &selection);
+    let invalid = options.invalid_values(analysis, &selection, arguments.live.quick);
     values::reject_invalid(arguments, &invalid, record.record.is_some())?;
     Ok(selection)
 }

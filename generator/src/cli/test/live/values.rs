@@ -6,7 +6,7 @@ use crate::cli::{DONE, project, report};
 use crate::diagnostic::harmless;
 use crate::files::Problem;
 use crate::report::Analysis;
-use gen_live::{Forecast, Options, Searches, Selection};
+use gen_live::{Forecast, InvalidValues, Options, Searches, Selection};
 use std::path::Path;
 
 pub fn announce(
@@ -41,14 +41,14 @@ pub fn print_missing(
     }
 }
 
-/// Ends a run whose overrides have `invalid` values. One that only compares with a record gets a warning instead,
-/// because the record may have their checks as failed, and so does a draft of the overrides.
+/// Ends a run that its `invalid` values are sure to fail, and warns any other. A run with a record can succeed although a
+/// resource fails.
 pub fn reject_invalid(
     arguments: &Arguments,
-    invalid: &[String],
+    invalid: &InvalidValues,
     has_record: bool,
 ) -> Result<(), Problem> {
-    if invalid.is_empty() {
+    if invalid.messages.is_empty() {
         return Ok(());
     }
     let path = crate::cli::test::overrides_path(arguments).unwrap_or_default();
@@ -56,12 +56,12 @@ pub fn reject_invalid(
         format!(
             "`{}` has invalid values:\n  {}",
             path.display(),
-            invalid.join("\n  ")
+            Vec::from_iter(invalid.messages.iter().map(String::as_str)).join("\n  ")
         ),
         "correct each value, or narrow the `match` of its rule; `gen explain RESOURCE.ARGUMENT` describes the argument",
     );
-    let only_compares = has_record && !arguments.record && !arguments.live.fix;
-    if only_compares || arguments.live.draft_overrides.is_some() {
+    let tolerates_failures = (has_record || arguments.record) && !arguments.live.dry_run;
+    if !invalid.fails_run || tolerates_failures || arguments.live.draft_overrides.is_some() {
         report::message("warning", &mistakes, arguments.input.format);
         return Ok(());
     }
