@@ -7,6 +7,7 @@ use crate::searches::Searches;
 use crate::table::Table;
 use gen_lower::report::Analysis;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// Format 1 does not record which entries passed their trials, so a replay derives them again.
 const FORMAT: u32 = 2;
@@ -70,9 +71,11 @@ impl Log {
 
     /// Plans the searches of the run that saved this log, as [`Searches::plan`] does for a new run.
     pub fn plan_searches(&self, analysis: Analysis, rebuild: &Rebuild) -> (Searches, Analysis) {
+        let searches = self.events.iter().filter(|event| matches!(event.observed, Observed::Search(_)));
+        let logged = BTreeSet::from_iter(searches.map(|event| event.resource.clone()));
         match self.format {
-            1 => Searches::plan_for_format_1(analysis, rebuild),
-            _ => Searches::plan(analysis, rebuild, false),
+            1 => Searches::plan_for_format_1(analysis, rebuild, &logged),
+            _ => Searches::plan_for_log(analysis, rebuild, &logged),
         }
     }
 

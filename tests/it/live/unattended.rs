@@ -178,3 +178,29 @@ fn a_bulk_write_is_neither_announced_nor_tried_when_the_single_one_fails() {
     assert_eq!(calls, ["POST /shelves", "GET /shelves"]);
     announced_writes(&shop, "shelf --quick --fix");
 }
+
+#[test]
+fn a_delete_that_starts_a_job_with_options_or_is_a_stated_action_is_not_tried() {
+    let stated = "actions: {wipe: {call: POST /vans/erase}}";
+    for (strings, status, mapping, is_tried) in [
+        (&["passes"][..], "200", "", true),
+        (&[][..], "202", "", true),
+        (&["passes"][..], "202", "", false),
+        (&[][..], "200", stated, false),
+    ] {
+        let shop = Shop::start(|call| call.usual());
+        add_post(&shop, "/vans/erase", strings, status);
+        shop.project.write("mapping.yaml", &format!("version: 5\n{mapping}"));
+        let calls = announced(&shop, "van --fix");
+        assert_eq!(calls.iter().any(|call| call == "POST /vans/erase"), is_tried, "{strings:?} {status}: {calls:?}");
+    }
+}
+
+#[test]
+fn a_put_does_not_replace_a_create_whose_id_begins_like_a_read() {
+    let shop = shop("", true, |call| call.usual());
+    shop.project.edit_document(|document| {
+        document["paths"]["/vans"]["post"]["operationId"] = "load_carriers_vans_create".into();
+    });
+    assert_eq!(announced(&shop, "van --fix")[0], "POST /vans");
+}

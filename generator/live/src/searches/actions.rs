@@ -1,9 +1,9 @@
-//! Recognises the candidate updates that the document or the mapping shows to be actions. The live test sends none.
+//! Recognises the candidate writes that the document or the mapping shows to be actions. The live test sends none.
 //!
 //! `POST /routers/configure` is named like an update, but with the body `{routers, commit}` it can store nothing that a
 //! router has. `POST /routers/amend` with `{id, note}` can.
 
-use gen_input::openapi::{Api, Location, Operation, Shape};
+use gen_input::openapi::{Api, Location, Method, Operation, Shape};
 use gen_lower::report::Analysis;
 use gen_model::naming;
 use gen_model::source::Position;
@@ -15,7 +15,7 @@ use tfsdk_conventions::{Template, fold, id};
 const DEEPEST: usize = 4;
 
 /// The indexes of the family's candidate updates that are actions.
-pub(super) fn actions(analysis: &Analysis, family: &Family) -> BTreeSet<usize> {
+pub(super) fn among_updates(analysis: &Analysis, family: &Family) -> BTreeSet<usize> {
     let mut indexes = BTreeSet::new();
     for update in &family.updates {
         let operation = &analysis.api.operations[update.index];
@@ -24,6 +24,37 @@ pub(super) fn actions(analysis: &Analysis, family: &Family) -> BTreeSet<usize> {
         }
     }
     indexes
+}
+
+/// The indexes of the family's candidate deletes that are actions. A slow delete may take options too, so the document
+/// alone never rules out the last one.
+pub(super) fn among_deletes(analysis: &Analysis, family: &Family) -> BTreeSet<usize> {
+    let api = &analysis.api;
+    let (mut actions, mut jobs) = (BTreeSet::new(), BTreeSet::new());
+    for delete in &family.deletes {
+        let operation = &api.operations[delete.index];
+        if is_stated_action(analysis, operation) {
+            actions.insert(delete.index);
+        } else if is_job_with_options(api, family, operation) {
+            jobs.insert(delete.index);
+        }
+    }
+    if actions.len() + jobs.len() < family.deletes.len() {
+        actions.append(&mut jobs);
+    }
+    actions
+}
+
+/// As `POST /routers/erase` with `{id, passes}`, which returns 202.
+fn is_job_with_options(api: &Api, family: &Family, operation: &Operation) -> bool {
+    let properties = properties(api, family);
+    let inputs = Names::of_request(api, operation).names;
+    let takes_options = inputs.difference(&properties).any(|name| !is_key(api, family, operation, name));
+    operation.method != Method::Delete && starts_job(api, family, operation) && takes_options
+}
+
+fn starts_job(api: &Api, family: &Family, operation: &Operation) -> bool {
+    is_asynchronous(operation) && !is_asynchronous(&api.operations[family.create.index])
 }
 
 /// Whether the mapping lists the operation under `actions`.
@@ -53,10 +84,8 @@ fn is_action(api: &Api, family: &Family, operation: &Operation) -> bool {
     let shared = inputs.names.intersection(&properties(api, family)).count();
 
     let stores_nothing = shared == 0 && !inputs.is_open;
-    let create = &api.operations[family.create.index];
-    let starts_job = is_asynchronous(operation) && !is_asynchronous(create);
     let takes_mostly_options = 2 * shared <= inputs.names.len();
-    stores_nothing || starts_job && takes_mostly_options
+    stores_nothing || starts_job(api, family, operation) && takes_mostly_options
 }
 
 /// The names that the create takes or a read returns.

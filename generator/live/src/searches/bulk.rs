@@ -41,7 +41,7 @@ pub(super) fn is_bulk(api: &Api, operation: &Operation) -> bool {
 }
 
 /// `/routers` for `/routers/{id}/`.
-fn collection_of(path: &str) -> Option<&str> {
+pub(super) fn collection_of(path: &str) -> Option<&str> {
     let (collection, last) = path.trim_end_matches('/').rsplit_once('/')?;
     last.starts_with('{').then_some(collection)
 }

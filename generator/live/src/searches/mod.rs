@@ -2,12 +2,12 @@
 //! is a create with the nearby operations that may read, update or delete its objects.
 
 mod actions;
+mod assumed;
 mod bulk;
 
 pub(crate) use actions::Names;
 
 use crate::draft::{Addition, Rebuild};
-use gen_input::mapping::Extent;
 use gen_input::openapi;
 use gen_lower::infer::changes_existing;
 use gen_lower::lower::spelled;
@@ -51,13 +51,19 @@ impl Searches {
     /// entry, and the returned analysis includes those. `is_limited` means that the command line names resources.
     pub fn plan(analysis: Analysis, rebuild: &Rebuild, is_limited: bool) -> (Self, Analysis) {
         let families = families(&analysis, likelihood);
-        Self::plan_families(families, analysis, rebuild, is_limited)
+        Self::plan_families(families, analysis, rebuild, is_limited, &BTreeSet::new())
+    }
+
+    /// Plans for a log that has searches of the types `logged`, whose creates an earlier release may have chosen.
+    pub(crate) fn plan_for_log(analysis: Analysis, rebuild: &Rebuild, logged: &BTreeSet<String>) -> (Self, Analysis) {
+        let families = families(&analysis, likelihood);
+        Self::plan_families(families, analysis, rebuild, false, logged)
     }
 
     /// Plans as the runs that wrote logs of format 1 did, which took the last complete family of a create.
-    pub(crate) fn plan_for_format_1(analysis: Analysis, rebuild: &Rebuild) -> (Self, Analysis) {
+    pub(crate) fn plan_for_format_1(analysis: Analysis, rebuild: &Rebuild, logged: &BTreeSet<String>) -> (Self, Analysis) {
         let families = families(&analysis, Family::is_complete);
-        let (mut searches, analysis) = Self::plan_families(families, analysis, rebuild, false);
+        let (mut searches, analysis) = Self::plan_families(families, analysis, rebuild, false, logged);
         searches.withheld.clear();
         (searches, analysis)
     }
@@ -67,18 +73,19 @@ impl Searches {
         analysis: Analysis,
         rebuild: &Rebuild,
         is_limited: bool,
+        logged: &BTreeSet<String>,
     ) -> (Self, Analysis) {
         let mut searches = Self::default();
         let creates: BTreeSet<_> = families.iter().map(|one| one.create.index).collect();
         let mut names = Vec::new();
-        for family in families.iter().filter(|one| lacks_resource(&analysis, one)) {
+        for family in families.iter().filter(|one| assumed::lacks_resource(&analysis, one)) {
             let related = Vec::from_iter(family.operations().map(|one| one.index));
             match (family.is_complete(), family.deletes.is_empty()) {
                 (true, _) if changes_existing(&analysis.api, family.create.index, &related) => {
                     searches.report(family, "it may change objects that exist")
                 }
                 (true, _) => names
-                    .extend(name(&analysis, family, &creates, &names).map(|name| (name, family))),
+                    .extend(assumed::name(&analysis, family, &creates, &names).map(|name| (name, family))),
                 (false, false) => {
                     searches.report(family, "no operation near it may read its objects")
                 }
@@ -88,9 +95,13 @@ impl Searches {
                 }
             }
         }
+        names.retain(|(name, family)| {
+            logged.contains(&format!("{}_{name}", analysis.model.name))
+                || !assumed::is_update_of_resource(&analysis, family)
+        });
         let assumed = names
             .iter()
-            .filter_map(|(name, family)| assumed_entries(name, family));
+            .filter_map(|(name, family)| assumed::entries(&analysis, name, family));
         let (assumed, drafted) = rebuild.valid_part(assumed.collect());
         for (_, family) in &names {
             if assumed
@@ -137,7 +148,9 @@ impl Searches {
                 && resource.protected_by.is_empty()
                 && !matches!(resource.on_destroy, OnDestroy::Reset(_))
                 && entry.is_none_or(|one| one.on_destroy.is_none());
-            if family.is_complete() && (is_plain || is_assumed) {
+            let withheld = withheld_writes(analysis, resource, &family);
+            let can_delete = family.deletes.iter().any(|delete| !withheld.contains(&delete.index));
+            if family.is_complete() && can_delete && (is_plain || is_assumed) {
                 let is_stated = entry.is_some_and(|one| {
                     one.read.is_some() && one.delete.is_some() || !one.then.is_empty()
                 });
@@ -155,9 +168,6 @@ impl Searches {
                         .collect(),
                 );
             }
-            let mut withheld = actions::actions(analysis, &family);
-            withheld.extend(bulk::writes(&analysis.api, &family));
-            withheld.retain(|index| !uses(analysis, resource, *index));
             self.withheld.insert(name.clone(), withheld);
             self.families.insert(name.clone(), family);
         }
@@ -240,6 +250,15 @@ impl Searches {
     }
 }
 
+/// The indexes of the family's actions and bulk writes, unless the resource sends them anyway.
+fn withheld_writes(analysis: &Analysis, resource: &Resource, family: &Family) -> BTreeSet<usize> {
+    let mut withheld = actions::among_updates(analysis, family);
+    withheld.extend(actions::among_deletes(analysis, family));
+    withheld.extend(bulk::writes(&analysis.api, family));
+    withheld.retain(|index| !uses(analysis, resource, *index));
+    withheld
+}
+
 fn without_repeats(mut calls: Vec<String>) -> Vec<String> {
     let mut seen = BTreeSet::new();
     calls.retain(|call| seen.insert(call.clone()));
@@ -280,93 +299,12 @@ fn other_updates(analysis: &Analysis, resource: &Resource, family: Option<&Famil
     nearby.chain(puts).map(openapi::Operation::call).collect()
 }
 
-fn assumed_entries(name: &str, family: &Family) -> Option<Vec<Addition>> {
-    let noun = name.rsplit('_').next()?;
-    let attribute = |steps: &[String]| {
-        let named = gen_model::naming::root_property(gen_search::tree::name(&steps[1..]), noun);
-        named.map_or_else(|_| "id".to_owned(), |one| one.name)
-    };
-    let entry = gen_search::guess(family, &attribute)?;
-    let addition = |(key, value): (&String, &serde_json::Value)| Addition {
-        keys: ["resources", name, key].map(str::to_owned).into(),
-        value: value.clone(),
-        evidence: String::new(),
-    };
-    Some(entry.as_object()?.iter().map(addition).collect())
-}
-
 fn created_by<'a>(
     analysis: &'a Analysis,
     family: &Family,
 ) -> impl Iterator<Item = (&'a String, &'a Resource)> {
     let (all, index) = (analysis.model.resources.iter(), family.create.index);
     all.filter(move |(_, one)| analysis.index_of(&one.operations.create) == Some(index))
-}
-
-/// Whether nothing uses the create, although the mapping has not left it out.
-fn lacks_resource(analysis: &Analysis, family: &Family) -> bool {
-    let (model, mapping, call) = (&analysis.model, &analysis.mapping, family.create.call());
-    let is_family_create = |one: &Operation| analysis.index_of(one) == Some(family.create.index);
-    let is_step = |resource: &Resource| {
-        let operations = &resource.operations;
-        let is_stated = !resource.operations.then.is_empty()
-            && operations
-                .then
-                .iter()
-                .any(|one| is_family_create(&one.call));
-        is_stated || is_family_create(&operations.create)
-    };
-    mapping.generate.resources == Extent::Auto
-        && !model
-            .skipped
-            .iter()
-            .any(|one| one.deliberate && one.subject == call)
-        && !model.resources.values().any(is_step)
-        && !model
-            .ephemeral
-            .values()
-            .any(|one| is_family_create(&one.open))
-        && !actions::is_stated_action(analysis, &analysis.api.operations[family.create.index])
-}
-
-/// The name of the resource that has the family's operations with a wrong create, or else the shortest free one.
-fn name(
-    analysis: &Analysis,
-    family: &Family,
-    creates: &BTreeSet<usize>,
-    taken: &[(String, &Family)],
-) -> Option<String> {
-    let is_own = |one: &Operation| {
-        family
-            .operations()
-            .any(|own| analysis.index_of(one) == Some(own.index))
-    };
-    let mut users = analysis.model.resources.iter().filter(|(_, resource)| {
-        let operations = &resource.operations;
-        let direct = operations.read.iter().filter(|read| read.among.is_empty());
-        direct
-            .chain(&operations.delete)
-            .chain([&operations.create])
-            .any(is_own)
-    });
-    let is_free = |name: &String| taken.iter().all(|(other, _)| other != name);
-    if let Some((name, resource)) = users.next() {
-        let short = analysis.short(name).to_owned();
-        let is_stated =
-            (analysis.mapping.resources.get(&short)).is_some_and(|one| one.create.is_some());
-        let has_other = analysis
-            .index_of(&resource.operations.create)
-            .is_some_and(|index| creates.contains(&index));
-        return Some(short).filter(|name| !is_stated && !has_other && is_free(name));
-    }
-    let starts = (0..family.topic.len()).rev();
-    let mut names = starts.map(|start| family.topic[start..].join("_"));
-    names.find(|name| {
-        let type_name = format!("{}_{name}", analysis.model.name);
-        is_free(name)
-            && gen_model::naming::is_type_name(&type_name)
-            && !analysis.model.resources.contains_key(&type_name)
-    })
 }
 
 /// The families of the operations that the mapping does not ignore. Of families that share a create, only those of the
