@@ -147,7 +147,7 @@ impl Findings {
     }
 }
 
-/// The optional arguments that have `always`, and whose removal is neither accepted nor shown by an `excludes`.
+/// The optional arguments that have `always`, and whose removal is neither accepted nor shown by one that takes their place.
 fn never_removed(test_plan: &TestPlan) -> Vec<String> {
     let mut paths = Vec::new();
     for (path, rule) in &test_plan.rules {
@@ -157,13 +157,20 @@ fn never_removed(test_plan: &TestPlan) -> Vec<String> {
         let is_excluded = test_plan
             .rules
             .values()
-            .any(|other| other.companions().excludes.contains(path));
+            .any(|other| other.companions().excludes.contains(path)) || is_displaced(test_plan, path);
         let is_accepted = rule.accept.contains_key(&Step::Remove.to_string());
         if rule.always && is_optional && !is_excluded && !is_accepted && !test_plan.replaces(path) {
             paths.push(path.clone());
         }
     }
     paths
+}
+
+/// Whether the test sets a reference that conflicts with this one.
+fn is_displaced(test_plan: &TestPlan, path: &str) -> bool {
+    let rivals = conflicting_attributes(&test_plan.resource.attributes, path);
+    let is_tried = |rival: &String| test_plan.is_reference(rival) && !test_plan.is_skipped(rival);
+    test_plan.is_reference(path) && rivals.iter().any(is_tried)
 }
 
 impl Cause {
@@ -262,9 +269,10 @@ pub fn is_other_variant(test_plan: &TestPlan, config: &Json, name: &str) -> bool
     let companions = test_plan.rules.get(name).map(|rule| rule.companions());
     let excluded = companions.unwrap_or_default().excludes;
     let rivals = conflicting_attributes(&test_plan.resource.attributes, name);
-    rivals
-        .iter()
-        .any(|rival| !config[rival].is_null() && !excluded.contains(rival))
+    rivals.iter().any(|rival| {
+        let is_kept_reference = test_plan.always_refers(rival) && !test_plan.is_reference(name);
+        (is_kept_reference || !config[rival].is_null()) && !excluded.contains(rival)
+    })
 }
 
 /// What an argument without a sample needs, if anything.

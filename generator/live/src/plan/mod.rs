@@ -1,6 +1,7 @@
 //! Plans the live test of each resource from the model and the `--overrides` file: which parents to create first, which
 //! argument carries the unique name, and why a resource cannot be tested. Nothing here sends a request.
 
+mod alternatives;
 mod constraints;
 mod generated;
 mod ids;
@@ -266,6 +267,11 @@ impl TestPlan {
 
     fn has_collection(&self, noun: &str) -> bool {
         self.nouns.get(noun) == Some(&true)
+    }
+
+    /// Whether the argument is a reference that every create has.
+    pub fn always_refers(&self, path: &str) -> bool {
+        self.references.get(path).is_some_and(|reference| reference.is_needed)
     }
 
     pub fn is_overridden(&self, path: &str) -> bool {

@@ -1,7 +1,7 @@
 //! Builds each resource's [`TestPlan`], and finds the other types that its test creates.
 
 use super::{Reference, Rule, Rules, TestPlan, arguments, names, references, referring, values};
-use super::{constraints, ids, is_stated, pairs};
+use super::{alternatives, constraints, ids, is_stated, pairs};
 use crate::body;
 use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Fact, Kind, Presence, Provider, Resource};
@@ -103,6 +103,7 @@ impl<'a> Planner<'a> {
             .extend(references::in_overrides(self.model, &plan.overrides));
         plan.name = names::attribute(resource, &plan.references);
         references::vary_placeholders(&mut plan);
+        alternatives::choose(&mut plan, |target| self.may_create(target));
         plan.untried = self.untried(&plan);
         plan.untried.extend(plan.untried_scopes(self.model));
         (plan.unused_references, plan.references) = std::mem::take(&mut plan.references)

@@ -149,6 +149,10 @@ impl Sampler<'_> {
                 && !test_plan.is_optional_scope(name)
                 && !is_defaulted
         });
+        for path in test_plan.references.keys().filter(|path| test_plan.always_refers(path)) {
+            let rivals = conflicting_attributes(&resource.attributes, path);
+            attributes.retain(|name, _| !rivals.contains(name));
+        }
         overrides::remove_given(&mut attributes, given);
         let in_path = resource.operations.create.path_parameters.values();
         for path in in_path
