@@ -110,3 +110,26 @@ fn the_report_names_the_adaptations_of_each_type() {
     assert!(adaptations("shop_shelf").is_null(), "{report}");
     assert!(printed(&shop.project.output("van -y", 0)).contains("adaptation: `complete_create`"));
 }
+
+#[test]
+fn an_adapted_removal_names_its_own_arguments_among_many() {
+    let texts = ["comment", "summary", "notes", "title", "label"].map(|name| format!("{name}: {{type: string}}"));
+    let shop = vans(&texts.join(", "), &[], |call| {
+        if call.body["notes"] == "" || call.body["title"] == "" {
+            return (400, json!({"message": "notes and title may not be blank"}));
+        }
+        call.usual()
+    });
+    let text = printed(&shop.project.output("van -y", 0));
+    assert!(text.contains("when it wrote `notes`, `title`\n"), "{text}");
+}
+
+#[test]
+fn ignored_properties_and_many_better_checks_take_one_line_each() {
+    let shop = vans("motto: {type: string}, slogan: {type: string}", &[], |call| call.usual());
+    shop.project.write("mapping.yaml", "version: 5\nrules: [{match: 'van:{motto,slogan}', ignore: true}]");
+    shop.project.write("live.record.yaml", "format: 1\nresources: {shop_van: {'(object)': {create: failed}}}");
+    let text = printed(&shop.project.output("van -y", 0));
+    assert!(text.contains("left out: `motto`, `slogan`: "), "{text}");
+    assert_eq!(text.matches("better: ").count(), 1, "{text}");
+}

@@ -122,6 +122,13 @@ impl From<Checked> for Cell {
 /// A step, and the path of an attribute or the name of a data source. An empty name stands for the whole object.
 pub type Key = (Step, String);
 
+/// The adaptations with which the provider clears a removed argument.
+pub const OF_REMOVAL: &[Adaptation] = &[
+    Adaptation::ClearRejected,
+    Adaptation::ClearKept,
+    Adaptation::ObservedDefault,
+];
+
 pub const NO_ARGUMENT: &str = "the create takes it, and the provider has no argument for it";
 
 /// The cells of one lifecycle. A missing cell was not reached.
@@ -142,6 +149,8 @@ pub struct Outcome {
     /// How the runtime departed from its planned requests in applies that succeeded, each with the arguments that those
     /// applies changed.
     pub adaptations: BTreeMap<Adaptation, BTreeSet<String>>,
+    /// The arguments that the provider's first way of clearing has not removed in the experiment.
+    pub hard_to_clear: BTreeSet<String>,
     /// The unmanaged properties that the provider has sent back, and has left out after a rejection.
     pub refused_properties: BTreeSet<String>,
     /// Whether all steps were reached.
@@ -149,6 +158,13 @@ pub struct Outcome {
 }
 
 impl Outcome {
+    /// The arguments that may have caused an adaptation. One apply removes many, and the experiment has removed each alone.
+    pub fn adapted_arguments(&self, adaptation: Adaptation) -> BTreeSet<String> {
+        let written = self.adaptations.get(&adaptation).cloned().unwrap_or_default();
+        let suspects = &written & &self.hard_to_clear;
+        if OF_REMOVAL.contains(&adaptation) && !suspects.is_empty() { suspects } else { written }
+    }
+
     pub fn record(&mut self, step: Step, subject: &str, cell: Cell) {
         let known = self.cell(step, subject);
         if known.is_none_or(|known| known.weight() < cell.weight()) {

@@ -7,17 +7,12 @@ use super::conclusion::describe;
 use super::{Kind, Line, Repair};
 use crate::derive::{self, Fix};
 use crate::lifecycle::Scope;
-use crate::outcome::{Outcome, Step};
+use crate::outcome::{OF_REMOVAL, Outcome, Step};
 use crate::plan::TestPlan;
 use gen_model::naming;
 use serde_json::json;
 use tfsdk_rest::observe::Adaptation;
 
-const OF_REMOVAL: &[Adaptation] = &[
-    Adaptation::ClearRejected,
-    Adaptation::ClearKept,
-    Adaptation::ObservedDefault,
-];
 const OF_PARTIAL_BODY: &[Adaptation] = &[
     Adaptation::AllArguments,
     Adaptation::AddDemanded,

@@ -38,8 +38,8 @@ impl Writer<'_> {
             arguments: self.arguments(),
             adaptations: outcome
                 .adaptations
-                .iter()
-                .map(|(adaptation, paths)| (adaptation.name(), paths.clone()))
+                .keys()
+                .map(|adaptation| (adaptation.name(), outcome.adapted_arguments(*adaptation)))
                 .collect(),
             advice: self.advice(),
             unused: self.tested.unused.clone(),

@@ -8,8 +8,6 @@ use gen_model::diagnostic::harmless;
 use std::collections::{BTreeMap, BTreeSet};
 
 const LONGEST_VERDICT: usize = 240;
-/// An apply with more arguments does not show which of them needed an adaptation.
-const MOST_ADAPTED: usize = 4;
 
 impl Report {
     /// `verbose` adds all arguments, each failed check with its requests, and why steps do not apply.
@@ -257,7 +255,7 @@ fn adaptations(resource: &ResourceReport) -> Vec<String> {
     let mut lines = Vec::new();
     for (name, paths) in &resource.adaptations {
         let mut line = format!("adaptation: `{name}`: the provider had to change or add a request");
-        if (1..=MOST_ADAPTED).contains(&paths.len()) {
+        if !paths.is_empty() {
             let paths = Vec::from_iter(paths.iter().map(|path| format!("`{path}`")));
             line += &format!(" when it wrote {}", paths.join(", "));
         }
@@ -332,11 +330,11 @@ fn faults(
 /// Lists the arguments that were not verified, in one line for each reason, unless `causes` has them.
 fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
     let mut by_reason = BTreeMap::<&str, Vec<String>>::new();
-    let mut left_out = Vec::new();
+    let mut left_out = BTreeMap::<&str, Vec<String>>::new();
     for (path, reason) in &resource.unverified {
         // A property that the mapping ignores has no checks, and does not keep the type from passing.
         if !resource.arguments.contains_key(path) {
-            left_out.push(format!("left out: `{path}`: {reason}"));
+            left_out.entry(reason).or_default().push(format!("`{path}`"));
             continue;
         }
         let checks = resource.arguments.get(path).into_iter().flatten();
@@ -368,6 +366,7 @@ fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
     let lines = by_reason
         .iter()
         .map(|(reason, names)| format!("not verified: {}: {reason}", names.join(", ")));
+    let left_out = left_out.iter().map(|(reason, names)| format!("left out: {}: {reason}", names.join(", ")));
     lines.chain(left_out).collect()
 }
 

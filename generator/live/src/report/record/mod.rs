@@ -11,6 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 const FORMAT: u32 = 1;
+/// If more checks of a resource are better, the text only counts them.
+const MOST_LISTED: usize = 10;
 /// The row for the steps of the whole object. No argument can have this name.
 const OBJECT: &str = "(object)";
 
@@ -389,26 +391,32 @@ impl Comparison {
     }
 }
 
+impl fmt::Display for Difference {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {} {}: {} -> {}", self.resource, self.argument, self.check, self.recorded, self.now)
+    }
+}
+
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for name in &self.unrecorded {
             writeln!(f, "new: {name} was not in the record")?;
         }
-        let better = self
-            .better
-            .iter()
-            .filter(|difference| !self.unrecorded.contains(&difference.resource));
-        for (word, all) in [
-            ("better", Vec::from_iter(better)),
-            ("worse", Vec::from_iter(&self.worse)),
-        ] {
-            for one in all {
-                writeln!(
-                    f,
-                    "{word}: {} {} {}: {} -> {}",
-                    one.resource, one.argument, one.check, one.recorded, one.now
-                )?;
+        for differences in self.better.chunk_by(|left, right| left.resource == right.resource) {
+            let resource = &differences[0].resource;
+            if self.unrecorded.contains(resource) {
+                continue;
             }
+            if differences.len() > MOST_LISTED {
+                writeln!(f, "better: {resource} in {} checks", differences.len())?;
+                continue;
+            }
+            for difference in differences {
+                writeln!(f, "better: {difference}")?;
+            }
+        }
+        for difference in &self.worse {
+            writeln!(f, "worse: {difference}")?;
         }
         for name in &self.unnamed {
             writeln!(f, "not compared: {name} runs only when it is named")?;
