@@ -71,7 +71,10 @@ impl Log {
 
     /// Plans the searches of the run that saved this log, as [`Searches::plan`] does for a new run.
     pub fn plan_searches(&self, analysis: Analysis, rebuild: &Rebuild) -> (Searches, Analysis) {
-        let searches = self.events.iter().filter(|event| matches!(event.observed, Observed::Search(_)));
+        let searches = self
+            .events
+            .iter()
+            .filter(|event| matches!(event.observed, Observed::Search(_)));
         let logged = BTreeSet::from_iter(searches.map(|event| event.resource.clone()));
         match self.format {
             1 => Searches::plan_for_format_1(analysis, rebuild, &logged),

@@ -330,14 +330,24 @@ fn a_document_is_no_default_while_an_argument_that_it_may_follow_is_untried() {
     for (other, is_default) in [("", true), (", owner: {type: string}", false)] {
         let properties = format!("weights: {{type: object, nullable: true}}{other}");
         let shop = vans(&properties, &[], |call| {
-            let is_unset = call.body.get("weights").map_or(call.method == "POST", Json::is_null);
+            let is_unset = call
+                .body
+                .get("weights")
+                .map_or(call.method == "POST", Json::is_null);
             if is_unset {
                 call.body["weights"] = json!({});
             }
             call.usual()
         });
-        shop.project.write("overrides.yaml", "rules: [{match: 'van:weights', values: [{a: 1}, {a: 2}]}]");
+        shop.project.write(
+            "overrides.yaml",
+            "rules: [{match: 'van:weights', values: [{a: 1}, {a: 2}]}]",
+        );
         let van = fixed(&shop, "--overrides overrides.yaml");
-        assert_eq!(van["attributes"]["weights"]["default"] == "{}", is_default, "{van}");
+        assert_eq!(
+            van["attributes"]["weights"]["default"] == "{}",
+            is_default,
+            "{van}"
+        );
     }
 }

@@ -107,11 +107,22 @@ fn an_invalid_value_stops_only_a_run_that_it_is_sure_to_fail() {
         ("", of_target, 0),
         ("", "{match: 'van:seats', values: [2, 12]}", 0),
     ] {
-        let properties = "seats: {type: integer, maximum: 9, nullable: true}, shelf_id: {type: integer}";
+        let properties =
+            "seats: {type: integer, maximum: 9, nullable: true}, shelf_id: {type: integer}";
         let shop = vans(properties, &[], |call| call.usual());
-        shop.project.write("values.yaml", &format!("fixtures: [shelf]\nrules: [{rules}]"));
-        let text = printed(&shop.project.output(&format!("van -y --overrides values.yaml {flags}"), code));
-        assert!(text.contains("has invalid values"), "{flags} {rules}: {text}");
+        shop.project.write(
+            "values.yaml",
+            &format!("fixtures: [shelf]\nrules: [{rules}]"),
+        );
+        let text = printed(
+            &shop
+                .project
+                .output(&format!("van -y --overrides values.yaml {flags}"), code),
+        );
+        assert!(
+            text.contains("has invalid values"),
+            "{flags} {rules}: {text}"
+        );
         assert_eq!(shop.api.take().is_empty(), code == 1, "{flags} {rules}");
     }
 }

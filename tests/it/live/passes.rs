@@ -113,7 +113,8 @@ fn the_report_names_the_adaptations_of_each_type() {
 
 #[test]
 fn an_adapted_removal_names_its_own_arguments_among_many() {
-    let texts = ["comment", "summary", "notes", "title", "label"].map(|name| format!("{name}: {{type: string}}"));
+    let texts = ["comment", "summary", "notes", "title", "label"]
+        .map(|name| format!("{name}: {{type: string}}"));
     let shop = vans(&texts.join(", "), &[], |call| {
         if call.body["notes"] == "" || call.body["title"] == "" {
             return (400, json!({"message": "notes and title may not be blank"}));
@@ -126,10 +127,45 @@ fn an_adapted_removal_names_its_own_arguments_among_many() {
 
 #[test]
 fn ignored_properties_and_many_better_checks_take_one_line_each() {
-    let shop = vans("motto: {type: string}, slogan: {type: string}", &[], |call| call.usual());
-    shop.project.write("mapping.yaml", "version: 5\nrules: [{match: 'van:{motto,slogan}', ignore: true}]");
-    shop.project.write("live.record.yaml", "format: 1\nresources: {shop_van: {'(object)': {create: failed}}}");
+    let shop = vans(
+        "motto: {type: string}, slogan: {type: string}",
+        &[],
+        |call| call.usual(),
+    );
+    shop.project.write(
+        "mapping.yaml",
+        "version: 5\nrules: [{match: 'van:{motto,slogan}', ignore: true}]",
+    );
+    shop.project.write(
+        "live.record.yaml",
+        "format: 1\nresources: {shop_van: {'(object)': {create: failed}}}",
+    );
     let text = printed(&shop.project.output("van -y", 0));
     assert!(text.contains("left out: `motto`, `slogan`: "), "{text}");
     assert_eq!(text.matches("better: ").count(), 1, "{text}");
+}
+
+#[test]
+fn the_line_for_a_value_that_only_the_resource_reads_gives_it_to_the_list() {
+    let shop = Shop::start(|call| call.usual());
+    shop.project.edit_document(|document| {
+        let components = &mut document["components"];
+        let mut request = components["schemas"]["Shelf"].clone();
+        request["properties"]["tags"] = json!({"type": "array", "items": {"type": "string"}});
+        components["requestBodies"]["Shelf"]["content"]["application/json"]["schema"] = request;
+    });
+    let mapping = "version: 5\nrules: [{match: 'shelf:tags', read: always}]\n";
+    shop.project.write("mapping.yaml", mapping);
+    let text = printed(&shop.project.output("shelf -y", 0));
+    let advice = text
+        .lines()
+        .find_map(|line| line.split_once("add to the mapping: "));
+    let (_, line) = advice.unwrap_or_else(|| panic!("{text}"));
+    shop.project
+        .write("mapping.yaml", &format!("{mapping}{line}\n"));
+    let text = printed(&shop.project.output("shelf -y", 0));
+    assert!(
+        text.contains("1 passed") && !text.contains("`data."),
+        "{text}"
+    );
 }

@@ -378,12 +378,24 @@ fn one_of_several_references_is_set_and_the_dry_run_asks_for_nothing() {
         ("exactly_one", "{match: 'van:shelf_id', always: true}"),
     ] {
         let id = "{type: integer, nullable: true}";
-        let shop = vans(&format!("shelf_id: {id}, depot_id: {id}"), &[], |call| call.usual());
+        let shop = vans(&format!("shelf_id: {id}, depot_id: {id}"), &[], |call| {
+            call.usual()
+        });
         add_collection(&shop, "/depots", &[]);
-        let mapping = format!("version: 5\nresources: {{van: {{relations: [{{{relation}: [shelf_id, depot_id]}}]}}}}");
+        let mapping = format!(
+            "version: 5\nresources: {{van: {{relations: [{{{relation}: [shelf_id, depot_id]}}]}}}}"
+        );
         shop.project.write("mapping.yaml", &mapping);
-        assert_passes(&shop, &format!("fixtures: [shelf, depot]\nrules: [{rule}]"), "depot_id");
-        let text = printed(&shop.project.output("van --dry-run --overrides overrides.yaml", 0));
+        assert_passes(
+            &shop,
+            &format!("fixtures: [shelf, depot]\nrules: [{rule}]"),
+            "depot_id",
+        );
+        let text = printed(
+            &shop
+                .project
+                .output("van --dry-run --overrides overrides.yaml", 0),
+        );
         assert!(!text.contains("Not every resource"), "{text}");
     }
 }

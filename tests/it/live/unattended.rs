@@ -190,9 +190,14 @@ fn a_delete_that_starts_a_job_with_options_or_is_a_stated_action_is_not_tried() 
     ] {
         let shop = Shop::start(|call| call.usual());
         add_post(&shop, "/vans/erase", strings, status);
-        shop.project.write("mapping.yaml", &format!("version: 5\n{mapping}"));
+        shop.project
+            .write("mapping.yaml", &format!("version: 5\n{mapping}"));
         let calls = announced(&shop, "van --fix");
-        assert_eq!(calls.iter().any(|call| call == "POST /vans/erase"), is_tried, "{strings:?} {status}: {calls:?}");
+        assert_eq!(
+            calls.iter().any(|call| call == "POST /vans/erase"),
+            is_tried,
+            "{strings:?} {status}: {calls:?}"
+        );
     }
 }
 

@@ -103,7 +103,10 @@ impl Experiment<'_> {
     /// second value. Weights by label are `{}` only until there are labels.
     fn may_follow_untried_argument(&self, path: &str) -> bool {
         let has_parts = self.test_plan.attribute(path).is_some_and(|attribute| {
-            matches!(attribute.kind, Kind::Json | Kind::Dynamic | Kind::List(_) | Kind::Set(_))
+            matches!(
+                attribute.kind,
+                Kind::Json | Kind::Dynamic | Kind::List(_) | Kind::Set(_)
+            )
         });
         let is_untried = |row: &String| !body::is_related(row, path) && !self.has_varied(row);
         has_parts && self.test_plan.rows().iter().any(is_untried)
@@ -111,9 +114,11 @@ impl Experiment<'_> {
 
     /// Whether the server has accepted two values of the argument. A key differs in each object or names its parent.
     fn has_varied(&self, row: &str) -> bool {
-        let is_unique = body::mentions(body::get(self.table.first_config(), row), &self.table.token);
+        let is_unique =
+            body::mentions(body::get(self.table.first_config(), row), &self.table.token);
         let is_updated = self.table.arguments.iter().any(|(path, argument)| {
-            body::is_related(path, row) && argument.update.iter().any(|write| write.reads().is_some())
+            body::is_related(path, row)
+                && argument.update.iter().any(|write| write.reads().is_some())
         });
         is_unique || is_updated || self.test_plan.is_key(row)
     }

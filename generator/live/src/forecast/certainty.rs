@@ -16,7 +16,11 @@ pub(super) enum Use {
 
 impl Use {
     pub fn certain_if(is_certain: bool) -> Self {
-        if is_certain { Self::Certain } else { Self::Possible }
+        if is_certain {
+            Self::Certain
+        } else {
+            Self::Possible
+        }
     }
 }
 
@@ -28,7 +32,10 @@ pub(super) fn indispensable_types(planner: &Planner, selection: &Selection) -> B
         if types.insert(type_name.clone())
             && let Some(test_plan) = planner.test_plan(&type_name)
         {
-            let needed = test_plan.references.into_values().filter(|reference| reference.is_needed);
+            let needed = test_plan
+                .references
+                .into_values()
+                .filter(|reference| reference.is_needed);
             pending.extend(needed.map(|reference| reference.type_name));
         }
     }
@@ -36,11 +43,22 @@ pub(super) fn indispensable_types(planner: &Planner, selection: &Selection) -> B
 }
 
 /// Whether a whole lifecycle updates the argument, and the overrides do not accept a failure of that.
-pub(super) fn fails_with_invalid_update(test_plan: &TestPlan, path: &str, most_arguments: usize) -> bool {
+pub(super) fn fails_with_invalid_update(
+    test_plan: &TestPlan,
+    path: &str,
+    most_arguments: usize,
+) -> bool {
     let update = Step::Update.to_string();
-    let is_sampled = candidates(test_plan).iter().take(most_arguments).any(|sampled| sampled == path);
-    let has_rival = !conflicting_attributes(&test_plan.resource.attributes, body::root(path)).is_empty();
-    let is_accepted = test_plan.rules.iter().any(|(own, rule)| body::is_related(own, path) && rule.accept.contains_key(&update));
+    let is_sampled = candidates(test_plan)
+        .iter()
+        .take(most_arguments)
+        .any(|sampled| sampled == path);
+    let has_rival =
+        !conflicting_attributes(&test_plan.resource.attributes, body::root(path)).is_empty();
+    let is_accepted = test_plan
+        .rules
+        .iter()
+        .any(|(own, rule)| body::is_related(own, path) && rule.accept.contains_key(&update));
     let is_waived = test_plan.overrides["not_applicable"].get(&update).is_some();
     is_sampled && test_plan.is_updated(path) && !has_rival && !is_accepted && !is_waived
 }

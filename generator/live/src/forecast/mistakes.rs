@@ -46,7 +46,12 @@ struct Checker<'m> {
 
 impl Options {
     /// Checks the values in the overrides that the selected tests may use. No request is sent.
-    pub fn invalid_values(&self, analysis: &Analysis, selection: &Selection, is_quick: bool) -> InvalidValues {
+    pub fn invalid_values(
+        &self,
+        analysis: &Analysis,
+        selection: &Selection,
+        is_quick: bool,
+    ) -> InvalidValues {
         let planner = self.planner(analysis);
         let mut checker = Checker {
             model: &analysis.model,
@@ -55,11 +60,20 @@ impl Options {
         };
         let indispensable = indispensable_types(&planner, selection);
         let created = BTreeSet::from_iter(selection.tests.iter().flat_map(|(_, created)| created));
-        for test_plan in created.into_iter().filter_map(|name| planner.test_plan(name)) {
+        for test_plan in created
+            .into_iter()
+            .filter_map(|name| planner.test_plan(name))
+        {
             let type_name = &test_plan.type_name;
             let usage = Use::certain_if(indispensable.contains(type_name));
-            let mut values = Vec::from_iter(values_of(&test_plan, "create").map(|(path, value)| (path, value, usage)));
-            if selection.tests.iter().any(|(tested, _)| tested == type_name) {
+            let mut values = Vec::from_iter(
+                values_of(&test_plan, "create").map(|(path, value)| (path, value, usage)),
+            );
+            if selection
+                .tests
+                .iter()
+                .any(|(tested, _)| tested == type_name)
+            {
                 values.extend(self.later_values(&test_plan, is_quick));
             }
             checker.add_type(&planner, &test_plan, values);
@@ -72,21 +86,36 @@ impl Options {
     }
 
     /// The values for updates and for drift, by argument.
-    fn later_values<'p>(&self, test_plan: &'p TestPlan, is_quick: bool) -> Vec<(&'p String, &'p Json, Use)> {
+    fn later_values<'p>(
+        &self,
+        test_plan: &'p TestPlan,
+        is_quick: bool,
+    ) -> Vec<(&'p String, &'p Json, Use)> {
         let mut values = Vec::new();
         for (path, value) in values_of(test_plan, "update") {
-            let is_certain = !is_quick && fails_with_invalid_update(test_plan, path, self.most_arguments());
+            let is_certain =
+                !is_quick && fails_with_invalid_update(test_plan, path, self.most_arguments());
             values.push((path, value, Use::certain_if(is_certain)));
         }
         for (path, rule) in &test_plan.rules {
-            values.extend(rule.values.iter().take(2).map(|value| (path, value, Use::Possible)));
+            values.extend(
+                rule.values
+                    .iter()
+                    .take(2)
+                    .map(|value| (path, value, Use::Possible)),
+            );
         }
         values
     }
 }
 
 impl Checker<'_> {
-    fn add_type(&mut self, planner: &Planner, test_plan: &TestPlan, values: Vec<(&String, &Json, Use)>) {
+    fn add_type(
+        &mut self,
+        planner: &Planner,
+        test_plan: &TestPlan,
+        values: Vec<(&String, &Json, Use)>,
+    ) {
         let stated = planner.rules.by_argument(self.model, &test_plan.type_name);
         for (path, value, usage) in values {
             let (applied, stated) = (test_plan.rules.get(path), stated.get(path));
@@ -119,7 +148,8 @@ impl Checker<'_> {
 
     fn add_value(&mut self, test_plan: &TestPlan, path: &str, value: &Json, usage: Use) {
         let subject = format!("`{path}` of `{}`", test_plan.type_name);
-        let differs_by_run = placeholders(&value.to_string()).any(|name| ["sink", "unique_number"].contains(&name));
+        let differs_by_run =
+            placeholders(&value.to_string()).any(|name| ["sink", "unique_number"].contains(&name));
         let text = with_sampler(test_plan, |sampler| sampler.expand(value)).to_string();
         let filled = self.fill_placeholders(&subject, &text);
         // The test gives a reference the shape of its argument.
@@ -168,7 +198,10 @@ fn has_secret(attribute: &Attribute) -> bool {
 }
 
 /// The overrides' values for `create` or `update`, by argument.
-fn values_of<'p>(test_plan: &'p TestPlan, step: &str) -> impl Iterator<Item = (&'p String, &'p Json)> + use<'p> {
+fn values_of<'p>(
+    test_plan: &'p TestPlan,
+    step: &str,
+) -> impl Iterator<Item = (&'p String, &'p Json)> + use<'p> {
     test_plan.overrides[step].as_object().into_iter().flatten()
 }
 

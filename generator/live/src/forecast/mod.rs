@@ -157,7 +157,8 @@ fn never_removed(test_plan: &TestPlan) -> Vec<String> {
         let is_excluded = test_plan
             .rules
             .values()
-            .any(|other| other.companions().excludes.contains(path)) || is_displaced(test_plan, path);
+            .any(|other| other.companions().excludes.contains(path))
+            || is_displaced(test_plan, path);
         let is_accepted = rule.accept.contains_key(&Step::Remove.to_string());
         if rule.always && is_optional && !is_excluded && !is_accepted && !test_plan.replaces(path) {
             paths.push(path.clone());

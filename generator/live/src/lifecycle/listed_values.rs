@@ -5,6 +5,8 @@
 
 use super::Lifecycle;
 use crate::body::{self, covers};
+use crate::derive;
+use crate::draft::{Addition, edit};
 use crate::outcome::{Cause, Checked, Failure, Step};
 use gen_model::model::{Attribute, AttributeMap, DataSource, Fact, Kind, Lookup, Presence};
 use serde_json::Value as Json;
@@ -92,7 +94,8 @@ impl Lifecycle<'_> {
             let note = match (gap, self.accepted_gap(source, &path)) {
                 (_, Some(reason)) => format!("accepted: `data.{name}` lacks `{path}`: {reason}"),
                 (Gap::Undeclared, _) => format!(
-                    "`data.{name}` has no attribute for `{path}`, which the server returns to it"
+                    "`data.{name}` has no attribute for `{path}`, which the server returns to it; {}",
+                    self.remedy_for_undeclared(&path)
                 ),
                 (Gap::Unreturned, _) => format!(
                     "`{path}` is null in `data.{name}`, because the server does not return it there"
@@ -112,6 +115,24 @@ impl Lifecycle<'_> {
             lost.join("`, `")
         );
         Err(Failure::new(Cause::NotRead, message).of(first))
+    }
+
+    fn remedy_for_undeclared(&self, path: &str) -> String {
+        let attribute = self.test_plan.resource.attributes.get(path);
+        let Some(value) = attribute.and_then(|attribute| derive::declaration(path, attribute))
+        else {
+            return "add the property to the response's schema in one of the mapping's `overlays`"
+                .to_owned();
+        };
+        let resource = self.fixture.analysis.short(&self.test_plan.type_name);
+        let addition = Addition {
+            keys: ["resources", resource, "attributes", path]
+                .map(str::to_owned)
+                .into(),
+            value,
+            evidence: String::new(),
+        };
+        format!("add to the mapping: {}", edit::line(&[addition]))
     }
 
     /// `read` is the whole response for a singular data source, and one element for a plural one.

@@ -128,7 +128,8 @@ impl Lifecycle<'_> {
         for path in &paths {
             self.configure(path, &Json::Null).await;
         }
-        let hard_to_clear = Vec::from_iter(rows.iter().filter(|row| self.is_unremoved(row)).cloned());
+        let hard_to_clear =
+            Vec::from_iter(rows.iter().filter(|row| self.is_unremoved(row)).cloned());
         self.outcome.hard_to_clear.extend(hard_to_clear);
         let warning = self.apply_in_place().await?.warning;
         let after = self.read().await;

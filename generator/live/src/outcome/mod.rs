@@ -160,9 +160,17 @@ pub struct Outcome {
 impl Outcome {
     /// The arguments that may have caused an adaptation. One apply removes many, and the experiment has removed each alone.
     pub fn adapted_arguments(&self, adaptation: Adaptation) -> BTreeSet<String> {
-        let written = self.adaptations.get(&adaptation).cloned().unwrap_or_default();
+        let written = self
+            .adaptations
+            .get(&adaptation)
+            .cloned()
+            .unwrap_or_default();
         let suspects = &written & &self.hard_to_clear;
-        if OF_REMOVAL.contains(&adaptation) && !suspects.is_empty() { suspects } else { written }
+        if OF_REMOVAL.contains(&adaptation) && !suspects.is_empty() {
+            suspects
+        } else {
+            written
+        }
     }
 
     pub fn record(&mut self, step: Step, subject: &str, cell: Cell) {

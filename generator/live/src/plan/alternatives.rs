@@ -12,9 +12,12 @@ pub(super) fn choose(plan: &mut TestPlan, may_create: impl Fn(&str) -> bool) {
         }
         group.retain(|name| {
             let reference = plan.references.get(name);
-            !plan.is_skipped(name) && reference.is_some_and(|reference| reference.type_name != plan.type_name)
+            !plan.is_skipped(name)
+                && reference.is_some_and(|reference| reference.type_name != plan.type_name)
         });
-        let chosen = group.into_iter().min_by_key(|name| !may_create(&plan.references[name].type_name));
+        let chosen = group
+            .into_iter()
+            .min_by_key(|name| !may_create(&plan.references[name].type_name));
         if let Some(name) = chosen
             && let Some(reference) = plan.references.get_mut(&name)
         {
@@ -40,8 +43,11 @@ fn groups_of_references(plan: &TestPlan) -> Vec<Vec<String>> {
 
 /// Whether a create has the argument for another reason. Without a name, a free text carries the marker.
 fn may_be_set(plan: &TestPlan, name: &str) -> bool {
-    let is_required = plan.attribute(name).is_some_and(|attribute| attribute.presence == Presence::Required || attribute.is(Fact::Needed));
-    let is_given = !plan.overrides["create"][name].is_null() || plan.rules.get(name).is_some_and(|rule| rule.always);
+    let is_required = plan.attribute(name).is_some_and(|attribute| {
+        attribute.presence == Presence::Required || attribute.is(Fact::Needed)
+    });
+    let is_given = !plan.overrides["create"][name].is_null()
+        || plan.rules.get(name).is_some_and(|rule| rule.always);
     let has_marker = match &plan.name {
         Some(own) => own == name,
         None => is_text(plan, name),

@@ -271,7 +271,9 @@ impl TestPlan {
 
     /// Whether the argument is a reference that every create has.
     pub fn always_refers(&self, path: &str) -> bool {
-        self.references.get(path).is_some_and(|reference| reference.is_needed)
+        self.references
+            .get(path)
+            .is_some_and(|reference| reference.is_needed)
     }
 
     pub fn is_overridden(&self, path: &str) -> bool {

@@ -149,7 +149,11 @@ impl Sampler<'_> {
                 && !test_plan.is_optional_scope(name)
                 && !is_defaulted
         });
-        for path in test_plan.references.keys().filter(|path| test_plan.always_refers(path)) {
+        for path in test_plan
+            .references
+            .keys()
+            .filter(|path| test_plan.always_refers(path))
+        {
             let rivals = conflicting_attributes(&resource.attributes, path);
             attributes.retain(|name, _| !rivals.contains(name));
         }

@@ -334,7 +334,10 @@ fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
     for (path, reason) in &resource.unverified {
         // A property that the mapping ignores has no checks, and does not keep the type from passing.
         if !resource.arguments.contains_key(path) {
-            left_out.entry(reason).or_default().push(format!("`{path}`"));
+            left_out
+                .entry(reason)
+                .or_default()
+                .push(format!("`{path}`"));
             continue;
         }
         let checks = resource.arguments.get(path).into_iter().flatten();
@@ -366,7 +369,9 @@ fn untried(resource: &ResourceReport, causes: &Causes) -> Vec<String> {
     let lines = by_reason
         .iter()
         .map(|(reason, names)| format!("not verified: {}: {reason}", names.join(", ")));
-    let left_out = left_out.iter().map(|(reason, names)| format!("left out: {}: {reason}", names.join(", ")));
+    let left_out = left_out
+        .iter()
+        .map(|(reason, names)| format!("left out: {}: {reason}", names.join(", ")));
     lines.chain(left_out).collect()
 }
 

@@ -49,7 +49,9 @@ pub(super) fn among_deletes(analysis: &Analysis, family: &Family) -> BTreeSet<us
 fn is_job_with_options(api: &Api, family: &Family, operation: &Operation) -> bool {
     let properties = properties(api, family);
     let inputs = Names::of_request(api, operation).names;
-    let takes_options = inputs.difference(&properties).any(|name| !is_key(api, family, operation, name));
+    let takes_options = inputs
+        .difference(&properties)
+        .any(|name| !is_key(api, family, operation, name));
     operation.method != Method::Delete && starts_job(api, family, operation) && takes_options
 }
 

@@ -11,7 +11,9 @@ use std::collections::BTreeSet;
 pub(super) fn entries(analysis: &Analysis, name: &str, family: &Family) -> Option<Vec<Addition>> {
     let actions = actions::among_deletes(analysis, family);
     let mut family = family.clone();
-    family.deletes.retain(|delete| !actions.contains(&delete.index));
+    family
+        .deletes
+        .retain(|delete| !actions.contains(&delete.index));
     family.deletes.first()?;
     let noun = name.rsplit('_').next()?;
     let attribute = |steps: &[String]| {
@@ -103,5 +105,11 @@ pub(super) fn is_update_of_resource(analysis: &Analysis, family: &Family) -> boo
     resources
         .filter_map(|resource| analysis.documented(&resource.operations.create))
         .filter(|create| collection == Some(create.path.trim_end_matches('/')))
-        .any(|create| 2 * Names::of_request(api, create).names.intersection(&inputs).count() > inputs.len())
+        .any(|create| {
+            2 * Names::of_request(api, create)
+                .names
+                .intersection(&inputs)
+                .count()
+                > inputs.len()
+        })
 }

@@ -55,15 +55,24 @@ impl Searches {
     }
 
     /// Plans for a log that has searches of the types `logged`, whose creates an earlier release may have chosen.
-    pub(crate) fn plan_for_log(analysis: Analysis, rebuild: &Rebuild, logged: &BTreeSet<String>) -> (Self, Analysis) {
+    pub(crate) fn plan_for_log(
+        analysis: Analysis,
+        rebuild: &Rebuild,
+        logged: &BTreeSet<String>,
+    ) -> (Self, Analysis) {
         let families = families(&analysis, likelihood);
         Self::plan_families(families, analysis, rebuild, false, logged)
     }
 
     /// Plans as the runs that wrote logs of format 1 did, which took the last complete family of a create.
-    pub(crate) fn plan_for_format_1(analysis: Analysis, rebuild: &Rebuild, logged: &BTreeSet<String>) -> (Self, Analysis) {
+    pub(crate) fn plan_for_format_1(
+        analysis: Analysis,
+        rebuild: &Rebuild,
+        logged: &BTreeSet<String>,
+    ) -> (Self, Analysis) {
         let families = families(&analysis, Family::is_complete);
-        let (mut searches, analysis) = Self::plan_families(families, analysis, rebuild, false, logged);
+        let (mut searches, analysis) =
+            Self::plan_families(families, analysis, rebuild, false, logged);
         searches.withheld.clear();
         (searches, analysis)
     }
@@ -78,14 +87,18 @@ impl Searches {
         let mut searches = Self::default();
         let creates: BTreeSet<_> = families.iter().map(|one| one.create.index).collect();
         let mut names = Vec::new();
-        for family in families.iter().filter(|one| assumed::lacks_resource(&analysis, one)) {
+        for family in families
+            .iter()
+            .filter(|one| assumed::lacks_resource(&analysis, one))
+        {
             let related = Vec::from_iter(family.operations().map(|one| one.index));
             match (family.is_complete(), family.deletes.is_empty()) {
                 (true, _) if changes_existing(&analysis.api, family.create.index, &related) => {
                     searches.report(family, "it may change objects that exist")
                 }
-                (true, _) => names
-                    .extend(assumed::name(&analysis, family, &creates, &names).map(|name| (name, family))),
+                (true, _) => names.extend(
+                    assumed::name(&analysis, family, &creates, &names).map(|name| (name, family)),
+                ),
                 (false, false) => {
                     searches.report(family, "no operation near it may read its objects")
                 }
@@ -149,7 +162,10 @@ impl Searches {
                 && !matches!(resource.on_destroy, OnDestroy::Reset(_))
                 && entry.is_none_or(|one| one.on_destroy.is_none());
             let withheld = withheld_writes(analysis, resource, &family);
-            let can_delete = family.deletes.iter().any(|delete| !withheld.contains(&delete.index));
+            let can_delete = family
+                .deletes
+                .iter()
+                .any(|delete| !withheld.contains(&delete.index));
             if family.is_complete() && can_delete && (is_plain || is_assumed) {
                 let is_stated = entry.is_some_and(|one| {
                     one.read.is_some() && one.delete.is_some() || !one.then.is_empty()

@@ -46,9 +46,13 @@ fn a_value_that_cannot_be_restored_is_named_and_fails_the_run() {
 fn a_secret_that_the_first_write_may_erase_is_noted_and_fails_nothing() {
     let shop = Shop::start(|call| call.usual());
     shop.project.edit_document(|document| {
-        document["components"]["schemas"]["Settings"]["properties"]["password"] = json!({"type": "string", "writeOnly": true});
+        document["components"]["schemas"]["Settings"]["properties"]["password"] =
+            json!({"type": "string", "writeOnly": true});
     });
     let report = shop.project.json("settings", 0);
     let notes = report["resources"]["shop_settings"]["notes"].to_string();
-    assert!(notes.contains("may have erased a secret: `password`"), "{report}");
+    assert!(
+        notes.contains("may have erased a secret: `password`"),
+        "{report}"
+    );
 }

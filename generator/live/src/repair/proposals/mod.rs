@@ -136,7 +136,15 @@ impl Proposals<'_> {
                 && !attribute.has_mapped("undocumented")
                 && !is_followed
             {
-                fix = fix.and(&["attributes", name, "undocumented"], true);
+                let keys = derive::declaration(name, attribute)
+                    .unwrap_or_else(|| json!({"undocumented": true}));
+                for (key, value) in keys.as_object().into_iter().flatten() {
+                    let is_implied = key == "to" && value.as_str() == Some(name.as_str());
+                    let is_stated = key == "from" || key == "to" && attribute.has_mapped("to");
+                    if !is_implied && !is_stated {
+                        fix = fix.and(&["attributes", name, key], value.clone());
+                    }
+                }
             }
         }
         (!fix.entries.is_empty()).then_some(fix)

@@ -393,7 +393,11 @@ impl Comparison {
 
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {} {}: {} -> {}", self.resource, self.argument, self.check, self.recorded, self.now)
+        write!(
+            f,
+            "{} {} {}: {} -> {}",
+            self.resource, self.argument, self.check, self.recorded, self.now
+        )
     }
 }
 
@@ -402,7 +406,10 @@ impl fmt::Display for Comparison {
         for name in &self.unrecorded {
             writeln!(f, "new: {name} was not in the record")?;
         }
-        for differences in self.better.chunk_by(|left, right| left.resource == right.resource) {
+        for differences in self
+            .better
+            .chunk_by(|left, right| left.resource == right.resource)
+        {
             let resource = &differences[0].resource;
             if self.unrecorded.contains(resource) {
                 continue;
