@@ -60,7 +60,11 @@ fn advice(request: &Request, response: &Response, offers_pace: bool) -> String {
             "Check that the objects that the request refers to exist, and that the provider's \
              `{endpoint}` is correct, including its base path."
         ),
-        (405 | 406 | 411 | 415 | 501, _) => format!(
+        (406, _) => format!(
+            "If an argument or a configured header selects the format or version of the response, \
+             correct or remove it. Otherwise, {OTHERWISE}."
+        ),
+        (405 | 411 | 415 | 501, _) => format!(
             "Check that the provider's `{endpoint}` points to a version of the API that supports \
              this request. If it does, {OTHERWISE}."
         ),
