@@ -5,6 +5,7 @@ mod corrections;
 mod coverage;
 mod explain;
 mod expressions;
+mod false_failures;
 mod findings;
 mod guidance;
 mod help;

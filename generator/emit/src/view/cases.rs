@@ -4,6 +4,7 @@
 mod attribute;
 mod checks;
 mod elements;
+mod reset;
 mod sweep;
 
 pub use attribute::{attribute_case, attribute_cases};
@@ -209,7 +210,7 @@ fn configure(resource: &Resource, case: &mut Case) {
     let change = operations
         .update
         .as_ref()
-        .and_then(|_| sample::change(&attributes));
+        .and_then(|_| reset::change_before(resource, &attributes));
     if let Some(sample::Change {
         before: Json::Object(before),
         after: Json::Object(mut after),

@@ -48,18 +48,25 @@ fn convert(one: &Move, value: &mut Value, is_complete: bool, schema: &Schema) {
             }
         }
         Value::Object(_) => apply(&one.inside, &value.clone(), is_complete, schema, value),
-        scalar => *scalar = within(schema, respelled(one, scalar)),
+        scalar => *scalar = within(schema, respelled(one, scalar, schema)),
     }
 }
 
-fn respelled(one: &Move, sent: &Value) -> Value {
+fn respelled(one: &Move, sent: &Value, schema: &Schema) -> Value {
     let row = one.spellings.iter().find(|(own, _)| is_same(own, sent));
     match (row, one.case, sent) {
+        (Some((_, read)), ..) if stays_numeric(sent, read, schema) => sent.clone(),
         (Some((_, read)), ..) => read.clone(),
         (None, Some(Case::Upper), Value::String(text)) => text.to_uppercase().into(),
         (None, Some(Case::Lower), Value::String(text)) => text.to_lowercase().into(),
         _ => sent.clone(),
     }
+}
+
+/// Whether a boolean that is sent as 0 or 1 is also returned so. A provider reads that without a `from`.
+fn stays_numeric(sent: &Value, read: &Value, schema: &Schema) -> bool {
+    let digit = read.as_bool().map(u64::from);
+    digit.is_some() && sent.as_u64() == digit && !schema.admits(read)
 }
 
 /// The scalar in the type of `schema`; null if its `enum` excludes it.

@@ -1,7 +1,7 @@
 //! Computes `tests/checks.yaml`, the additions to each resource's lifecycle test: an argument to remove, data sources
 //! to read, and the values to use on a real server.
 
-use super::wrap_blocks;
+use super::{reset, wrap_blocks};
 use crate::infer::{key, parameters};
 use crate::model::{
     self, Attribute, AttributeMap, Authentication, DataSource, Kind, Method, OnDestroy, Presence,
@@ -32,17 +32,26 @@ pub fn checks(provider: &Provider, cases: &Cases) -> Checks {
         let mut own = ResourceChecks::default();
         own.remove = removal(resource, is_unused);
         own.data_sources = data_sources(resource, &readers);
-        // Each variant of a split resource has a data source that finds only that variant.
-        own.data_sources.retain(|source, _| {
-            source == name
-                || !provider.resources.contains_key(source)
-                || provider.entry_of(source) != provider.entry_of(name)
-        });
+        own.data_sources
+            .retain(|source, _| !finds_other_objects(provider, source, name));
         own.expressions = resource.expressions().into_keys().collect();
         own.live = live(name, resource, case, &parents);
         checks.resources.insert(name.clone(), own);
     }
     checks
+}
+
+/// Whether the data source belongs to another resource, whose objects only share a path with those of `tested`.
+fn finds_other_objects(provider: &Provider, source: &str, tested: &str) -> bool {
+    if source == tested || !provider.resources.contains_key(source) {
+        return false;
+    }
+    let is_other_variant = provider.entry_of(source) == provider.entry_of(tested);
+    let [theirs, own] = [source, tested].map(|name| {
+        let read = provider.resources[name].operations.read.as_ref();
+        read.map(|read| &read.unwraps)
+    });
+    is_other_variant || theirs != own
 }
 
 /// The best of the `wanted` arguments to set and then remove, with its value.
@@ -54,11 +63,13 @@ pub fn removal(resource: &Resource, wanted: impl Fn(&str) -> bool) -> Values {
     let candidates = sample::removable(&resource.attributes)
         .filter(|_| resource.operations.update.is_some() && resource.operations.read.is_some())
         .filter(|(name, _)| wanted(name) && !is_part_of_id(name));
-    let chosen = candidates.take(1).map(|(name, mut value)| {
+    let mut removals = candidates.map(|(name, mut value)| {
         wrap_blocks(resource, name, &mut value);
-        (name.clone(), value)
+        Values::from_iter([(name.clone(), value)])
     });
-    chosen.collect()
+    removals
+        .find(|values| !reset::is_done_by(resource, values))
+        .unwrap_or_default()
 }
 
 /// The arguments that are sent but never returned, so that their drift is not detected.

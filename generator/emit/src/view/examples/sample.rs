@@ -7,7 +7,7 @@ mod number;
 mod pattern;
 mod text;
 
-pub use change::{Change, change, removable};
+pub use change::{Change, change, is_literal, removable};
 pub use members::{Member, members, with as members_with};
 
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Scalar, Validator};

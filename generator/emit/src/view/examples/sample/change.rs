@@ -63,7 +63,12 @@ fn is_default(attribute: &Attribute, value: &Json) -> bool {
         (_, Some(Reset::To(default))) => default,
         _ => return [json!(""), json!(0), json!(false), json!([]), json!({})].contains(value),
     };
-    match default {
+    is_literal(value, default)
+}
+
+/// Whether both are the same value.
+pub fn is_literal(value: &Json, literal: &Literal) -> bool {
+    match literal {
         Literal::String(text) => value == text,
         Literal::Boolean(flag) => value == flag,
         Literal::Number(digits) => value.as_f64() == digits.parse().ok(),
