@@ -52,7 +52,8 @@ part_format() {
 part_tests() {
   needs programs linted_tests
   check "public API" .ci/public-api
-  check "the README's test command" cargo test --workspace
+  check "the README's test command" cargo quick-test
+  check "the remaining tests" .ci/remaining-tests
 }
 
 part_terraform() {

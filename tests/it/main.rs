@@ -23,6 +23,7 @@ mod language;
 mod layout;
 mod lifecycle;
 mod live;
+mod live_hazards;
 mod mapping;
 mod mock;
 mod model;

@@ -1,6 +1,7 @@
 //! The scripts in `.ci`, in a small repository whose parts and Cargo the test writes.
 
 mod ignored;
+mod quick;
 mod results;
 mod seeds;
 

@@ -8,7 +8,6 @@ mod cost;
 mod elements;
 mod expressions;
 mod fix;
-pub(crate) mod hazards;
 mod hooks;
 mod kept_lines;
 mod leftovers;
@@ -50,7 +49,7 @@ pub(crate) struct Project {
 }
 
 impl Project {
-    fn new(document: &str, url: &str, environment: &[(&'static str, &str)]) -> Self {
+    pub(crate) fn new(document: &str, url: &str, environment: &[(&'static str, &str)]) -> Self {
         let project = Self {
             folder: tempfile::tempdir().expect("a folder"),
             url: url.to_owned(),
@@ -96,7 +95,7 @@ impl Project {
         command
     }
 
-    fn command(&self, words: &str) -> Command {
+    pub(crate) fn command(&self, words: &str) -> Command {
         self.generator(&format!("test {words} --live {}", self.url))
     }
 
@@ -120,6 +119,6 @@ pub(crate) fn sound(report: &Json) -> u64 {
     counts.iter().sum()
 }
 
-fn printed(output: &Output) -> String {
+pub(crate) fn printed(output: &Output) -> String {
     String::from_utf8_lossy(&[&output.stdout[..], &output.stderr].concat()).into_owned()
 }

@@ -4,7 +4,7 @@
 //! prints the seeds on which they do.
 
 use crate::convergence::sequences::server::{Behaviour, Omitted};
-use crate::live::hazards::world::{Hazards, Ids, Key};
+use crate::live_hazards::world::{Hazards, Ids, Key};
 use crate::sweep::Kind;
 
 /// Declares the entries with their seeds, so that none can lack one.
@@ -55,7 +55,7 @@ impl Known {
 }
 
 entries! {
-    /// Of the live test, in `live::hazards`.
+    /// Of the live test, in `live_hazards`.
     KnownLive {
         /// An object that has taken the id within a second looks like the old one with drift.
         TakenIdLooksLikeDrift = 30,

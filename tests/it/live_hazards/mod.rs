@@ -7,9 +7,9 @@ mod document;
 mod verdicts;
 pub(crate) mod world;
 
-use super::{Project, printed};
 use crate::convergence::sequences::behaviour;
 use crate::convergence::sequences::server::Behaviour;
+use crate::live::{Project, printed};
 use crate::random::known_failures::KnownLive;
 use crate::random::{check_seeds, runner};
 use fake_api::FakeApi;
