@@ -26,8 +26,10 @@ impl RestResource {
             let is_shown = read.captured.json.pointer(&place).is_some();
             let is_configured = !at(write.decision.content().config, &secret).is_null();
             if !is_shown && !is_configured && self.replaces_object_around(write, &chain) {
+                let summary = format!("The first write may have erased a secret: `{secret}`");
+                write.exchange.client.report_caution(&summary);
                 diagnostics.warning(
-                    format!("The first write may have erased a secret: `{secret}`"),
+                    summary,
                     format!(
                         "The request replaced the existing object that has `{secret}`, which no read returns. If it was \
                          set, check it in the API, or configure it."
