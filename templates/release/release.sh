@@ -5,7 +5,7 @@ set -euo pipefail
 usage='usage: bash scripts/release.sh COMMAND VERSION [ARGUMENT]
 
   try [VERSION]             build without optimisation, and copy to where terraform init and tofu init look
-  install [VERSION]         the same with an optimised build, which takes several times as long
+  install [VERSION]         the same with an optimised build, which takes longer
   dry-run VERSION [BINARY]  build for this machine (or take BINARY), package, and fill dist/mirror
   build VERSION OS_ARCH     compile into dist/VERSION/bin; linux, darwin or windows, amd64 or arm64
   sbom VERSION OS_ARCH      write a CycloneDX list of the dependencies into dist/VERSION/sbom
