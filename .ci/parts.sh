@@ -106,27 +106,27 @@ part_versions() {
 }
 
 part_builds() {
-  needs root corpus programs musl plain_tests
+  needs root corpus programs musl linted_tests
   check "tests that compile the SDK again" ignored_tests builds
 }
 
 part_exhaustive() {
-  needs programs plain_tests
+  needs programs linted_tests
   check "exhaustive tests" ignored_tests exhaustive
 }
 
 part_corpus() {
-  needs corpus programs plain_tests
+  needs corpus programs linted_tests
   check "tests of real documents" ignored_tests corpus
 }
 
 part_live() {
-  needs root corpus programs plain_tests
+  needs root corpus programs linted_tests
   check "the live test on real servers" ignored_tests live
 }
 
 part_servers() {
-  needs root corpus programs plain_tests
+  needs root corpus programs linted_tests
   check "providers on the slower servers" ignored_tests servers
 }
 

@@ -27,9 +27,6 @@ provide_linted_tests() {
   step "clippy and build of the tests" cargo build --workspace --bins --tests --examples --keep-going
 }
 
-# For tests that build crates as users do, because clippy turns off optimisations that users' builds have.
-provide_plain_tests() { step "build of the tests" cargo test --workspace --no-run; }
-
 # The scripts run `gen` thousands of times, so they get the build that users install.
 provide_optimised_gen() {
   export GEN=${CARGO_TARGET_DIR:-target}/release/gen
