@@ -26,20 +26,8 @@ impl Use {
 
 /// The tested types, and those that their creates need. Without any other, a resource is only incomplete.
 pub(super) fn indispensable_types(planner: &Planner, selection: &Selection) -> BTreeSet<String> {
-    let mut pending = Vec::from_iter(selection.tests.iter().map(|(name, _)| name.clone()));
-    let mut types = BTreeSet::new();
-    while let Some(type_name) = pending.pop() {
-        if types.insert(type_name.clone())
-            && let Some(test_plan) = planner.test_plan(&type_name)
-        {
-            let needed = test_plan
-                .references
-                .into_values()
-                .filter(|reference| reference.is_needed);
-            pending.extend(needed.map(|reference| reference.type_name));
-        }
-    }
-    types
+    let tested = selection.tests.iter().map(|(name, _)| name.clone());
+    planner.with_needed_types(tested.collect())
 }
 
 /// Whether a whole lifecycle updates the argument, and the overrides do not accept a failure of that.

@@ -13,7 +13,6 @@ pub use raw::observer;
 use crate::plan::Planner;
 use gen_declared as declared;
 use gen_model::model::Provider;
-use std::collections::BTreeSet;
 use tfsdk_rest::declaration::Extensions;
 use tfsdk_rest::hooks::remote;
 
@@ -28,23 +27,11 @@ pub fn extensions(model: &Provider) -> Extensions {
 
 /// Whether the type, or one that its create needs, has hooks that cannot run.
 pub fn needs_crate(planner: &Planner, type_name: &str) -> bool {
-    let mut pending = vec![type_name.to_owned()];
-    let mut seen = BTreeSet::new();
-    let mut lacks_hooks = false;
-    while let Some(name) = pending.pop() {
-        if seen.insert(name.clone())
-            && let Some(plan) = planner.test_plan(&name)
-        {
-            if plan.overrides["skip"].is_string() {
-                return false;
-            }
-            lacks_hooks |= declared::lacks_hooks(&plan.resource);
-            let needed = plan
-                .references
-                .into_values()
-                .filter(|reference| reference.is_needed);
-            pending.extend(needed.map(|reference| reference.type_name));
-        }
-    }
-    lacks_hooks
+    let types = planner.with_needed_types(vec![type_name.to_owned()]);
+    let plans = Vec::from_iter(types.iter().filter_map(|name| planner.test_plan(name)));
+    let is_skipped = plans.iter().any(|plan| plan.overrides["skip"].is_string());
+    let lacks_hooks = plans
+        .iter()
+        .any(|plan| declared::lacks_hooks(&plan.resource));
+    lacks_hooks && !is_skipped
 }

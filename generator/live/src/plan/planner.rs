@@ -65,6 +65,23 @@ impl<'a> Planner<'a> {
             .clone()
     }
 
+    /// These types, and those that their creates need, directly or not.
+    pub fn with_needed_types(&self, mut pending: Vec<String>) -> BTreeSet<String> {
+        let mut types = BTreeSet::new();
+        while let Some(type_name) = pending.pop() {
+            if types.insert(type_name.clone())
+                && let Some(test_plan) = self.test_plan(&type_name)
+            {
+                let needed = test_plan
+                    .references
+                    .into_values()
+                    .filter(|reference| reference.is_needed);
+                pending.extend(needed.map(|reference| reference.type_name));
+            }
+        }
+        types
+    }
+
     fn build(&self, type_name: &str) -> Option<TestPlan> {
         let resource = self.model.resources.get(type_name)?;
         let mut plan = TestPlan {
